@@ -24,7 +24,7 @@ groups:
         annotations: {summary: "No node hears {{ $labels.gateway }}, which has not shut down gracefully"}
       # The problems that no other rule covers.
       - alert: ProcessProblem
-        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DrainSuspended|GameUnavailable|LinkUnsteady|ProcessPausing|TokenKeyMismatch"} == 1
+        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseSlow|DrainSuspended|DuplicateName|GameUnavailable|LinkUnsteady|ProcessPausing|TokenKeyMismatch"} == 1
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "{{ $labels.instance }} has the problem {{ $labels.problem }}: run admin health"}

@@ -224,6 +224,9 @@ func testErrors(t *testing.T, server *daemon.MySQL, service string) {
 		t.Fatal("settled without a table")
 	}
 	awaitProblem(t, s, "rejected")
+	if s.Rehearse(t.Context(), handOf(1)) == nil {
+		t.Error("a rehearsal has succeeded without a table")
+	}
 }
 
 // testSettings gives the store a server and a DSN whose settings would break it.

@@ -37,6 +37,9 @@ func refusedAsReadOnly(err error) bool {
 	return errors.Is(err, errReadOnly) || serverSaid(err, 1290, 1792, 1836)
 }
 
+// Denied reports whether an error means that the account lacks a privilege.
+func Denied(err error) bool { return serverSaid(err, 1044, 1142, 1143) }
+
 // transient reports whether an error of a MySQL call may go away without a change of configuration or data.
 func transient(err error) bool {
 	if _, answered := errors.AsType[*mysqldriver.MySQLError](err); answered {

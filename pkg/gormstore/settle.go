@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -95,7 +96,30 @@ func valid(r game.HandResult) error {
 // hand's key first does the work; the unique index makes other leaders settling the same hand wait for that transaction's
 // end, and then find the row.
 func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
-	return s.settle(ctx, func(tx *gorm.DB) error {
+	return s.settle(ctx, s.settlementOf(hands))
+}
+
+// Rehearse makes all the writes of a hand's settlement under another key, and rolls them back. It shows whether this process could
+// settle such a hand.
+func (s *Store) Rehearse(ctx context.Context, r game.HandResult) error {
+	if valid(r) != nil { // the database is not to blame
+		return nil
+	}
+	r.Key.Cluster = "(rehearsal)"
+	rollBack := errors.New("the rehearsal has succeeded")
+	write := s.settlementOf([]*unsettled{{HandResult: r}})
+	err := panics.Try(func() error {
+		return s.transact(ctx, s.cfg.Pool.Timeout, func(tx *gorm.DB) error { return cmp.Or(write(tx), rollBack) })
+	})
+	if errors.Is(err, rollBack) {
+		return nil
+	}
+	return err
+}
+
+// settlementOf returns the body of the transaction that settles hands.
+func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
+	return func(tx *gorm.DB) error {
 		var fresh []*unsettled
 		for _, h := range hands {
 			row := settlement{
@@ -154,7 +178,7 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 			return err
 		}
 		return tx.Create(scoresOf(fresh, who)).Error
-	})
+	}
 }
 
 // scoresOf returns the seats of hands that have been rated.

@@ -34,6 +34,12 @@ func testStamps(t *testing.T, dsn string) {
 	if committed, err := s.Probe(ctx); err != nil || committed.Before(began) {
 		t.Errorf("the probe reports a transaction at %v, %v; want the one after %v", committed, err, began)
 	}
+	for _, hand := range []uint32{1, 2} { // one that is settled, and one that is not
+		must(t, s.Rehearse(ctx, handOf(hand)))
+	}
+	if p, err := s.Profile(ctx, 1); err != nil || p.Hands != 1 {
+		t.Errorf("after one settlement and two rehearsals: %+v, %v", p, err)
+	}
 	if at := s.Location(); strings.Contains(at, "@") || !strings.Contains(at, ":/") {
 		t.Errorf("the location is %q", at)
 	}

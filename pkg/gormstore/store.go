@@ -279,8 +279,9 @@ func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gor
 		}
 		// The server was demoted during the transaction, or stands behind a proxy that hides that.
 		demoted := try == 1 && refusedAsReadOnly(err) && !errors.Is(err, errReadOnly)
-		if p := s.dialect.primary; demoted && p != nil {
-			p.retire(p.generation.Load(), true)
+		stale := demoted || Denied(err) // a session keeps its privileges on the database even after a GRANT
+		if p := s.dialect.primary; stale && p != nil {
+			p.retire(p.generation.Load(), demoted)
 		}
 		if err == nil || try == maxTries || !demoted && !s.dialect.retryable(err) || ctx.Err() != nil {
 			return err

@@ -27,13 +27,22 @@ func (d *diagnosis) compare() {
 		for _, r := range processes {
 			maps.Copy(flags, r.Settings)
 		}
+		delete(flags, acrossRoles)
 		for _, flag := range slices.Sorted(maps.Keys(flags)) {
-			d.compareValues(SettingsDiffer, "its setting "+flag, processes, func(r *reporter) (string, bool) {
-				value, has := r.Settings[flag]
-				return fmt.Sprintf("%q", value), has
-			})
+			d.compareSetting(flag, processes)
 		}
 	}
+	d.compareSetting(acrossRoles, d.live)
+}
+
+// acrossRoles is the one setting on which nodes and gateways must agree with each other.
+const acrossRoles = "timeout-multiplier"
+
+func (d *diagnosis) compareSetting(flag string, processes []*reporter) {
+	d.compareValues(SettingsDiffer, "its setting "+flag, processes, func(r *reporter) (string, bool) {
+		value, has := r.Settings[flag]
+		return fmt.Sprintf("%q", value), has
+	})
 }
 
 // majority returns the first of the candidates with which most processes agree, or nil.

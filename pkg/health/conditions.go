@@ -69,11 +69,20 @@ func describeSkew(ahead time.Duration) string {
 	return fmt.Sprintf("its clock is %v behind the others", -ahead.Round(time.Second))
 }
 
-// AddDatabasePath adds a condition if the node's probes of the database keep failing.
+// AddDatabasePath adds a condition if the node's probes or settlements keep failing, or its probes keep being late. If there is such
+// a condition already, it adds the error to that.
 func (c *Conditions) AddDatabasePath(path *linkpb.DatabasePath) {
-	if path.FailingMs != 0 && !c.Has(DatabaseDegraded) {
-		const text = "has a failing path to the database: its probes time out or lose packets"
-		*c = append(*c, &linkpb.Condition{Name: DatabaseDegraded, Text: text, AgeMs: path.FailingMs})
+	c.When(path.Late, DatabaseSlow, "gets late answers from the database")
+	if path.FailingMs == 0 {
+		return
+	}
+	if !c.Has(DatabaseDegraded) {
+		*c = append(*c, &linkpb.Condition{Name: DatabaseDegraded, Text: "has a failing path to the database", AgeMs: path.FailingMs})
+	}
+	for _, one := range *c {
+		if one.Name == DatabaseDegraded && path.Error != "" {
+			one.Text += ": " + path.Error
+		}
 	}
 }
 

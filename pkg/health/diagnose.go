@@ -46,6 +46,8 @@ func subjectOf(c *linkpb.Condition, reporter string) string {
 	switch c.Name {
 	case NodeOnProbation, NodeSlow:
 		return label(peer.RoleNode, c.About)
+	case DuplicateName:
+		return label(peer.RoleGateway, c.About)
 	case GroupDegraded:
 		return wholeCluster
 	}
@@ -68,6 +70,7 @@ func Diagnose(f Findings) Result {
 	if slices.ContainsFunc(f.Members(), func(name string) bool { return f.Nodes[name].Answered() }) {
 		d.callNodes()
 		d.callGateways()
+		d.checkNames()
 		d.checkLinks()
 		d.compare()
 		d.addConditions(own)
@@ -132,6 +135,8 @@ func (d *diagnosis) addConditions(from source) {
 			p.Where = []string{subjectOf(f.Condition, f.by[0].String())}
 		case blamed[service]:
 			continue
+		case f.Name == DatabaseSlow && d.allUsersHave(f.Name):
+			p.Where, p.What = []string{service}, "answers every node late"
 		case service != "" && d.allUsersHave(f.Name):
 			blamed[service] = true
 			p.Where, p.What = []string{service}, fmt.Sprintf("fails for every process that uses it (%v %s)", f.by[0], f.Text)

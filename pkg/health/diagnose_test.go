@@ -119,6 +119,21 @@ func TestDiagnose(t *testing.T) {
 			c.have("node-1", GroupDegraded, 60, "1", "2")
 			c.have("node-1", NodeOnProbation, 9, "node-2")
 		}, "ticket ProcessDown node-2 60", "is not running"},
+		"bare quorum":   {func(c *cluster) { c.lose("node-2", timeout) }, "ticket ProcessDown node-2 60", "if another node fails, play stops"},
+		"slow database": {func(c *cluster) { c.have(nodes, DatabaseSlow, 9) }, "ticket DatabaseSlow database 9", "answers every node late"},
+		"multiplier of another role": {func(c *cluster) {
+			for name, value := range map[string]string{"node-1": "6", "node-2": "6", "node-3": "1", "gateway-1": "1"} {
+				c.reports[name].Settings[acrossRoles] = value
+			}
+		}, "ticket SettingsDiffer node-3+gateway-1 3600", "timeout-multiplier"},
+		"short stalls": {func(c *cluster) {
+			c.have("gateway-1 gateway-2", LinkUnsteady, 9, "node-2")
+			c.reports["node-2"].Pauses, c.reports["node-3"].Pauses, c.reports["gateway-1"].Pauses = 2, 2, 1
+		}, "ticket ProcessPausing node-2 9", "keeps being paused"},
+		"two gateways with one name": {func(c *cluster) {
+			c.have("gateway-2", LinkUnsteady, 9, "node-1", "node-2")
+			c.have(nodes, DuplicateName, 9, "gateway-2")
+		}, "ticket DuplicateName gateway-2 9", ""},
 		"frozen node":               {func(c *cluster) { c.lose("node-2", timeout) }, "ticket ProcessDown node-2 60", "frozen, starting or cut off (i/o timeout)"},
 		"node without address":      {func(c *cluster) { c.lose("node-2", nil) }, "ticket ProcessDown node-2 60", "does not answer"},
 		"node killed just now":      {func(c *cluster) { c.Nodes["node-2"] = Answer{Report: &linkpb.NodeReport{}, Err: syscall.ECONNREFUSED} }, "ticket ProcessDown node-2 0", ""},

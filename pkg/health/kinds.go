@@ -25,9 +25,11 @@ const (
 	ClockSkew                 = "ClockSkew"
 	DatabaseBehind            = "DatabaseBehind"
 	DatabaseDegraded          = "DatabaseDegraded"
+	DatabaseSlow              = "DatabaseSlow"
 	DiskLow                   = "DiskLow"
 	DiskSlow                  = "DiskSlow"
 	DrainSuspended            = "DrainSuspended"
+	DuplicateName             = "DuplicateName"
 	GameIncompatible          = "GameIncompatible"
 	GameUnavailable           = "GameUnavailable"
 	GatewayFull               = "GatewayFull"
@@ -104,11 +106,13 @@ var kinds = []kind{
 	{name: AllGatewaysDown, severity: page, source: diagnosed},
 	{name: ProcessDown, severity: ticket, source: diagnosed, disrupts: true},
 	{name: ProcessPausing, severity: ticket, disrupts: true},
+	{name: DuplicateName, severity: ticket, source: crossed},
 	{name: NodeUnlinked, severity: ticket, after: settling, source: crossed, disrupts: true},
 	{name: LinkUnsteady, severity: ticket, source: crossed, disrupts: true, causes: byPauses},
 	{name: TokenKeyMismatch, severity: ticket, after: settling, source: crossed},
 	{name: DatabaseBehind, severity: page},
 	{name: DatabaseDegraded, severity: page, after: settling, disrupts: true, service: "database", causes: byPauses},
+	{name: DatabaseSlow, severity: ticket, disrupts: true, service: "database", causes: []string{ProcessPausing, DatabaseDegraded}},
 	{name: DiskLow, severity: page},
 	{name: DiskSlow, severity: ticket, after: 12 * time.Second, disrupts: true, causes: byPauses}, // longer than an idle node's disk probes are apart
 	{name: ReplicaHalted, severity: page, disrupts: true},

@@ -87,6 +87,36 @@ func pairs(processes []*reporter, visit func(a, b *reporter)) {
 	}
 }
 
+// checkNames reports the names that two gateways use, which explains their broken links.
+func (d *diagnosis) checkNames() {
+	for _, g := range d.ofRole(peer.RoleGateway) {
+		for _, node := range d.ofRole(peer.RoleNode) {
+			if c := node.find(DuplicateName, g.name); c != nil {
+				d.cutOff[g] = true
+				d.add(newProblem(DuplicateName, node.since(c), c.Text, g.String()), false)
+				break
+			}
+		}
+	}
+}
+
+// blamePauses reports the processes whose pauses are too short to be a problem, but keep breaking links. It returns the other edges.
+func (d *diagnosis) blamePauses(edges []edge) []edge {
+	var pausing []*reporter
+	rest, since := slices.Clone(edges), d.Now
+	for _, r := range d.live {
+		explains := func(e edge) bool { return e.name == LinkUnsteady && e.touches(r) && r.Pauses >= 2 }
+		if i := slices.IndexFunc(edges, explains); i >= 0 {
+			pausing, since = append(pausing, r), earlier(since, edges[i].since)
+			rest = slices.DeleteFunc(rest, explains)
+		}
+	}
+	if len(pausing) > 0 {
+		d.add(newProblem(ProcessPausing, since, keepsPausing, labels(pausing)...), true)
+	}
+	return rest
+}
+
 // checkLinks reports the faulty links between processes that have no other problem to explain them.
 func (d *diagnosis) checkLinks() {
 	var ends []*reporter
@@ -106,7 +136,7 @@ func (d *diagnosis) checkLinks() {
 			edges = append(edges, e)
 		}
 	})
-	for _, s := range stars(edges) {
+	for _, s := range stars(d.blamePauses(edges)) {
 		name, parts := LinkUnsteady, []string{}
 		if peers := s.peers(NodeUnlinked); peers != "" {
 			name, parts = NodeUnlinked, append(parts, "has no link to "+peers)

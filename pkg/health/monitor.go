@@ -37,7 +37,6 @@ type Monitor struct {
 	release string
 
 	// owned by Run
-	pauses    pauses
 	files     []Certificate
 	filesRead time.Time
 
@@ -58,17 +57,15 @@ func (m *Monitor) Run(ctx context.Context) error {
 	m.mu.Lock()
 	m.started = time.Now()
 	m.mu.Unlock()
-	for due := time.Now(); ; {
-		now := time.Now()
-		m.pauses.tick(now, link.ProcessCPU())
-		if !now.Before(due) {
-			m.observe(now)
-			due = now.Add(observeEvery - tickEvery/2)
-		}
+	var detecting sync.WaitGroup
+	defer detecting.Wait()
+	detecting.Go(func() { m.cfg.Transport.Pauses().Run(ctx, link.ProcessCPU) })
+	for {
+		m.observe(time.Now())
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-phase.Next(tickEvery):
+		case <-phase.Next(observeEvery):
 		}
 	}
 }
@@ -83,7 +80,7 @@ func (m *Monitor) observe(now time.Time) {
 		certificates = append(certificates, m.cfg.Certificates()...)
 	}
 	var c Conditions
-	m.pauses.observe(&c)
+	c.addPauses(m.cfg.Transport.Pauses().Since(now.Add(-pauseWindow)))
 	for _, cert := range certificates {
 		c.addCertificate(cert, now)
 	}
@@ -114,6 +111,7 @@ func (m *Monitor) conditionsLocked(now time.Time) Conditions {
 func (m *Monitor) Report() *linkpb.ProcessReport {
 	standing, now := m.cfg.Transport.Standing(), time.Now()
 	r := &linkpb.ProcessReport{Run: m.cfg.Transport.Run(), NowUnixMs: now.UnixMilli(), Release: m.release}
+	r.Pauses = uint32(len(m.cfg.Transport.Pauses().Since(now.Add(-time.Minute))))
 	if !standing.Until.IsZero() {
 		until := min(standing.Until.UnixMilli(), standing.IssuersUntil.UnixMilli())
 		r.Certificate = &linkpb.ClusterCertificate{Serial: standing.Serial, UntilUnixMs: until, Issuers: standing.Issuers, Trusted: standing.Trusted}

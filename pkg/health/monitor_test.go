@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -15,7 +16,6 @@ import (
 
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
-	"teahouse/pkg/retry"
 )
 
 func must[T any](value T, err error) T {
@@ -160,39 +160,33 @@ func TestStuckMonitorDoesNotVouch(t *testing.T) {
 	})
 }
 
-func TestMonitorNoticesItsPauses(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		m := monitored(t, t.TempDir(), peer.Life, Config{Observe: func(*Conditions) { retry.Sleep(t.Context(), 8*time.Second) }})
-		time.Sleep(33 * time.Second)
-		if got := exports(t, m); got != ProcessPausing || !strings.Contains(m.Status().Own[0].What, "keeps being paused") {
-			t.Errorf("%+v", m.Status().Own)
-		}
-	})
-}
-
 func TestPauses(t *testing.T) {
 	const milli = time.Millisecond
 	for name, c := range map[string]struct {
-		count           int
-		gap, used, rest time.Duration
-		want            bool
+		count  int
+		length time.Duration
+		want   bool
 	}{
-		"three long ones": {3, 750 * milli, 0, 0, true}, "two": {2, 5 * time.Second, 0, 0, false},
-		"many short ones": {24, 250 * milli, 10 * milli, 0, true}, "too few short ones": {23, 250 * milli, 0, 0, false},
-		"too short": {100, 249 * milli, 0, 0, false}, "busy": {9, time.Second, 250 * milli, 0, false},
-		"long ago": {3, time.Second, 0, pauseWindow, false},
+		"three long ones": {3, 750 * milli, true}, "two": {2, 5 * time.Second, false},
+		"many short ones": {24, 250 * milli, true}, "too few short ones": {23, 250 * milli, false},
 	} {
-		var p pauses
-		now, used := noon, time.Hour
-		for range c.count + 1 {
-			now, used = now.Add(c.gap), used+c.used
-			p.tick(now, used)
-		}
-		p.tick(now.Add(c.rest), used+c.rest)
 		var all Conditions
-		if p.observe(&all); all.Has(ProcessPausing) != c.want {
+		all.addPauses(slices.Repeat([]time.Duration{c.length}, c.count))
+		if all.Has(ProcessPausing) != c.want {
 			t.Errorf("%s: %v", name, all)
 		}
+	}
+}
+
+func TestDatabasePathGivesItsError(t *testing.T) {
+	var c Conditions
+	c.AddDatabasePath(&linkpb.DatabasePath{Impaired: true, Late: true})
+	if len(c) != 1 || kindOf(c[0].Name).severity != ticket {
+		t.Errorf("lateness alone: %v", c)
+	}
+	c.AddDatabasePath(&linkpb.DatabasePath{FailingMs: 1, Error: "too many open files"})
+	if c = c.withoutEffects(); len(c) != 1 || !strings.HasSuffix(c[0].Text, "database: too many open files") {
+		t.Error(c)
 	}
 }
 

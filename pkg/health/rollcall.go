@@ -31,7 +31,7 @@ func (d *diagnosis) callNodes() {
 	for _, name := range d.Members() {
 		a, where := d.Nodes[name], label(peer.RoleNode, name)
 		since, hasPeer := d.lastLink(name)
-		down := func(kind, what string) { d.add(newProblem(kind, since, what, where), true) }
+		down := func(kind, what string) { d.add(newProblem(kind, since, what+d.margin(), where), true) }
 		switch {
 		case a.Report.GetProcess() != nil:
 		case a.Report.GetOldRelease():
@@ -48,6 +48,19 @@ func (d *diagnosis) callNodes() {
 			down(ProcessDown, fmt.Sprintf("does not answer: it is down, frozen, starting or cut off (%v)", a.Err))
 		}
 	}
+}
+
+// margin warns if the members that have answered are a bare quorum.
+func (d *diagnosis) margin() string {
+	members := d.Members()
+	running := slices.DeleteFunc(slices.Clone(members), func(name string) bool { return !d.Nodes[name].Answered() })
+	switch {
+	case len(running) != len(members)/2+1:
+		return ""
+	case len(members) == 3:
+		return "; if another node fails, play stops"
+	}
+	return "; if another node fails, play may stop"
 }
 
 // lastLink returns since when a process has lacked its link to a node, and whether another node still has one.

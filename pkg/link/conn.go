@@ -248,7 +248,8 @@ func (c *Conn) end(err error) {
 // keepAlive sends pings and enforces the heartbeat timeout. It is separate from write, which blocks in a system call if the
 // peer hangs.
 func (c *Conn) keepAlive() {
-	every, deadAfter := c.cfg.PingEvery, c.cfg.DeadAfter
+	overdueAfter := c.cfg.Transport.Stretch(c.cfg.DeadAfter)
+	every, deadAfter := c.cfg.PingEvery, overdueAfter
 	own, other := c.cfg.Transport.Self().Role, c.peer.Role
 	betweenNodes := own == peer.RoleNode && other == peer.RoleNode
 	switch {
@@ -272,7 +273,8 @@ func (c *Conn) keepAlive() {
 		}
 		now := time.Now()
 		c.lapses.tick(now, now.Sub(sender.last) > 2*every)
-		sender.deadAfter = deadAfter
+		slack := c.cfg.Transport.Pauses().Slack()
+		sender.deadAfter = deadAfter + slack
 		if _, stalled := c.out.pending(); stalled { // this end is not reading, so it cannot receive pings
 			sender.deadAfter *= stalledPace
 		} else if sender.silence > every && rawio.Readable(c.nc.Conn) { // the peer has sent something, and the reader is waiting for a CPU
@@ -283,11 +285,11 @@ func (c *Conn) keepAlive() {
 			return
 		}
 		wasLate := late
-		late = betweenNodes && sender.silence >= deadAfter/2-every/2 // the ticks vary in length
+		late = betweenNodes && sender.silence >= slack+deadAfter/2-every/2 // the ticks vary in length
 		if late && !wasLate && c.cfg.Contacts != nil {
 			c.cfg.Contacts.late(c)
 		}
-		overdue := sender.silence >= c.cfg.DeadAfter
+		overdue := sender.silence >= overdueAfter
 		if !c.overdue.Swap(overdue) && overdue && c.peer.Role == peer.RoleGateway {
 			ping.Lapses++
 		}

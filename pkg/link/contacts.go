@@ -47,6 +47,9 @@ type contact struct {
 	faults  retry.Damper
 	faulted time.Time
 
+	displaced uint64       // the process before run
+	returns   retry.Damper // of displaced processes
+
 	broken   bool      // a link of that process has ended, and no other has come up since
 	relinked time.Time // when one last came up after that
 }
@@ -75,6 +78,18 @@ func (c *Contacts) Relinked(role, name string, within time.Duration) bool {
 	defer c.mu.Unlock()
 	p := c.peers[process{role, name}]
 	return p != nil && time.Since(p.relinked) < within
+}
+
+// DuplicateGateways returns the names under which two gateway processes keep connecting in turn.
+func (c *Contacts) DuplicateGateways() (names []string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for id, p := range c.peers {
+		if id.role == peer.RoleGateway && p.returns.Holds(time.Now()) {
+			names = append(names, id.name)
+		}
+	}
+	return names
 }
 
 func (c *Contacts) late(l *Conn) {
@@ -165,6 +180,10 @@ func (c *Contacts) up(l *Conn) {
 		c.peers[who] = p
 	}
 	if p.run != l.peer.Run {
+		if p.displaced == l.peer.Run {
+			p.returns.Fault(time.Now())
+		}
+		p.displaced = p.run
 		p.run, p.faults = l.peer.Run, retry.Damper{}
 		p.broken, p.relinked = false, time.Time{}
 	}

@@ -242,3 +242,15 @@ func TestLatePingsMakeALinkUnsteady(t *testing.T) {
 		})
 	}
 }
+
+func TestDuplicateGateways(t *testing.T) {
+	for runs, want := range map[string]int{"ababa": 1, "abcde": 0, "aaaaa": 0} {
+		var contacts Contacts
+		for _, run := range runs {
+			contacts.up(&Conn{peer: peer.Peer{Identity: peer.Identity{Name: "gateway-1", Role: peer.RoleGateway}, Run: uint64(run)}})
+		}
+		if names := contacts.DuplicateGateways(); len(names) != want {
+			t.Errorf("processes %s: %v", runs, names)
+		}
+	}
+}

@@ -252,3 +252,27 @@ func TestQueueBounds(t *testing.T) {
 		t.Fatalf("closed: %v", err)
 	}
 }
+
+func TestTimeoutMultiplier(t *testing.T) {
+	var multiplier peer.Multiplier
+	for _, text := range []string{"5", "0", "11", "1.5", ""} {
+		if err := multiplier.Set(text); (err == nil) != (text == "5") {
+			t.Errorf("%q: %v", text, err)
+		}
+	}
+	synctest.Test(t, func(t *testing.T) {
+		slow, err := peer.New(peer.Config{Claim: gatewayConfig().Transport.Self(), TimeoutMultiplier: multiplier})
+		if err != nil {
+			t.Fatal(err)
+		}
+		silent := make(chan struct{})
+		close(silent)
+		began := time.Now()
+		node, gateway := meet(t, nodeConfig(), Config{Transport: slow}, silent)
+		<-gateway.Done()
+		if took := time.Since(began); took != 1500*time.Millisecond {
+			t.Errorf("the gateway has waited %v for a silent node", took)
+		}
+		<-node.Done()
+	})
+}

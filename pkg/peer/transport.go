@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"teahouse/pkg/internal/pause"
 	"teahouse/pkg/rawio"
 	"teahouse/pkg/versions"
 )
@@ -79,6 +80,8 @@ type Config struct {
 
 	// DialTimeout limits connecting, and HandshakeTimeout the handshake after it. Defaults 1 s and 2 s.
 	DialTimeout, HandshakeTimeout time.Duration
+	// TimeoutMultiplier lengthens those two and the timeouts that detect a failed peer, for slow hosts. Default 1.
+	TimeoutMultiplier Multiplier
 
 	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
@@ -91,7 +94,8 @@ type Transport struct {
 	run   uint64        // random id of this process
 	after atomic.Uint64 // run id of the process that this one replaces in a hot restart; 0 = none
 
-	live live
+	live   live
+	pauses pause.Detector
 }
 
 // New checks the configuration and returns a Transport.
@@ -106,6 +110,7 @@ func New(cfg Config) (*Transport, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	t := &Transport{cfg: cfg, run: rand.Uint64()}
+	t.cfg.DialTimeout, t.cfg.HandshakeTimeout = t.Stretch(cfg.DialTimeout), t.Stretch(cfg.HandshakeTimeout)
 	switch {
 	case cfg.DialTimeout < 0 || cfg.HandshakeTimeout < 0:
 		return nil, errors.New("peer: times must be positive")

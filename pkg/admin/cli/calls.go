@@ -41,5 +41,22 @@ func degraded(n operator.Nodes) string {
 	if slices.ContainsFunc(n.Gateways, func(g operator.Gateway) bool { return gatewayTrouble(g) != "" }) {
 		all = append(all, "a gateway has a problem (see admin health)")
 	}
+	if name := soleLeader(n); name != "" {
+		all = append(all, name+" leads every shard (if that lasts, see admin health)")
+	}
 	return strings.Join(all, "; ")
+}
+
+// soleLeader returns the node that leads all shards although they have several preferred leaders, or "".
+func soleLeader(n operator.Nodes) string {
+	var leaders, preferred []string
+	for _, s := range n.Shards {
+		if s.Group != 0 && len(s.Replicas) > 0 {
+			leaders, preferred = append(leaders, s.Leader), append(preferred, s.Replicas[0])
+		}
+	}
+	if len(slices.Compact(leaders)) == 1 && len(slices.Compact(preferred)) > 1 {
+		return leaders[0]
+	}
+	return ""
 }

@@ -50,7 +50,8 @@ Exits with status 1 if there is a problem. It needs no leader, works through any
 				printHealth(cmd.OutOrStdout(), result, time.Now())
 			}
 			if err == nil && len(result.Problems) > 0 {
-				err = errors.New("the cluster needs attention; the runbooks are in the manual, operating/alerts.md")
+				err = errors.New(`the cluster needs attention; the runbooks are in the manual, operating/alerts.md. ` +
+					`"page" needs action now, and "ticket" can wait for working hours`)
 			}
 			return err
 		},

@@ -25,3 +25,15 @@ func TestTroubledNodeIsNotBalanced(t *testing.T) {
 		}
 	}
 }
+
+func TestOneLeaderOfAllShardsIsNotBalanced(t *testing.T) {
+	for second, want := range map[[2]string]string{{"a", "b"}: "degraded: a leads every shard", {"b", "b"}: "balanced", {"a", "a"}: "balanced"} {
+		var out strings.Builder
+		printPlan(&out, operator.Nodes{Shards: []operator.Shard{
+			{Leader: "c", Replicas: []string{"c"}}, {Group: 1, Leader: "a", Replicas: []string{"a"}}, {Group: 2, Leader: second[0], Replicas: second[1:]},
+		}})
+		if !strings.HasPrefix(out.String(), want) {
+			t.Errorf("leader and preferred leader %v: %q", second, &out)
+		}
+	}
+}

@@ -133,7 +133,7 @@ func (x Ban_What) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ban_What.Descriptor instead.
 func (Ban_What) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43, 0}
 }
 
 type Object_Verb int32
@@ -188,7 +188,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84, 0}
 }
 
 type ObjectReply_Fault int32
@@ -243,7 +243,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85, 0}
 }
 
 // Watch is a long poll for the events that a table's spectators may see by now. It is answered when there is something new, or after
@@ -1560,6 +1560,7 @@ type Yield struct {
 	Troubled      bool           `protobuf:"varint,5,opt,name=troubled,proto3" json:"troubled,omitempty"`                      // it is on probation, has a slow disk, keeps losing the leadership or lacks the coordinator's leader
 	Database      *DatabasePath  `protobuf:"bytes,6,opt,name=database,proto3" json:"database,omitempty"`
 	GamesDown     []string       `protobuf:"bytes,7,rep,name=games_down,json=gamesDown,proto3" json:"games_down,omitempty"` // the scripted games whose workers do not start
+	Standing      *Standing      `protobuf:"bytes,8,opt,name=standing,proto3" json:"standing,omitempty"`                    // replaces troubled. Release 0.8.0 and earlier send none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1643,19 +1644,193 @@ func (x *Yield) GetGamesDown() []string {
 	return nil
 }
 
+func (x *Yield) GetStanding() *Standing {
+	if x != nil {
+		return x.Standing
+	}
+	return nil
+}
+
+// Standing is what may keep a node from leading a group.
+type Standing struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	CutOff        bool                   `protobuf:"varint,1,opt,name=cut_off,json=cutOff,proto3" json:"cut_off,omitempty"` // it has no contact with the coordinator's leader, and a peer has
+	SlowDisk      bool                   `protobuf:"varint,2,opt,name=slow_disk,json=slowDisk,proto3" json:"slow_disk,omitempty"`
+	Probation     bool                   `protobuf:"varint,3,opt,name=probation,proto3" json:"probation,omitempty"`
+	Unstable      bool                   `protobuf:"varint,4,opt,name=unstable,proto3" json:"unstable,omitempty"`                          // it keeps losing leaderships
+	Incompatible  bool                   `protobuf:"varint,5,opt,name=incompatible,proto3" json:"incompatible,omitempty"`                  // its build of a game has failed to continue a table of any shard
+	LacksTables   uint32                 `protobuf:"varint,6,opt,name=lacks_tables,json=lacksTables,proto3" json:"lacks_tables,omitempty"` // the group's running tables that it cannot play
+	LacksPaused   uint32                 `protobuf:"varint,7,opt,name=lacks_paused,json=lacksPaused,proto3" json:"lacks_paused,omitempty"` // the group's paused matches that it cannot play
+	Work          []*Work                `protobuf:"bytes,8,rep,name=work,proto3" json:"work,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Standing) Reset() {
+	*x = Standing{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Standing) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Standing) ProtoMessage() {}
+
+func (x *Standing) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Standing.ProtoReflect.Descriptor instead.
+func (*Standing) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *Standing) GetCutOff() bool {
+	if x != nil {
+		return x.CutOff
+	}
+	return false
+}
+
+func (x *Standing) GetSlowDisk() bool {
+	if x != nil {
+		return x.SlowDisk
+	}
+	return false
+}
+
+func (x *Standing) GetProbation() bool {
+	if x != nil {
+		return x.Probation
+	}
+	return false
+}
+
+func (x *Standing) GetUnstable() bool {
+	if x != nil {
+		return x.Unstable
+	}
+	return false
+}
+
+func (x *Standing) GetIncompatible() bool {
+	if x != nil {
+		return x.Incompatible
+	}
+	return false
+}
+
+func (x *Standing) GetLacksTables() uint32 {
+	if x != nil {
+		return x.LacksTables
+	}
+	return 0
+}
+
+func (x *Standing) GetLacksPaused() uint32 {
+	if x != nil {
+		return x.LacksPaused
+	}
+	return 0
+}
+
+func (x *Standing) GetWork() []*Work {
+	if x != nil {
+		return x.Work
+	}
+	return nil
+}
+
+// Work says how one function of a scripted game fares on a node.
+type Work struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	FailingMs     uint64                 `protobuf:"varint,2,opt,name=failing_ms,json=failingMs,proto3" json:"failing_ms,omitempty"`       // since when it has failed regardless of the table; 0 = it does not
+	SucceededMs   uint64                 `protobuf:"varint,3,opt,name=succeeded_ms,json=succeededMs,proto3" json:"succeeded_ms,omitempty"` // the age of its last success; 0 = none
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Work) Reset() {
+	*x = Work{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Work) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Work) ProtoMessage() {}
+
+func (x *Work) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Work.ProtoReflect.Descriptor instead.
+func (*Work) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *Work) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Work) GetFailingMs() uint64 {
+	if x != nil {
+		return x.FailingMs
+	}
+	return 0
+}
+
+func (x *Work) GetSucceededMs() uint64 {
+	if x != nil {
+		return x.SucceededMs
+	}
+	return 0
+}
+
 // DatabasePath says how well a node reaches the database.
 type DatabasePath struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Impaired      bool                   `protobuf:"varint,1,opt,name=impaired,proto3" json:"impaired,omitempty"`                    // its probes have failed or been late, and it has yet to serve its probation
-	FailingMs     uint64                 `protobuf:"varint,2,opt,name=failing_ms,json=failingMs,proto3" json:"failing_ms,omitempty"` // since when they have, if the last one was in the last seconds; otherwise 0
-	WroteMs       uint64                 `protobuf:"varint,3,opt,name=wrote_ms,json=wroteMs,proto3" json:"wrote_ms,omitempty"`       // the age of its last transaction, if all its recent probes were timely; otherwise 0
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Impaired  bool                   `protobuf:"varint,1,opt,name=impaired,proto3" json:"impaired,omitempty"`                    // it has failed or is suspect
+	FailingMs uint64                 `protobuf:"varint,2,opt,name=failing_ms,json=failingMs,proto3" json:"failing_ms,omitempty"` // since when its probes or settlements have failed; 0 = they do not. Release 0.8.0 also counts late probes
+	WroteMs   uint64                 `protobuf:"varint,3,opt,name=wrote_ms,json=wroteMs,proto3" json:"wrote_ms,omitempty"`       // the age of its last transaction, if nothing has failed recently; otherwise 0
+	// Release 0.8.0 sends none of the following.
+	Error         string `protobuf:"bytes,4,opt,name=error,proto3" json:"error,omitempty"`                           // with failing_ms: the cause
+	Late          bool   `protobuf:"varint,5,opt,name=late,proto3" json:"late,omitempty"`                            // several probes have just taken much longer than earlier ones
+	SlowMs        uint64 `protobuf:"varint,6,opt,name=slow_ms,json=slowMs,proto3" json:"slow_ms,omitempty"`          // the third-longest time of a recent probe, but at most the longest of the last seconds
+	SlowestMs     uint64 `protobuf:"varint,7,opt,name=slowest_ms,json=slowestMs,proto3" json:"slowest_ms,omitempty"` // the longest; 0 = unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DatabasePath) Reset() {
 	*x = DatabasePath{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1667,7 +1842,7 @@ func (x *DatabasePath) String() string {
 func (*DatabasePath) ProtoMessage() {}
 
 func (x *DatabasePath) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1680,7 +1855,7 @@ func (x *DatabasePath) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DatabasePath.ProtoReflect.Descriptor instead.
 func (*DatabasePath) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *DatabasePath) GetImpaired() bool {
@@ -1704,6 +1879,34 @@ func (x *DatabasePath) GetWroteMs() uint64 {
 	return 0
 }
 
+func (x *DatabasePath) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *DatabasePath) GetLate() bool {
+	if x != nil {
+		return x.Late
+	}
+	return false
+}
+
+func (x *DatabasePath) GetSlowMs() uint64 {
+	if x != nil {
+		return x.SlowMs
+	}
+	return 0
+}
+
+func (x *DatabasePath) GetSlowestMs() uint64 {
+	if x != nil {
+		return x.SlowestMs
+	}
+	return 0
+}
+
 type YieldReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1712,7 +1915,7 @@ type YieldReply struct {
 
 func (x *YieldReply) Reset() {
 	*x = YieldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1724,7 +1927,7 @@ func (x *YieldReply) String() string {
 func (*YieldReply) ProtoMessage() {}
 
 func (x *YieldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1737,7 +1940,7 @@ func (x *YieldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use YieldReply.ProtoReflect.Descriptor instead.
 func (*YieldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 // Join reports a node's Raft server id, which identifies its disk. If the member list has another id under that name,
@@ -1760,7 +1963,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1772,7 +1975,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1785,7 +1988,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Join) GetName() string {
@@ -1838,7 +2041,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1850,7 +2053,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1863,7 +2066,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 // Distrust revokes a certificate for all processes, and closes its connections. Codes: OK, BAD_REQUEST, UNAVAILABLE (the cluster's
@@ -1877,7 +2080,7 @@ type Distrust struct {
 
 func (x *Distrust) Reset() {
 	*x = Distrust{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1889,7 +2092,7 @@ func (x *Distrust) String() string {
 func (*Distrust) ProtoMessage() {}
 
 func (x *Distrust) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1902,7 +2105,7 @@ func (x *Distrust) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Distrust.ProtoReflect.Descriptor instead.
 func (*Distrust) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Distrust) GetCertificate() *Certificate {
@@ -1920,7 +2123,7 @@ type DistrustReply struct {
 
 func (x *DistrustReply) Reset() {
 	*x = DistrustReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1932,7 +2135,7 @@ func (x *DistrustReply) String() string {
 func (*DistrustReply) ProtoMessage() {}
 
 func (x *DistrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1945,7 +2148,7 @@ func (x *DistrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DistrustReply.ProtoReflect.Descriptor instead.
 func (*DistrustReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 // Level reports or raises the cluster level (its format version). The level is never lowered. Codes: OK, BAD_REQUEST (the level is not
@@ -1962,7 +2165,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1974,7 +2177,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1987,7 +2190,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Level) GetRaise() uint32 {
@@ -2022,7 +2225,7 @@ type LevelReply struct {
 
 func (x *LevelReply) Reset() {
 	*x = LevelReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2034,7 +2237,7 @@ func (x *LevelReply) String() string {
 func (*LevelReply) ProtoMessage() {}
 
 func (x *LevelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2047,7 +2250,7 @@ func (x *LevelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LevelReply.ProtoReflect.Descriptor instead.
 func (*LevelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *LevelReply) GetMembers() *Members {
@@ -2083,7 +2286,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2095,7 +2298,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2108,7 +2311,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Queues) GetFile() []byte {
@@ -2134,7 +2337,7 @@ type QueuesReply struct {
 
 func (x *QueuesReply) Reset() {
 	*x = QueuesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2146,7 +2349,7 @@ func (x *QueuesReply) String() string {
 func (*QueuesReply) ProtoMessage() {}
 
 func (x *QueuesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2159,7 +2362,7 @@ func (x *QueuesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueuesReply.ProtoReflect.Descriptor instead.
 func (*QueuesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *QueuesReply) GetFile() []byte {
@@ -2181,7 +2384,7 @@ type Unled struct {
 
 func (x *Unled) Reset() {
 	*x = Unled{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2193,7 +2396,7 @@ func (x *Unled) String() string {
 func (*Unled) ProtoMessage() {}
 
 func (x *Unled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2206,7 +2409,7 @@ func (x *Unled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unled.ProtoReflect.Descriptor instead.
 func (*Unled) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Unled) GetGroups() []uint32 {
@@ -2228,7 +2431,7 @@ type Present struct {
 
 func (x *Present) Reset() {
 	*x = Present{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2240,7 +2443,7 @@ func (x *Present) String() string {
 func (*Present) ProtoMessage() {}
 
 func (x *Present) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2253,7 +2456,7 @@ func (x *Present) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Present.ProtoReflect.Descriptor instead.
 func (*Present) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Present) GetHere() []*Holder {
@@ -2283,7 +2486,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2295,7 +2498,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2308,7 +2511,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -2349,7 +2552,7 @@ type PresentReply struct {
 
 func (x *PresentReply) Reset() {
 	*x = PresentReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2361,7 +2564,7 @@ func (x *PresentReply) String() string {
 func (*PresentReply) ProtoMessage() {}
 
 func (x *PresentReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2374,7 +2577,7 @@ func (x *PresentReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresentReply.ProtoReflect.Descriptor instead.
 func (*PresentReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *PresentReply) GetRooms() []uint64 {
@@ -2401,7 +2604,7 @@ type Align struct {
 
 func (x *Align) Reset() {
 	*x = Align{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2413,7 +2616,7 @@ func (x *Align) String() string {
 func (*Align) ProtoMessage() {}
 
 func (x *Align) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2426,7 +2629,7 @@ func (x *Align) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Align.ProtoReflect.Descriptor instead.
 func (*Align) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Align) GetMembers() uint64 {
@@ -2447,7 +2650,7 @@ type AlignReply struct {
 
 func (x *AlignReply) Reset() {
 	*x = AlignReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2459,7 +2662,7 @@ func (x *AlignReply) String() string {
 func (*AlignReply) ProtoMessage() {}
 
 func (x *AlignReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2472,7 +2675,7 @@ func (x *AlignReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlignReply.ProtoReflect.Descriptor instead.
 func (*AlignReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AlignReply) GetDone() bool {
@@ -2506,7 +2709,7 @@ type Revoked struct {
 
 func (x *Revoked) Reset() {
 	*x = Revoked{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2518,7 +2721,7 @@ func (x *Revoked) String() string {
 func (*Revoked) ProtoMessage() {}
 
 func (x *Revoked) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2531,7 +2734,7 @@ func (x *Revoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoked.ProtoReflect.Descriptor instead.
 func (*Revoked) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Revoked) GetAfter() uint64 {
@@ -2553,7 +2756,7 @@ type RevokedReply struct {
 
 func (x *RevokedReply) Reset() {
 	*x = RevokedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2565,7 +2768,7 @@ func (x *RevokedReply) String() string {
 func (*RevokedReply) ProtoMessage() {}
 
 func (x *RevokedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2578,7 +2781,7 @@ func (x *RevokedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokedReply.ProtoReflect.Descriptor instead.
 func (*RevokedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *RevokedReply) GetMaintenanceUnixMs() int64 {
@@ -2626,7 +2829,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2638,7 +2841,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2651,7 +2854,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -2719,7 +2922,7 @@ type Renew struct {
 
 func (x *Renew) Reset() {
 	*x = Renew{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2731,7 +2934,7 @@ func (x *Renew) String() string {
 func (*Renew) ProtoMessage() {}
 
 func (x *Renew) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2744,7 +2947,7 @@ func (x *Renew) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renew.ProtoReflect.Descriptor instead.
 func (*Renew) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 type RenewReply struct {
@@ -2758,7 +2961,7 @@ type RenewReply struct {
 
 func (x *RenewReply) Reset() {
 	*x = RenewReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2770,7 +2973,7 @@ func (x *RenewReply) String() string {
 func (*RenewReply) ProtoMessage() {}
 
 func (x *RenewReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2783,7 +2986,7 @@ func (x *RenewReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewReply.ProtoReflect.Descriptor instead.
 func (*RenewReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *RenewReply) GetToken() string {
@@ -2820,7 +3023,7 @@ type Enter struct {
 
 func (x *Enter) Reset() {
 	*x = Enter{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2832,7 +3035,7 @@ func (x *Enter) String() string {
 func (*Enter) ProtoMessage() {}
 
 func (x *Enter) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2845,7 +3048,7 @@ func (x *Enter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Enter.ProtoReflect.Descriptor instead.
 func (*Enter) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Enter) GetGateway() string {
@@ -2872,7 +3075,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2884,7 +3087,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2897,7 +3100,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Leave) GetAll() bool {
@@ -2919,7 +3122,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2931,7 +3134,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2944,7 +3147,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Rename) GetName() string {
@@ -2981,7 +3184,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2993,7 +3196,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3006,7 +3209,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Ban) GetPlayer() uint64 {
@@ -3043,7 +3246,7 @@ type BanReply struct {
 
 func (x *BanReply) Reset() {
 	*x = BanReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3055,7 +3258,7 @@ func (x *BanReply) String() string {
 func (*BanReply) ProtoMessage() {}
 
 func (x *BanReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3068,7 +3271,7 @@ func (x *BanReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanReply.ProtoReflect.Descriptor instead.
 func (*BanReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *BanReply) GetCode() string {
@@ -3109,7 +3312,7 @@ type Boards struct {
 
 func (x *Boards) Reset() {
 	*x = Boards{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3121,7 +3324,7 @@ func (x *Boards) String() string {
 func (*Boards) ProtoMessage() {}
 
 func (x *Boards) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3134,7 +3337,7 @@ func (x *Boards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boards.ProtoReflect.Descriptor instead.
 func (*Boards) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
 }
 
 type BoardsReply struct {
@@ -3145,7 +3348,7 @@ type BoardsReply struct {
 
 func (x *BoardsReply) Reset() {
 	*x = BoardsReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3157,7 +3360,7 @@ func (x *BoardsReply) String() string {
 func (*BoardsReply) ProtoMessage() {}
 
 func (x *BoardsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3170,7 +3373,7 @@ func (x *BoardsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardsReply.ProtoReflect.Descriptor instead.
 func (*BoardsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
 }
 
 // Old reports the database's retention periods. Codes: OK, BUSY, UNAVAILABLE (the database is not responding).
@@ -3183,7 +3386,7 @@ type Old struct {
 
 func (x *Old) Reset() {
 	*x = Old{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3195,7 +3398,7 @@ func (x *Old) String() string {
 func (*Old) ProtoMessage() {}
 
 func (x *Old) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3208,7 +3411,7 @@ func (x *Old) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Old.ProtoReflect.Descriptor instead.
 func (*Old) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Old) GetDue() bool {
@@ -3229,7 +3432,7 @@ type OldReply struct {
 
 func (x *OldReply) Reset() {
 	*x = OldReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3241,7 +3444,7 @@ func (x *OldReply) String() string {
 func (*OldReply) ProtoMessage() {}
 
 func (x *OldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3254,7 +3457,7 @@ func (x *OldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply.ProtoReflect.Descriptor instead.
 func (*OldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *OldReply) GetKinds() []*OldReply_Kind {
@@ -3292,7 +3495,7 @@ type Announcement struct {
 
 func (x *Announcement) Reset() {
 	*x = Announcement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3304,7 +3507,7 @@ func (x *Announcement) String() string {
 func (*Announcement) ProtoMessage() {}
 
 func (x *Announcement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3317,7 +3520,7 @@ func (x *Announcement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcement.ProtoReflect.Descriptor instead.
 func (*Announcement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Announcement) GetEn() string {
@@ -3357,7 +3560,7 @@ type AnnouncementReply struct {
 
 func (x *AnnouncementReply) Reset() {
 	*x = AnnouncementReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3369,7 +3572,7 @@ func (x *AnnouncementReply) String() string {
 func (*AnnouncementReply) ProtoMessage() {}
 
 func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3382,7 +3585,7 @@ func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnnouncementReply.ProtoReflect.Descriptor instead.
 func (*AnnouncementReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *AnnouncementReply) GetId() uint64 {
@@ -3421,7 +3624,7 @@ type Nodes struct {
 
 func (x *Nodes) Reset() {
 	*x = Nodes{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3433,7 +3636,7 @@ func (x *Nodes) String() string {
 func (*Nodes) ProtoMessage() {}
 
 func (x *Nodes) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3446,7 +3649,7 @@ func (x *Nodes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes.ProtoReflect.Descriptor instead.
 func (*Nodes) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Nodes) GetDrain() string {
@@ -3603,7 +3806,7 @@ type NodesReply struct {
 
 func (x *NodesReply) Reset() {
 	*x = NodesReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3615,7 +3818,7 @@ func (x *NodesReply) String() string {
 func (*NodesReply) ProtoMessage() {}
 
 func (x *NodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3628,7 +3831,7 @@ func (x *NodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesReply.ProtoReflect.Descriptor instead.
 func (*NodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *NodesReply) GetMembers() *Members {
@@ -3785,7 +3988,7 @@ type Restoring struct {
 
 func (x *Restoring) Reset() {
 	*x = Restoring{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3797,7 +4000,7 @@ func (x *Restoring) String() string {
 func (*Restoring) ProtoMessage() {}
 
 func (x *Restoring) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3810,7 +4013,7 @@ func (x *Restoring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring.ProtoReflect.Descriptor instead.
 func (*Restoring) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Restoring) GetWaiting() uint32 {
@@ -3859,7 +4062,7 @@ type Loss struct {
 
 func (x *Loss) Reset() {
 	*x = Loss{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3871,7 +4074,7 @@ func (x *Loss) String() string {
 func (*Loss) ProtoMessage() {}
 
 func (x *Loss) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3884,7 +4087,7 @@ func (x *Loss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Loss.ProtoReflect.Descriptor instead.
 func (*Loss) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Loss) GetVoided() uint32 {
@@ -3911,7 +4114,7 @@ type Records struct {
 
 func (x *Records) Reset() {
 	*x = Records{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3923,7 +4126,7 @@ func (x *Records) String() string {
 func (*Records) ProtoMessage() {}
 
 func (x *Records) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3936,7 +4139,7 @@ func (x *Records) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records.ProtoReflect.Descriptor instead.
 func (*Records) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Records) GetRecords() []*Records_Record {
@@ -3971,7 +4174,7 @@ type ReplicasReply struct {
 
 func (x *ReplicasReply) Reset() {
 	*x = ReplicasReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3983,7 +4186,7 @@ func (x *ReplicasReply) String() string {
 func (*ReplicasReply) ProtoMessage() {}
 
 func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3996,7 +4199,7 @@ func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplicasReply.ProtoReflect.Descriptor instead.
 func (*ReplicasReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *ReplicasReply) GetServer() string {
@@ -4123,7 +4326,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4135,7 +4338,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4148,7 +4351,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Applicant) GetName() string {
@@ -4188,7 +4391,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4200,7 +4403,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4213,7 +4416,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -4275,7 +4478,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4287,7 +4490,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4300,7 +4503,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Spare) GetNode() string {
@@ -4319,7 +4522,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4331,7 +4534,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4344,7 +4547,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -4368,7 +4571,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4380,7 +4583,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4393,7 +4596,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -4426,7 +4629,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4438,7 +4641,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4451,7 +4654,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -4476,7 +4679,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4488,7 +4691,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4501,7 +4704,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -4566,7 +4769,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4578,7 +4781,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4591,7 +4794,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -4628,7 +4831,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4640,7 +4843,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4653,7 +4856,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -4706,7 +4909,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4718,7 +4921,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4731,7 +4934,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -4779,7 +4982,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4791,7 +4994,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4804,7 +5007,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -4832,7 +5035,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4844,7 +5047,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4857,7 +5060,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -4888,7 +5091,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4900,7 +5103,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4913,7 +5116,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *WhyReply) GetName() string {
@@ -5017,7 +5220,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5029,7 +5232,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5042,7 +5245,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -5063,7 +5266,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5075,7 +5278,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5088,7 +5291,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -5123,7 +5326,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5135,7 +5338,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5148,7 +5351,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -5175,7 +5378,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5187,7 +5390,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5200,7 +5403,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -5226,7 +5429,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5238,7 +5441,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5251,7 +5454,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 type CollectReply struct {
@@ -5263,7 +5466,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5275,7 +5478,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5288,7 +5491,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -5308,7 +5511,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5320,7 +5523,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5333,7 +5536,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -5364,7 +5567,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5376,7 +5579,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5389,7 +5592,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -5432,7 +5635,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5444,7 +5647,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5457,7 +5660,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -5498,7 +5701,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5510,7 +5713,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5523,7 +5726,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -5552,7 +5755,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5564,7 +5767,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5577,7 +5780,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -5612,7 +5815,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5624,7 +5827,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5637,7 +5840,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -5665,7 +5868,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5677,7 +5880,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5690,7 +5893,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -5716,7 +5919,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5728,7 +5931,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5741,7 +5944,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -5768,7 +5971,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5780,7 +5983,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5793,7 +5996,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -5861,7 +6064,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5873,7 +6076,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5886,7 +6089,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -5956,7 +6159,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5968,7 +6171,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5981,7 +6184,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -6017,7 +6220,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6029,7 +6232,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6042,7 +6245,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -6134,7 +6337,7 @@ type Stores struct {
 
 func (x *Stores) Reset() {
 	*x = Stores{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6146,7 +6349,7 @@ func (x *Stores) String() string {
 func (*Stores) ProtoMessage() {}
 
 func (x *Stores) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6159,7 +6362,7 @@ func (x *Stores) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stores.ProtoReflect.Descriptor instead.
 func (*Stores) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Stores) GetDatabase() string {
@@ -6193,7 +6396,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6205,7 +6408,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6218,7 +6421,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -6253,7 +6456,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6265,7 +6468,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6278,7 +6481,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -6369,7 +6572,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6381,7 +6584,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6394,7 +6597,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -6477,7 +6680,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6489,7 +6692,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6502,7 +6705,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{90}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -6532,7 +6735,7 @@ type Reattach_Session struct {
 
 func (x *Reattach_Session) Reset() {
 	*x = Reattach_Session{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6544,7 +6747,7 @@ func (x *Reattach_Session) String() string {
 func (*Reattach_Session) ProtoMessage() {}
 
 func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6608,7 +6811,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6620,7 +6823,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6633,7 +6836,7 @@ func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply_Kind.ProtoReflect.Descriptor instead.
 func (*OldReply_Kind) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{46, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{48, 0}
 }
 
 func (x *OldReply_Kind) GetWhat() string {
@@ -6683,7 +6886,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6695,7 +6898,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6708,7 +6911,7 @@ func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Move.ProtoReflect.Descriptor instead.
 func (*Nodes_Move) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51, 0}
 }
 
 func (x *Nodes_Move) GetShard() uint32 {
@@ -6742,7 +6945,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6754,7 +6957,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6767,7 +6970,7 @@ func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Zone.ProtoReflect.Descriptor instead.
 func (*Nodes_Zone) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{49, 1}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51, 1}
 }
 
 func (x *Nodes_Zone) GetNode() string {
@@ -6794,7 +6997,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[99]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6806,7 +7009,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[99]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6819,7 +7022,7 @@ func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring_Failure.ProtoReflect.Descriptor instead.
 func (*Restoring_Failure) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{51, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53, 0}
 }
 
 func (x *Restoring_Failure) GetMatch() uint64 {
@@ -6852,7 +7055,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[100]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6864,7 +7067,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[100]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6877,7 +7080,7 @@ func (x *Records_Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records_Record.ProtoReflect.Descriptor instead.
 func (*Records_Record) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{53, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{55, 0}
 }
 
 func (x *Records_Record) GetName() string {
@@ -6940,7 +7143,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[101]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6952,7 +7155,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[101]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6965,7 +7168,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -7128,7 +7331,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\">\n" +
 	"\fConfirmReply\x12\x12\n" +
 	"\x04same\x18\x01 \x01(\bR\x04same\x12\x1a\n" +
-	"\babstains\x18\x02 \x01(\bR\babstains\"\x8e\x02\n" +
+	"\babstains\x18\x02 \x01(\bR\babstains\"\xc6\x02\n" +
 	"\x05Yield\x12\x1a\n" +
 	"\bgateways\x18\x01 \x03(\tR\bgateways\x12\x18\n" +
 	"\amembers\x18\x02 \x01(\x04R\amembers\x127\n" +
@@ -7138,12 +7341,32 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\btroubled\x18\x05 \x01(\bR\btroubled\x12:\n" +
 	"\bdatabase\x18\x06 \x01(\v2\x1e.teahouse.link.v1.DatabasePathR\bdatabase\x12\x1d\n" +
 	"\n" +
-	"games_down\x18\a \x03(\tR\tgamesDown\"d\n" +
+	"games_down\x18\a \x03(\tR\tgamesDown\x126\n" +
+	"\bstanding\x18\b \x01(\v2\x1a.teahouse.link.v1.StandingR\bstanding\"\x90\x02\n" +
+	"\bStanding\x12\x17\n" +
+	"\acut_off\x18\x01 \x01(\bR\x06cutOff\x12\x1b\n" +
+	"\tslow_disk\x18\x02 \x01(\bR\bslowDisk\x12\x1c\n" +
+	"\tprobation\x18\x03 \x01(\bR\tprobation\x12\x1a\n" +
+	"\bunstable\x18\x04 \x01(\bR\bunstable\x12\"\n" +
+	"\fincompatible\x18\x05 \x01(\bR\fincompatible\x12!\n" +
+	"\flacks_tables\x18\x06 \x01(\rR\vlacksTables\x12!\n" +
+	"\flacks_paused\x18\a \x01(\rR\vlacksPaused\x12*\n" +
+	"\x04work\x18\b \x03(\v2\x16.teahouse.link.v1.WorkR\x04work\"\\\n" +
+	"\x04Work\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x1d\n" +
+	"\n" +
+	"failing_ms\x18\x02 \x01(\x04R\tfailingMs\x12!\n" +
+	"\fsucceeded_ms\x18\x03 \x01(\x04R\vsucceededMs\"\xc6\x01\n" +
 	"\fDatabasePath\x12\x1a\n" +
 	"\bimpaired\x18\x01 \x01(\bR\bimpaired\x12\x1d\n" +
 	"\n" +
 	"failing_ms\x18\x02 \x01(\x04R\tfailingMs\x12\x19\n" +
-	"\bwrote_ms\x18\x03 \x01(\x04R\awroteMs\"\f\n" +
+	"\bwrote_ms\x18\x03 \x01(\x04R\awroteMs\x12\x14\n" +
+	"\x05error\x18\x04 \x01(\tR\x05error\x12\x12\n" +
+	"\x04late\x18\x05 \x01(\bR\x04late\x12\x17\n" +
+	"\aslow_ms\x18\x06 \x01(\x04R\x06slowMs\x12\x1d\n" +
+	"\n" +
+	"slowest_ms\x18\a \x01(\x04R\tslowestMs\"\f\n" +
 	"\n" +
 	"YieldReply\"\xac\x01\n" +
 	"\x04Join\x12\x12\n" +
@@ -7599,7 +7822,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 102)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 104)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -7622,104 +7845,106 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*Confirm)(nil),            // 18: teahouse.link.v1.Confirm
 	(*ConfirmReply)(nil),       // 19: teahouse.link.v1.ConfirmReply
 	(*Yield)(nil),              // 20: teahouse.link.v1.Yield
-	(*DatabasePath)(nil),       // 21: teahouse.link.v1.DatabasePath
-	(*YieldReply)(nil),         // 22: teahouse.link.v1.YieldReply
-	(*Join)(nil),               // 23: teahouse.link.v1.Join
-	(*JoinReply)(nil),          // 24: teahouse.link.v1.JoinReply
-	(*Distrust)(nil),           // 25: teahouse.link.v1.Distrust
-	(*DistrustReply)(nil),      // 26: teahouse.link.v1.DistrustReply
-	(*Level)(nil),              // 27: teahouse.link.v1.Level
-	(*LevelReply)(nil),         // 28: teahouse.link.v1.LevelReply
-	(*Queues)(nil),             // 29: teahouse.link.v1.Queues
-	(*QueuesReply)(nil),        // 30: teahouse.link.v1.QueuesReply
-	(*Unled)(nil),              // 31: teahouse.link.v1.Unled
-	(*Present)(nil),            // 32: teahouse.link.v1.Present
-	(*Holder)(nil),             // 33: teahouse.link.v1.Holder
-	(*PresentReply)(nil),       // 34: teahouse.link.v1.PresentReply
-	(*Align)(nil),              // 35: teahouse.link.v1.Align
-	(*AlignReply)(nil),         // 36: teahouse.link.v1.AlignReply
-	(*Revoked)(nil),            // 37: teahouse.link.v1.Revoked
-	(*RevokedReply)(nil),       // 38: teahouse.link.v1.RevokedReply
-	(*Revocation)(nil),         // 39: teahouse.link.v1.Revocation
-	(*Renew)(nil),              // 40: teahouse.link.v1.Renew
-	(*RenewReply)(nil),         // 41: teahouse.link.v1.RenewReply
-	(*Enter)(nil),              // 42: teahouse.link.v1.Enter
-	(*Leave)(nil),              // 43: teahouse.link.v1.Leave
-	(*Rename)(nil),             // 44: teahouse.link.v1.Rename
-	(*Ban)(nil),                // 45: teahouse.link.v1.Ban
-	(*BanReply)(nil),           // 46: teahouse.link.v1.BanReply
-	(*Boards)(nil),             // 47: teahouse.link.v1.Boards
-	(*BoardsReply)(nil),        // 48: teahouse.link.v1.BoardsReply
-	(*Old)(nil),                // 49: teahouse.link.v1.Old
-	(*OldReply)(nil),           // 50: teahouse.link.v1.OldReply
-	(*Announcement)(nil),       // 51: teahouse.link.v1.Announcement
-	(*AnnouncementReply)(nil),  // 52: teahouse.link.v1.AnnouncementReply
-	(*Nodes)(nil),              // 53: teahouse.link.v1.Nodes
-	(*NodesReply)(nil),         // 54: teahouse.link.v1.NodesReply
-	(*Restoring)(nil),          // 55: teahouse.link.v1.Restoring
-	(*Loss)(nil),               // 56: teahouse.link.v1.Loss
-	(*Records)(nil),            // 57: teahouse.link.v1.Records
-	(*ReplicasReply)(nil),      // 58: teahouse.link.v1.ReplicasReply
-	(*Applicant)(nil),          // 59: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 60: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 61: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 62: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 63: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 64: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 65: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 66: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 67: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 68: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 69: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 70: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 71: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 72: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 73: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 74: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 75: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 76: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 77: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 78: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 79: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 80: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 81: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 82: teahouse.link.v1.Told
-	(*Tell)(nil),               // 83: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 84: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 85: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 86: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 87: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 88: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 89: teahouse.link.v1.LiveReply
-	(*Stores)(nil),             // 90: teahouse.link.v1.Stores
-	(*LiveGateway)(nil),        // 91: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 92: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 93: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 94: teahouse.link.v1.LiveSeat
-	(*Reattach_Session)(nil),   // 95: teahouse.link.v1.Reattach.Session
-	nil,                        // 96: teahouse.link.v1.LevelReply.GatewaysEntry
-	(*OldReply_Kind)(nil),      // 97: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 98: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 99: teahouse.link.v1.Nodes.Zone
-	nil,                        // 100: teahouse.link.v1.NodesReply.ProbationEntry
-	nil,                        // 101: teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	nil,                        // 102: teahouse.link.v1.NodesReply.ImpairmentsEntry
-	(*Restoring_Failure)(nil),  // 103: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 104: teahouse.link.v1.Records.Record
-	(*ObjectReply_Listed)(nil), // 105: teahouse.link.v1.ObjectReply.Listed
-	(*wirepb.RoundResult)(nil), // 106: teahouse.v1.RoundResult
-	(*GatewayLoad)(nil),        // 107: teahouse.link.v1.GatewayLoad
-	(*Versions)(nil),           // 108: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 109: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 110: teahouse.link.v1.Members
-	(*Traffic)(nil),            // 111: teahouse.link.v1.Traffic
-	(*wirepb.Progress)(nil),    // 112: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 113: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 114: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 115: teahouse.v1.Removed
+	(*Standing)(nil),           // 21: teahouse.link.v1.Standing
+	(*Work)(nil),               // 22: teahouse.link.v1.Work
+	(*DatabasePath)(nil),       // 23: teahouse.link.v1.DatabasePath
+	(*YieldReply)(nil),         // 24: teahouse.link.v1.YieldReply
+	(*Join)(nil),               // 25: teahouse.link.v1.Join
+	(*JoinReply)(nil),          // 26: teahouse.link.v1.JoinReply
+	(*Distrust)(nil),           // 27: teahouse.link.v1.Distrust
+	(*DistrustReply)(nil),      // 28: teahouse.link.v1.DistrustReply
+	(*Level)(nil),              // 29: teahouse.link.v1.Level
+	(*LevelReply)(nil),         // 30: teahouse.link.v1.LevelReply
+	(*Queues)(nil),             // 31: teahouse.link.v1.Queues
+	(*QueuesReply)(nil),        // 32: teahouse.link.v1.QueuesReply
+	(*Unled)(nil),              // 33: teahouse.link.v1.Unled
+	(*Present)(nil),            // 34: teahouse.link.v1.Present
+	(*Holder)(nil),             // 35: teahouse.link.v1.Holder
+	(*PresentReply)(nil),       // 36: teahouse.link.v1.PresentReply
+	(*Align)(nil),              // 37: teahouse.link.v1.Align
+	(*AlignReply)(nil),         // 38: teahouse.link.v1.AlignReply
+	(*Revoked)(nil),            // 39: teahouse.link.v1.Revoked
+	(*RevokedReply)(nil),       // 40: teahouse.link.v1.RevokedReply
+	(*Revocation)(nil),         // 41: teahouse.link.v1.Revocation
+	(*Renew)(nil),              // 42: teahouse.link.v1.Renew
+	(*RenewReply)(nil),         // 43: teahouse.link.v1.RenewReply
+	(*Enter)(nil),              // 44: teahouse.link.v1.Enter
+	(*Leave)(nil),              // 45: teahouse.link.v1.Leave
+	(*Rename)(nil),             // 46: teahouse.link.v1.Rename
+	(*Ban)(nil),                // 47: teahouse.link.v1.Ban
+	(*BanReply)(nil),           // 48: teahouse.link.v1.BanReply
+	(*Boards)(nil),             // 49: teahouse.link.v1.Boards
+	(*BoardsReply)(nil),        // 50: teahouse.link.v1.BoardsReply
+	(*Old)(nil),                // 51: teahouse.link.v1.Old
+	(*OldReply)(nil),           // 52: teahouse.link.v1.OldReply
+	(*Announcement)(nil),       // 53: teahouse.link.v1.Announcement
+	(*AnnouncementReply)(nil),  // 54: teahouse.link.v1.AnnouncementReply
+	(*Nodes)(nil),              // 55: teahouse.link.v1.Nodes
+	(*NodesReply)(nil),         // 56: teahouse.link.v1.NodesReply
+	(*Restoring)(nil),          // 57: teahouse.link.v1.Restoring
+	(*Loss)(nil),               // 58: teahouse.link.v1.Loss
+	(*Records)(nil),            // 59: teahouse.link.v1.Records
+	(*ReplicasReply)(nil),      // 60: teahouse.link.v1.ReplicasReply
+	(*Applicant)(nil),          // 61: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 62: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 63: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 64: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 65: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 66: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 67: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 68: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 69: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 70: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 71: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 72: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 73: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 74: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 75: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 76: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 77: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 78: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 79: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 80: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 81: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 82: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 83: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 84: teahouse.link.v1.Told
+	(*Tell)(nil),               // 85: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 86: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 87: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 88: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 89: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 90: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 91: teahouse.link.v1.LiveReply
+	(*Stores)(nil),             // 92: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 93: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 94: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 95: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 96: teahouse.link.v1.LiveSeat
+	(*Reattach_Session)(nil),   // 97: teahouse.link.v1.Reattach.Session
+	nil,                        // 98: teahouse.link.v1.LevelReply.GatewaysEntry
+	(*OldReply_Kind)(nil),      // 99: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 100: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 101: teahouse.link.v1.Nodes.Zone
+	nil,                        // 102: teahouse.link.v1.NodesReply.ProbationEntry
+	nil,                        // 103: teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	nil,                        // 104: teahouse.link.v1.NodesReply.ImpairmentsEntry
+	(*Restoring_Failure)(nil),  // 105: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 106: teahouse.link.v1.Records.Record
+	(*ObjectReply_Listed)(nil), // 107: teahouse.link.v1.ObjectReply.Listed
+	(*wirepb.RoundResult)(nil), // 108: teahouse.v1.RoundResult
+	(*GatewayLoad)(nil),        // 109: teahouse.link.v1.GatewayLoad
+	(*Versions)(nil),           // 110: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 111: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 112: teahouse.link.v1.Members
+	(*Traffic)(nil),            // 113: teahouse.link.v1.Traffic
+	(*wirepb.Progress)(nil),    // 114: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 115: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 116: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 117: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
-	95,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
+	97,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
 	12,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
 	11,  // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
 	10,  // 3: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
@@ -7728,56 +7953,58 @@ var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
 	15,  // 7: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
 	16,  // 8: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
-	106, // 9: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
-	107, // 10: teahouse.link.v1.Yield.reports:type_name -> teahouse.link.v1.GatewayLoad
-	21,  // 11: teahouse.link.v1.Yield.database:type_name -> teahouse.link.v1.DatabasePath
-	108, // 12: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	109, // 13: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	110, // 14: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	96,  // 15: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
-	33,  // 16: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	33,  // 17: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	39,  // 18: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,   // 19: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	97,  // 20: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	98,  // 21: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	99,  // 22: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	110, // 23: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	60,  // 24: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	59,  // 25: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	90,  // 26: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	55,  // 27: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
-	56,  // 28: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	100, // 29: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	111, // 30: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
-	101, // 31: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	102, // 32: teahouse.link.v1.NodesReply.impairments:type_name -> teahouse.link.v1.NodesReply.ImpairmentsEntry
-	103, // 33: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	104, // 34: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	65,  // 35: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	112, // 36: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	113, // 37: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	114, // 38: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	78,  // 39: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	80,  // 40: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 41: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	82,  // 42: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	115, // 43: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	80,  // 44: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 45: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 46: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	105, // 47: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	92,  // 48: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	93,  // 49: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	54,  // 50: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	91,  // 51: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	90,  // 52: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	94,  // 53: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	54,  // [54:54] is the sub-list for method output_type
-	54,  // [54:54] is the sub-list for method input_type
-	54,  // [54:54] is the sub-list for extension type_name
-	54,  // [54:54] is the sub-list for extension extendee
-	0,   // [0:54] is the sub-list for field type_name
+	108, // 9: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
+	109, // 10: teahouse.link.v1.Yield.reports:type_name -> teahouse.link.v1.GatewayLoad
+	23,  // 11: teahouse.link.v1.Yield.database:type_name -> teahouse.link.v1.DatabasePath
+	21,  // 12: teahouse.link.v1.Yield.standing:type_name -> teahouse.link.v1.Standing
+	22,  // 13: teahouse.link.v1.Standing.work:type_name -> teahouse.link.v1.Work
+	110, // 14: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	111, // 15: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	112, // 16: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	98,  // 17: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
+	35,  // 18: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	35,  // 19: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	41,  // 20: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 21: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	99,  // 22: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	100, // 23: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	101, // 24: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	112, // 25: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	62,  // 26: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	61,  // 27: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	92,  // 28: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	57,  // 29: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	58,  // 30: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	102, // 31: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	113, // 32: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
+	103, // 33: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	104, // 34: teahouse.link.v1.NodesReply.impairments:type_name -> teahouse.link.v1.NodesReply.ImpairmentsEntry
+	105, // 35: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	106, // 36: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	67,  // 37: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	114, // 38: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	115, // 39: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	116, // 40: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	80,  // 41: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	82,  // 42: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 43: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	84,  // 44: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	117, // 45: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	82,  // 46: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 47: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 48: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	107, // 49: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	94,  // 50: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	95,  // 51: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	56,  // 52: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	93,  // 53: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	92,  // 54: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	96,  // 55: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	56,  // [56:56] is the sub-list for method output_type
+	56,  // [56:56] is the sub-list for method input_type
+	56,  // [56:56] is the sub-list for extension type_name
+	56,  // [56:56] is the sub-list for extension extendee
+	0,   // [0:56] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -7790,16 +8017,16 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	file_pkg_link_linkpb_load_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[7].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[49].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[62].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[87].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[51].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[64].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[89].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   102,
+			NumMessages:   104,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -289,6 +289,7 @@ type ProcessReport struct {
 	NowUnixMs        int64                  `protobuf:"varint,2,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`
 	UptimeMs         uint64                 `protobuf:"varint,3,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
 	Conditions       []*Condition           `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
+	Pauses           uint32                 `protobuf:"varint,13,opt,name=pauses,proto3" json:"pauses,omitempty"` // how often it was paused in the last minute
 	Release          string                 `protobuf:"bytes,5,opt,name=release,proto3" json:"release,omitempty"`
 	MaxLevel         uint32                 `protobuf:"varint,6,opt,name=max_level,json=maxLevel,proto3" json:"max_level,omitempty"`
 	Settings         map[string]string      `protobuf:"bytes,7,rep,name=settings,proto3" json:"settings,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // those that all processes of its role must share, by flag; a digest replaces a value that may be secret
@@ -358,6 +359,13 @@ func (x *ProcessReport) GetConditions() []*Condition {
 		return x.Conditions
 	}
 	return nil
+}
+
+func (x *ProcessReport) GetPauses() uint32 {
+	if x != nil {
+		return x.Pauses
+	}
+	return 0
 }
 
 func (x *ProcessReport) GetRelease() string {
@@ -578,14 +586,15 @@ const file_pkg_link_linkpb_health_proto_rawDesc = "" +
 	"\x06age_ms\x18\x03 \x01(\x04R\x05ageMs\x12\x16\n" +
 	"\x06linked\x18\x04 \x01(\bR\x06linked\x12\x18\n" +
 	"\aclients\x18\x05 \x01(\rR\aclients\x12\x18\n" +
-	"\adrained\x18\x06 \x01(\bR\adrained\"\xa8\x04\n" +
+	"\adrained\x18\x06 \x01(\bR\adrained\"\xc0\x04\n" +
 	"\rProcessReport\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x06R\x03run\x12\x1e\n" +
 	"\vnow_unix_ms\x18\x02 \x01(\x03R\tnowUnixMs\x12\x1b\n" +
 	"\tuptime_ms\x18\x03 \x01(\x04R\buptimeMs\x12;\n" +
 	"\n" +
 	"conditions\x18\x04 \x03(\v2\x1b.teahouse.link.v1.ConditionR\n" +
-	"conditions\x12\x18\n" +
+	"conditions\x12\x16\n" +
+	"\x06pauses\x18\r \x01(\rR\x06pauses\x12\x18\n" +
 	"\arelease\x18\x05 \x01(\tR\arelease\x12\x1b\n" +
 	"\tmax_level\x18\x06 \x01(\rR\bmaxLevel\x12I\n" +
 	"\bsettings\x18\a \x03(\v2-.teahouse.link.v1.ProcessReport.SettingsEntryR\bsettings\x12\x1d\n" +

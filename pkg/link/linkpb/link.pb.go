@@ -707,6 +707,7 @@ type Announce struct {
 	Term          uint64                 `protobuf:"varint,2,opt,name=term,proto3" json:"term,omitempty"`
 	Withdrawn     bool                   `protobuf:"varint,3,opt,name=withdrawn,proto3" json:"withdrawn,omitempty"`
 	Moving        bool                   `protobuf:"varint,4,opt,name=moving,proto3" json:"moving,omitempty"` // the sender still leads; sent only to gateways
+	Reason        string                 `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`  // with moving: why, as in node/internal/leadership. Release 0.8.0 and earlier send none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -767,6 +768,13 @@ func (x *Announce) GetMoving() bool {
 		return x.Moving
 	}
 	return false
+}
+
+func (x *Announce) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
 }
 
 // Members is the member list in the coordinator's log, with its number.
@@ -1405,12 +1413,13 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\x06number\x18\x05 \x01(\x04R\x06number\x12\x18\n" +
 	"\apayload\x18\x06 \x01(\fR\apayload\x12\x15\n" +
 	"\x06age_ms\x18\b \x01(\x04R\x05ageMs\x12#\n" +
-	"\rsuperseded_by\x18\a \x01(\x04R\fsupersededBy\"j\n" +
+	"\rsuperseded_by\x18\a \x01(\x04R\fsupersededBy\"\x82\x01\n" +
 	"\bAnnounce\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x12\n" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12\x1c\n" +
 	"\twithdrawn\x18\x03 \x01(\bR\twithdrawn\x12\x16\n" +
-	"\x06moving\x18\x04 \x01(\bR\x06moving\"\xa5\x03\n" +
+	"\x06moving\x18\x04 \x01(\bR\x06moving\x12\x16\n" +
+	"\x06reason\x18\x05 \x01(\tR\x06reason\"\xa5\x03\n" +
 	"\aMembers\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x122\n" +
 	"\amembers\x18\x02 \x03(\v2\x18.teahouse.link.v1.MemberR\amembers\x12\x16\n" +

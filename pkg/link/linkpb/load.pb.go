@@ -36,7 +36,7 @@ type Load struct {
 	// Release 0.7.0 and earlier send none of the following.
 	Entry         map[string]string `protobuf:"bytes,8,rep,name=entry,proto3" json:"entry,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // the metadata of its registry entry, which so reaches the other gateways without the registry
 	Unlinked      []string          `protobuf:"bytes,9,rep,name=unlinked,proto3" json:"unlinked,omitempty"`                                                                     // the members to which it has no link
-	Unsteady      []string          `protobuf:"bytes,10,rep,name=unsteady,proto3" json:"unsteady,omitempty"`                                                                    // the members to which its link keeps breaking
+	Unsteady      []string          `protobuf:"bytes,10,rep,name=unsteady,proto3" json:"unsteady,omitempty"`                                                                    // the members to which its link keeps breaking; all of them if no single link is to blame
 	TokenKeys     [][]byte          `protobuf:"bytes,11,rep,name=token_keys,json=tokenKeys,proto3" json:"token_keys,omitempty"`                                                 // the Ed25519 public keys whose session tokens it accepts
 	WrongKey      bool              `protobuf:"varint,12,opt,name=wrong_key,json=wrongKey,proto3" json:"wrong_key,omitempty"`                                                   // it lacks the nodes' signing key, and another gateway has it
 	Logins        uint64            `protobuf:"varint,13,opt,name=logins,proto3" json:"logins,omitempty"`                                                                       // the logins and resumes that this process has admitted
@@ -193,14 +193,15 @@ func (x *Load) GetHealth() *ProcessReport {
 // drained gateway.
 type LoadReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Drained       bool                   `protobuf:"varint,1,opt,name=drained,proto3" json:"drained,omitempty"`                        // the node's member list marks the calling gateway as drained
-	Room          uint32                 `protobuf:"varint,2,opt,name=room,proto3" json:"room,omitempty"`                              // the caller's share of the free connections at the gateways in service; 0 = none takes new clients
-	Waiting       uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"`                        // calls that wait for admission at the gateways in service
-	Others        []*GatewayLoad         `protobuf:"bytes,4,rep,name=others,proto3" json:"others,omitempty"`                           // the other gateways with a recent report
-	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                        // others may lack a gateway that accepts signing_key: one has crashed, or may still be starting
-	SigningKey    []byte                 `protobuf:"bytes,6,opt,name=signing_key,json=signingKey,proto3" json:"signing_key,omitempty"` // the public half of the key with which the node signs session tokens
-	Impaired      bool                   `protobuf:"varint,7,opt,name=impaired,proto3" json:"impaired,omitempty"`                      // another node should serve the players whose home this one is
-	NowUnixMs     int64                  `protobuf:"varint,8,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"` // the node's clock
+	Drained       bool                   `protobuf:"varint,1,opt,name=drained,proto3" json:"drained,omitempty"`                            // the node's member list marks the calling gateway as drained
+	Room          uint32                 `protobuf:"varint,2,opt,name=room,proto3" json:"room,omitempty"`                                  // the caller's share of the free connections at the gateways in service; 0 = none takes new clients
+	Waiting       uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"`                            // calls that wait for admission at the gateways in service
+	Others        []*GatewayLoad         `protobuf:"bytes,4,rep,name=others,proto3" json:"others,omitempty"`                               // the other gateways with a recent report
+	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                            // others may lack a gateway that accepts signing_key: one has crashed, or may still be starting
+	SigningKey    []byte                 `protobuf:"bytes,6,opt,name=signing_key,json=signingKey,proto3" json:"signing_key,omitempty"`     // the public half of the key with which the node signs session tokens
+	Impaired      bool                   `protobuf:"varint,7,opt,name=impaired,proto3" json:"impaired,omitempty"`                          // another node should serve the players whose home this one is
+	NowUnixMs     int64                  `protobuf:"varint,8,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`     // the node's clock
+	RecoveredMs   uint64                 `protobuf:"varint,9,opt,name=recovered_ms,json=recoveredMs,proto3" json:"recovered_ms,omitempty"` // with impaired: for how long the node has worked again, so that it is only suspect; 0 = it has failed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -287,6 +288,13 @@ func (x *LoadReply) GetImpaired() bool {
 func (x *LoadReply) GetNowUnixMs() int64 {
 	if x != nil {
 		return x.NowUnixMs
+	}
+	return 0
+}
+
+func (x *LoadReply) GetRecoveredMs() uint64 {
+	if x != nil {
+		return x.RecoveredMs
 	}
 	return 0
 }
@@ -515,11 +523,12 @@ func (x *NodeLatency) GetOutlier() bool {
 }
 
 type GatewayLoad struct {
-	state   protoimpl.MessageState `protogen:"open.v1"`
-	Gateway string                 `protobuf:"bytes,1,opt,name=gateway,proto3" json:"gateway,omitempty"`
-	Load    *Load                  `protobuf:"bytes,2,opt,name=load,proto3" json:"load,omitempty"` // without its nodes; absent = no recent report
-	Drained bool                   `protobuf:"varint,3,opt,name=drained,proto3" json:"drained,omitempty"`
-	Forced  bool                   `protobuf:"varint,4,opt,name=forced,proto3" json:"forced,omitempty"`
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Gateway    string                 `protobuf:"bytes,1,opt,name=gateway,proto3" json:"gateway,omitempty"`
+	Load       *Load                  `protobuf:"bytes,2,opt,name=load,proto3" json:"load,omitempty"` // without its nodes; absent = no recent report
+	Drained    bool                   `protobuf:"varint,3,opt,name=drained,proto3" json:"drained,omitempty"`
+	Forced     bool                   `protobuf:"varint,4,opt,name=forced,proto3" json:"forced,omitempty"`
+	SentUnixMs int64                  `protobuf:"varint,8,opt,name=sent_unix_ms,json=sentUnixMs,proto3" json:"sent_unix_ms,omitempty"` // in a Yield: when the gateway sent load, by its own clock; 0 = unknown
 	// Only for operators:
 	Lost          bool     `protobuf:"varint,5,opt,name=lost,proto3" json:"lost,omitempty"`                                  // it has not shut down gracefully, and the node no longer hears it
 	LastClients   uint32   `protobuf:"varint,6,opt,name=last_clients,json=lastClients,proto3" json:"last_clients,omitempty"` // without load: the clients in its last report
@@ -584,6 +593,13 @@ func (x *GatewayLoad) GetForced() bool {
 		return x.Forced
 	}
 	return false
+}
+
+func (x *GatewayLoad) GetSentUnixMs() int64 {
+	if x != nil {
+		return x.SentUnixMs
+	}
+	return 0
 }
 
 func (x *GatewayLoad) GetLost() bool {
@@ -756,7 +772,7 @@ const file_pkg_link_linkpb_load_proto_rawDesc = "" +
 	"\n" +
 	"EntryEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x81\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xa4\x02\n" +
 	"\tLoadReply\x12\x18\n" +
 	"\adrained\x18\x01 \x01(\bR\adrained\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\rR\x04room\x12\x18\n" +
@@ -766,7 +782,8 @@ const file_pkg_link_linkpb_load_proto_rawDesc = "" +
 	"\vsigning_key\x18\x06 \x01(\fR\n" +
 	"signingKey\x12\x1a\n" +
 	"\bimpaired\x18\a \x01(\bR\bimpaired\x12\x1e\n" +
-	"\vnow_unix_ms\x18\b \x01(\x03R\tnowUnixMs\"\x85\x01\n" +
+	"\vnow_unix_ms\x18\b \x01(\x03R\tnowUnixMs\x12!\n" +
+	"\frecovered_ms\x18\t \x01(\x04R\vrecoveredMs\"\x85\x01\n" +
 	"\tNodeCalls\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12\x18\n" +
 	"\abuckets\x18\x02 \x03(\x04R\abuckets\x12\x15\n" +
@@ -783,12 +800,14 @@ const file_pkg_link_linkpb_load_proto_rawDesc = "" +
 	"\x06p99_us\x18\x04 \x01(\x04R\x05p99Us\x12\x16\n" +
 	"\x06errors\x18\x05 \x01(\x04R\x06errors\x12\x1b\n" +
 	"\tin_flight\x18\x06 \x01(\rR\binFlight\x12\x18\n" +
-	"\aoutlier\x18\a \x01(\bR\aoutlier\"\xd8\x01\n" +
+	"\aoutlier\x18\a \x01(\bR\aoutlier\"\xfa\x01\n" +
 	"\vGatewayLoad\x12\x18\n" +
 	"\agateway\x18\x01 \x01(\tR\agateway\x12*\n" +
 	"\x04load\x18\x02 \x01(\v2\x16.teahouse.link.v1.LoadR\x04load\x12\x18\n" +
 	"\adrained\x18\x03 \x01(\bR\adrained\x12\x16\n" +
-	"\x06forced\x18\x04 \x01(\bR\x06forced\x12\x12\n" +
+	"\x06forced\x18\x04 \x01(\bR\x06forced\x12 \n" +
+	"\fsent_unix_ms\x18\b \x01(\x03R\n" +
+	"sentUnixMs\x12\x12\n" +
 	"\x04lost\x18\x05 \x01(\bR\x04lost\x12!\n" +
 	"\flast_clients\x18\x06 \x01(\rR\vlastClients\x12\x1a\n" +
 	"\bproblems\x18\a \x03(\tR\bproblems\"k\n" +
