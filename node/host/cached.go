@@ -17,12 +17,13 @@ import (
 // cached is the database with an in-memory cache of profiles and names. Writes that affect them must go through it.
 type cached struct {
 	*gormstore.Store
-	known *cache.Cache
+	known  *cache.Cache
+	record func(game.HandResult, error) // is told of each attempt to settle a hand
 }
 
 func newCached(n *node) (*cached, error) {
 	known, err := cache.New(cache.Config{Source: n.store, Tell: n.invalidatePlayers})
-	return &cached{n.store, known}, err
+	return &cached{n.store, known, n.recordSettlement}, err
 }
 
 // invalidatePlayers invalidates players in the other nodes' caches. A node that misses this catches up after cache.Config.Lifetime.
@@ -77,6 +78,7 @@ func (c *cached) Names(ctx context.Context, players []game.PlayerID) (map[game.P
 
 func (c *cached) Settle(ctx context.Context, r game.HandResult) error {
 	err := c.Store.Settle(ctx, r)
+	c.record(r, err)
 	if !r.Practice { // also after an error: the write may have succeeded
 		c.known.Changed(r.Players...)
 	}

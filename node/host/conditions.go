@@ -26,12 +26,18 @@ const slowCalls = 100 * time.Millisecond
 func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	s := n.figures()
 	n.member.Observe(c)
+	if n.transport.Pauses().Within(2*time.Second) > 0 { // the latest syncs may include that pause
+		disk.seen = s.Raft.Synced
+	}
 	disk.observe(c, s.Raft.Synced)
 	observeStatus(c, s)
 	c.AddDatabasePath(n.dbPath.State())
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
-	down := n.scripts.down()
+	down := n.gamesDown()
 	c.When(len(down) > 0, health.GameUnavailable, "cannot start a worker of %s", strings.Join(down, ", "))
+	for _, work := range n.scriptCalls.State() {
+		c.When(work.FailingMs != 0, health.GameUnavailable, "its workers hang or crash on %s", work.Kind)
+	}
 	if n.member.ServesCoordinator() {
 		missing := n.missingGames()
 		c.When(len(missing) > 0, health.GameUnavailable, "lacks %s, which a queue offers", strings.Join(missing, ", "))
@@ -57,8 +63,13 @@ func observeStatus(c *health.Conditions, s Status) {
 		observeReplica(c, g)
 	}
 	for _, node := range s.Health.Nodes {
-		if node.Probation != "" {
-			c.Add(health.NodeOnProbation, node.Node, "is on probation (%s), and gets no replicas or leadership", node.Probation)
+		const text = "is on probation (%s), and gets no replicas or leadership"
+		switch node.Probation {
+		case "":
+		case "flapping":
+			c.Add(health.NodeOnProbation, node.Node, text+": it has kept crashing or losing contact", node.Probation)
+		default:
+			c.Add(health.NodeOnProbation, node.Node, text, node.Probation)
 		}
 	}
 	for _, g := range s.Health.Groups {

@@ -22,7 +22,9 @@ import (
 	"teahouse/node/retention"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/gormstore"
+	"teahouse/pkg/peer"
 	"teahouse/pkg/redisstore"
 	"teahouse/pkg/status"
 	"teahouse/pkg/tracing"
@@ -136,6 +138,8 @@ type Config struct {
 
 	// GiveUpAfter is how long a node must be unreachable before it is evicted; default 10 min. Its replicas are rebuilt elsewhere first.
 	GiveUpAfter time.Duration
+	// TimeoutMultiplier lengthens the timeouts of links and of Raft, for slow hosts; default 1.
+	TimeoutMultiplier peer.Multiplier
 
 	// Disable names the features that are switched off: chat, friends, clips, daily, ladder, buckets, room-list, mahjong, gomoku.
 	// Their stored data stays.
@@ -171,6 +175,7 @@ type Machine struct {
 	Logs    vfs.FS // the file system that holds the Raft logs
 
 	Database func(driver.Connector) driver.Connector // see gormstore.Config.Driver
+	Worker   script.Worker                           // stands for the worker processes of one more scripted game
 }
 
 // Check validates the values of the settings. It reads no files, and accepts that required settings are missing.

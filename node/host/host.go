@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"teahouse/node/archive"
 	"teahouse/node/backend"
@@ -33,6 +34,7 @@ import (
 	"teahouse/node/internal/watermark"
 	"teahouse/node/internal/wordlist"
 	"teahouse/node/internal/workers"
+	"teahouse/node/internal/workwatch"
 	"teahouse/node/login"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
@@ -134,6 +136,9 @@ type node struct {
 	space     *diskspace.Monitor
 	watermark *watermark.Watermark
 	dbPath    *dbpath.Monitor
+
+	settlements, scriptCalls workwatch.Watch
+
 	monitor   *health.Monitor
 	carryover []*coordpb.Command // commands that a restored cluster applies at its bootstrap; set by loadCarryover
 }
@@ -271,7 +276,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return err
 	}
 	closers = append(closers, n.store.Close)
-	n.dbPath = dbpath.New(n.store.Probe, n.log)
+	n.dbPath = n.newDatabasePath()
 	if !n.store.Shared() && !address.Loopback(links.address) {
 		return errors.New("host: DB_NOT_SHARED: SQLite serves one machine, but this node advertises an address beyond it; use --db mysql:…")
 	}
@@ -336,7 +341,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return err
 	}
 	proven, err := peer.New(peer.Config{
-		Credentials: creds, Insecure: cfg.InsecurePeers, Server: string(n.server), Boot: disk.Boots(),
+		Credentials: creds, Insecure: cfg.InsecurePeers, Server: string(n.server), Boot: disk.Boots(), TimeoutMultiplier: cfg.TimeoutMultiplier,
 		Admit: n.member.AdmitPeer, Outdated: n.member.IsOutdated, Connect: cfg.Machine.Connect, Logger: cfg.Logger,
 	})
 	if err != nil {
@@ -349,6 +354,8 @@ func run(ctx context.Context, settings *Config) (err error) {
 	closers = append(closers, func() error { n.peers.Close(); return nil })
 	n.raft, err = raftgroup.Open(raftgroup.Config{
 		Disk: disk, Peers: transport.Addressed{Transport: proven, Port: n.port, Resolve: n.member.Resolve},
+		Timings:         raftTimings(proven),
+		Slack:           proven.Pauses().Slack,
 		Rewound:         n.member.Rewound,
 		LargeEntries:    true, // one scripted move can replace the state and every view
 		TrailingEntries: cfg.KeepLog, CommitInterval: cfg.Commit.interval(), Levels: cfg.levels(), Logger: cfg.Logger,
@@ -377,4 +384,13 @@ func (n *node) listen(ctx context.Context) (links listener, err error) {
 		return links, errors.Join(fmt.Errorf("host: %s: %w", n.cfg.LinkListen, err), n.page.Close())
 	}
 	return links, nil
+}
+
+// raftTimings applies --timeout-multiplier.
+func raftTimings(own *peer.Transport) raftgroup.Timings {
+	t := raftgroup.DefaultTimings()
+	for _, timeout := range []*time.Duration{&t.Heartbeat, &t.Election, &t.Lease, &t.Stall, &t.Survey, &t.Stagger} {
+		*timeout = own.Stretch(*timeout)
+	}
+	return t
 }

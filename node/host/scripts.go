@@ -149,6 +149,9 @@ func (n *node) startScripts(ctx context.Context) error {
 	if err := n.cfg.Scripts.each(n.log, func(pool scriptpool.Config) error { return n.startScript(ctx, pool) }); err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
+	if w := n.cfg.Machine.Worker; w != nil {
+		return n.addScript(watchedWorker{w, &n.scriptCalls})
+	}
 	return nil
 }
 
@@ -158,7 +161,11 @@ func (n *node) startScript(ctx context.Context, cfg scriptpool.Config) error {
 		return err
 	}
 	n.scripts = append(n.scripts, pool)
-	g, err := script.New(pool)
+	return n.addScript(watchedPool{pool, &n.scriptCalls})
+}
+
+func (n *node) addScript(w script.Worker) error {
+	g, err := script.New(w)
 	if err != nil {
 		return err
 	}

@@ -39,7 +39,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		Linked:  func() []string { return n.in.Gateways() }, // the ingress is made later
 
 		SigningKey: n.signingKey, Logger: n.log,
-		Impaired: func() bool { return n.dbPath.State().Impaired || !n.member.InContact() || len(n.scripts.down()) > 0 },
+		Fault: n.homeFault,
 	})
 	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // kept without chat: blocks also stop friend requests
 	messages[wirepb.MethodMatchTalk] = n.matches.Talk
@@ -107,6 +107,8 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "carryover", Run: n.saveCarryover},
 		{Name: "watermark", Run: n.watermark.Run, Status: func(s *Status) { s.DatabaseBehind = n.watermark.Behind() }},
 		{Name: "database path", Run: n.dbPath.Run},
+		{Name: "settlement watch", Run: n.settlements.Run},
+		{Name: "script watch", Run: n.scriptCalls.Run},
 		{Name: "retention", Run: n.old.Run, Status: func(s *Status) { s.Retention = n.old.Stats() }},
 		{
 			Name: "the object store", Off: n.objects == nil, Methods: service.Methods{link.MethodObject: service.Typed(n.object)},

@@ -29,7 +29,7 @@ func (c Config) shared() map[string]string {
 	archive, _, _ := strings.Cut(c.Archive, "?") // quotas and endpoints may differ
 	settings := make(map[string]string)
 	for flag, value := range map[string]any{
-		"time-zone": cmp.Or(c.TimeZone, "UTC"), "archive": archive, "redis": digest(c.Redis),
+		"time-zone": cmp.Or(c.TimeZone, "UTC"), "archive": archive, "redis": digest(c.Redis), "timeout-multiplier": c.TimeoutMultiplier,
 		"disable":     strings.Join(slices.Compact(slices.Sorted(slices.Values(c.Disable))), ","),
 		"custom RPCs": strings.Join(slices.Sorted(maps.Keys(c.RPCs)), ","),
 

@@ -69,6 +69,8 @@ type Status struct {
 
 	Transfers coordinator.TransferStats `json:"transfers"`
 
+	LeadershipTransfers map[string]uint64 `json:"leadership_transfers" metric:"label=reason" help:"Leaderships that this node has transferred, by reason. Elections do not count, and the transfers of a shutdown usually show only in the log."`
+
 	Health    membership.Stats `json:"health"`
 	Queues    Queues           `json:"queues"`
 	Backend   backend.Stats    `json:"backend"`
@@ -269,6 +271,7 @@ func (n *node) figures() Status {
 		s.Groups = 1 + len(view.Shards)
 	}
 	s.Registry, s.Health = n.proposals(), n.member.Stats()
+	s.LeadershipTransfers = n.member.LeadershipTransfers()
 	s.Port, s.Insecure, s.CertificateUntil = n.port.Stats(), n.cfg.InsecurePeers, n.creds.Until()
 	s.Raft = Raft(n.raft.Counters())
 	n.services.Status(&s)

@@ -13,6 +13,8 @@ const (
 	fitAfter = 2 * time.Second
 	// repairAfter is how long a member or a replica may be down before it is replaced. A process restarts sooner.
 	repairAfter = 30 * time.Second
+	// recoverWithin is how long after a restart slow writes are put down to the recovery of the log store, and not to the disk.
+	recoverWithin = 10 * time.Second
 	// spareAfter replaces repairAfter for an unreachable member while a spare node is waiting.
 	spareAfter = 5 * time.Second
 	// catchUpWithin replaces repairAfter for a replica that is catching up, perhaps from a large snapshot.
@@ -48,16 +50,17 @@ type Health struct {
 // history is what Health remembers of a member.
 type history struct {
 	Sight
-	record   Record
-	run      uint64 // the last Report.Run
-	first    time.Time
-	healthy  time.Time // since when it has been healthy; zero = it is not
-	gone     time.Time // since when it has been gone (see Sight.Gone); zero = it is not
-	outage   outage    // how long it has been unusable since it was last fit
-	failed   bool
-	needed   bool                 // it cannot be evicted yet
-	replicas map[uint32]outage    // by shard: the outage of each replica that it hosts
-	barred   map[uint32]time.Time // by shard: until when the member is in Shard.Barred
+	record    Record
+	run       uint64    // the last Report.Run
+	restarted time.Time // when that last changed
+	first     time.Time
+	healthy   time.Time // since when it has been healthy; zero = it is not
+	gone      time.Time // since when it has been gone (see Sight.Gone); zero = it is not
+	outage    outage    // how long it has been unusable since it was last fit
+	failed    bool
+	needed    bool                 // it cannot be evicted yet
+	replicas  map[uint32]outage    // by shard: the outage of each replica that it hosts
+	barred    map[uint32]time.Time // by shard: until when the member is in Shard.Barred
 }
 
 // outage is how long a member or a replica has been unusable.
@@ -154,10 +157,14 @@ func (h *Health) score(m *history, s Sight, blameDisk bool) {
 	}
 	newProcess := report.Run != m.run
 	r.responds(newProcess && m.run != 0, newProcess && report.Graceful)
+	if newProcess && m.run != 0 {
+		m.restarted = h.looked
+	}
 	m.run = report.Run
 	switch {
 	case report.Rejoined && r.Term == 0:
 		r.beginProbation(rejoined)
+	case report.Slow && h.looked.Sub(m.restarted) < recoverWithin:
 	case report.Slow && blameDisk:
 		r.charge(slowWeight*h.elapsed, slowDisk)
 	case s.Answers && m.Answers:

@@ -230,3 +230,14 @@ func TestRecordIsForgotten(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 }
+
+func TestCrashLoopIsNoSlowDisk(t *testing.T) {
+	var h Health
+	for second := range 60 {
+		report := &Report{Run: uint64(1 + second/6), Slow: second%6 < 4}
+		h.Look(time.Unix(int64(second), 0), []Sight{{Name: "a", Answers: true, Report: report}, {Name: "b", Answers: true, Report: new(Report)}})
+	}
+	if records := h.Records(); len(records) != 1 || records[0].Probation != flapping {
+		t.Errorf("%+v", records)
+	}
+}

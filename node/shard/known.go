@@ -172,6 +172,16 @@ func (s *Shard) outdated(id game.TableID) bool {
 	return scripted && f.QueueBuild != "" && f.QueueBuild != current.Build()
 }
 
+// Unplayable counts the tables for which LacksScript holds: those that are running, and the paused matches.
+func (s *Shard) Unplayable() (running, paused int) {
+	s.known.mu.RLock()
+	defer s.known.mu.RUnlock()
+	for _, matches := range s.known.stranded {
+		paused += matches
+	}
+	return s.known.lacking - paused, paused
+}
+
 // Incompatible counts the open tables of an earlier build that this node's build has failed to continue. It leaves out the paused
 // matches: no replica can play those, so only another deploy helps.
 func (s *Shard) Incompatible() (n int) {

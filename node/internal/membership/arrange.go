@@ -10,6 +10,7 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/duty"
+	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -148,13 +149,11 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 
 // transferToRemaining transfers the leadership of a group that this node is leaving to a replica that stays, and describes the outcome.
 func (n *Node) transferToRemaining(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member) string {
-	for _, t := range n.targets(ctx, group, nil) {
-		if !slices.Contains(want, raftgroup.Member{ID: t.server, Voter: true}) || !t.ready {
-			continue
-		}
-		if n.transferLeadership(ctx, group, t) {
-			return "the leadership has moved to " + t.name
-		}
+	leaves := func(t target) bool { return !slices.Contains(want, raftgroup.Member{ID: t.server, Voter: true}) }
+	remaining := slices.DeleteFunc(n.targets(ctx, group, request{}), leaves)
+	to, reason := n.decide(group, leadership.Removal, remaining, nil)
+	if n.handOver(ctx, group, to, reason) {
+		return "the leadership has moved to " + to.Name
 	}
 	return "no remaining replica can lead yet"
 }

@@ -20,6 +20,9 @@ func (n *Node) Observe(c *problem.Conditions) {
 			c.AddLink(m.Name, n.peers.Linked(m.Name), !n.contacts.Unsteady(m.Name))
 		}
 	}
+	for _, name := range n.contacts.DuplicateGateways() {
+		c.Add(problem.DuplicateName, name, "two gateways use this name, and displace each other's links; give each its own certificate")
+	}
 	checkLeader := func(id game.GroupID, group string) {
 		if n.peers.Leader(id) == "" {
 			c.Add(problem.ShardWithoutLeader, group, "knows no leader of %s", group)

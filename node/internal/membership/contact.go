@@ -9,7 +9,6 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/retry"
 )
 
@@ -21,8 +20,6 @@ const (
 	// contactChecks is how many checks in a row must find a peer with contact before this node gives up its shards. The delay lets
 	// a new leader's first survey reach every node.
 	contactChecks = 3
-	// contactRetry is the number of checks between two attempts to transfer a leadership, because each attempt pauses the shard.
-	contactRetry = 15
 )
 
 // contact records whether this node and the coordinator's leader reach each other.
@@ -33,6 +30,7 @@ type contact struct {
 	mu     sync.Mutex
 	leader string       // the coordinator's leader that surveyed this node last
 	breaks retry.Damper // of the link to it
+	broke  time.Time    // the last of them
 }
 
 // surveyedBy records a survey by the coordinator's leader.
@@ -49,14 +47,21 @@ func (c *contact) linkBroke(node string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if node == c.leader {
-		c.breaks.Fault(time.Now())
+		c.broke = time.Now()
+		c.breaks.Fault(c.broke)
 	}
 }
 
-func (c *contact) steady() bool {
+func (c *contact) fault() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.recent() && !c.breaks.Holds(time.Now())
+	switch now := time.Now(); {
+	case !c.recent():
+		return now
+	case c.breaks.Holds(now):
+		return c.broke
+	}
+	return time.Time{}
 }
 
 func (c *contact) recent() bool {
@@ -64,15 +69,16 @@ func (c *contact) recent() bool {
 	return at != nil && time.Since(*at) < contactWithin
 }
 
-// InContact reports whether this node has steady contact with the coordinator's leader. Without it, it gets member lists late.
-func (n *Node) InContact() bool { return n.contact.steady() }
+// ContactFault returns when this node's contact with the coordinator's leader last failed, or zero if it is healthy. Without contact,
+// the node gets member lists late.
+func (n *Node) ContactFault() time.Time { return n.contact.fault() }
 
 // LinkBroke records that the link to a node has broken.
 func (n *Node) LinkBroke(node string) { n.contact.linkBroke(node) }
 
-// leadInContact transfers the leadership of this node's shards while it is cut off from the coordinator's leader and another voter
-// is not. That leader creates tables and replaces replicas only through a shard's leader.
-func (n *Node) leadInContact(ctx context.Context) error {
+// watchContact finds out whether this node is cut off from the coordinator's leader while a peer is not. That leader creates tables
+// and replaces replicas only through a shard's leader.
+func (n *Node) watchContact(ctx context.Context) error {
 	for checks := 0; retry.Sleep(ctx, contactEvery); {
 		var peers []string
 		if !n.contact.recent() {
@@ -82,11 +88,8 @@ func (n *Node) leadInContact(ctx context.Context) error {
 			checks = 0
 		}
 		n.contact.cutOff.Store(checks >= contactChecks)
-		if checks%contactRetry == contactChecks && !n.leaving.Load() {
-			shards, _ := n.led()
-			for _, group := range shards {
-				n.giveToOneOf(ctx, group, peers)
-			}
+		if checks == contactChecks {
+			n.log.Warn("no contact with the coordinator's leader; transferring a shard's leadership", "in_contact", peers)
 		}
 	}
 	return nil
@@ -106,15 +109,4 @@ func (n *Node) peersInContact(ctx context.Context) (names []string) {
 		}
 	}
 	return names
-}
-
-// giveToOneOf transfers a group's leadership to the best of these nodes that could serve all its gateways at once.
-func (n *Node) giveToOneOf(ctx context.Context, group *raftgroup.Group, names []string) {
-	for _, t := range n.targets(ctx, group, nil) {
-		if t.ready && slices.Contains(names, t.name) {
-			n.log.Warn("no contact with the coordinator's leader; transferring a shard's leadership", "group", group.ID(), "to", t.name)
-			n.transferLeadership(ctx, group, t)
-			return
-		}
-	}
 }

@@ -82,9 +82,13 @@ func (n *Node) quorumNeeds(st raftgroup.Status, faulty func(node string) bool) b
 
 // ask requests a group's leadership from its leader, and reports whether the leader agreed. See handleTransferRequest.
 func (n *Node) ask(ctx context.Context, group game.GroupID) bool {
-	ctx, cancel := context.WithTimeout(ctx, yieldTimeout)
+	ctx, cancel := context.WithTimeout(ctx, n.transport.Stretch(yieldTimeout))
 	defer cancel()
-	err := n.Call(ctx, group, link.MethodYield, 0, n.describe(group).Yield, new(linkpb.YieldReply))
-	n.log.Info("requested leadership", "group", group, "error", err)
+	own := n.describe(group)
+	if own.Standing.LacksTables > 0 { // a leader of release 0.8.0 would agree, and this node would void those tables
+		return false
+	}
+	err := n.Call(ctx, group, link.MethodYield, 0, own, new(linkpb.YieldReply))
+	n.log.Debug("requested leadership", "group", group, "error", err)
 	return err == nil
 }

@@ -63,7 +63,7 @@ type Parts struct {
 	Void          func(ctx context.Context, cluster string, table game.TableID) error
 	Fence         func(ctx context.Context, cluster string, table game.TableID, correspondence bool) error // as Void, without a webhook
 	Restorer      *restore.Restorer
-	Describe      func() *linkpb.Yield // the gateways' reports, the signing key, the path to the database and the games that are down; see Node.describe
+	Describe      func() *linkpb.Yield // the gateways' reports, the signing key, the path to the database and the state of the workers; see Node.describe
 }
 
 // Tasks are what Serve runs besides its own loops. A task that fails stops the node.
@@ -120,6 +120,7 @@ type Node struct {
 	catchUp    catchUp
 	slowDisk   slowDisk
 	tenures    tenures
+	handovers  handovers
 	clocks     clocks
 	rejoined   atomic.Pointer[time.Time] // when the node joined again after an eviction; nil = it has not
 	contact    contact

@@ -215,7 +215,7 @@ func TestNodeWithASlowDiskLeadsNothing(t *testing.T) {
 			got := c.nodes(&linkpb.Nodes{})
 			return slices.Equal(got.Slow, []string{"node-3"}) && got.Probation["node-3"] == "slow disk"
 		})
-		time.Sleep(slowFor + 2*shedEvery)
+		time.Sleep(slowFor + 10*time.Second)
 		if got := c.nodes(&linkpb.Nodes{}); got.Slow != nil || got.Probation["node-3"] == "" || c.ledBy("node-3") != nil {
 			c.Errorf("the slow nodes are %v, %v are on probation, and node-3 leads %v", got.Slow, got.Probation, c.ledBy("node-3"))
 		}

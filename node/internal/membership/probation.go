@@ -2,23 +2,16 @@ package membership
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"sync/atomic"
 	"time"
 
 	"teahouse/node/placement"
-	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
 )
 
-const (
-	// maxRecords limits the records that travel with each survey.
-	maxRecords = 64
-	// shedEvery is how often a node that wants relief tries to transfer its leaderships. Each attempt pauses the group for a moment.
-	shedEvery, shedCheckEvery = 5 * time.Second, time.Second
-)
+// maxRecords limits the records that travel with each survey.
+const maxRecords = 64
 
 // records is this node's copy of the members' health records, as the coordinator's leader last sent them. Nodes use it to keep leadership
 // away from members on probation, and the coordinator's next leader continues from it. The zero value is ready.
@@ -68,32 +61,6 @@ func (r *records) probation(name string) placement.Cause {
 }
 
 func (n *Node) onProbation(name string) bool { return n.health.records.probation(name) != "" }
-
-// wantsLeadership reports whether this node should request the leadership of the shards whose preferred leader it is.
-func (n *Node) wantsLeadership() bool {
-	return !n.leaving.Load() && !n.contact.cutOff.Load() && !n.slow() && !n.onProbation(n.name)
-}
-
-// shedLeadership transfers the leaderships that this node has, or wins in an election, while another voter would serve better; see
-// wantsRelief.
-func (n *Node) shedLeadership(ctx context.Context) error {
-	for pause := shedCheckEvery; retry.Sleep(ctx, pause); {
-		pause = shedCheckEvery
-		shards, coordinator := n.led()
-		given := make(map[string]int)
-		for _, group := range append(shards, coordinator...) {
-			if n.leaving.Load() || !n.wantsRelief(game.GroupID(group.ID())) {
-				continue
-			}
-			pause = shedEvery
-			targets := n.targets(ctx, group, given)
-			if len(targets) > 0 && targets[0].ready && targets[0].verdict > 0 && n.transferLeadership(ctx, group, targets[0]) {
-				given[targets[0].name]++
-			}
-		}
-	}
-	return nil
-}
 
 func truth(b bool) int {
 	if b {

@@ -37,8 +37,8 @@ func TestSlowDiskAndRejoinAreReportedForAWhile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := &Node{cfg: Config{Data: t.TempDir()}}
 		n.slowDisk.last.Store(new(time.Now()))
-		if err := n.rejoin(); err != nil || !n.justRejoined() || !n.slowDisk.recent() || n.wantsLeadership() {
-			t.Errorf("the trouble is not reported, or the node wants to lead: %v", err)
+		if err := n.rejoin(); err != nil || !n.justRejoined() || !n.slowDisk.recent() || !n.slow() {
+			t.Errorf("the trouble is not reported: %v", err)
 		}
 		if time.Sleep(rejoinedFor); n.justRejoined() || n.slowDisk.recent() {
 			t.Error("the trouble is reported forever")

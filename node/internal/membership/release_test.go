@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/node/internal/leadership"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 )
 
 func TestOnlyAWrongReleaseMayBeReplaced(t *testing.T) {
-	voters := []target{{name: "a", server: "a"}, {name: "b", server: "b", incompatible: true}, {name: "c", server: "c", incompatible: true}}
+	voters := []target{{server: "a"}, {Replica: leadership.Replica{Name: "b"}, server: "b", answer: offerIncompatible}, {server: "c", answer: offerIncompatible}}
 	if why := wrongRelease(voters, "a"); !strings.Contains(why, "on b") {
 		t.Errorf("the next node of the rollout: %q", why)
 	}
@@ -17,7 +18,7 @@ func TestOnlyAWrongReleaseMayBeReplaced(t *testing.T) {
 		t.Errorf("a rollback, or a correct release: %q", why)
 	}
 	st := raftgroup.Status{Members: []raftgroup.Member{{ID: "a", Voter: true}, {ID: "b", Voter: true}, {ID: "c", Voter: true}}}
-	st.Leader = "a"
+	st.Leader, voters[1].Ready, voters[2].Ready = "a", true, true
 	if why := lacking(st, voters[1:], "a"); why != "" {
 		t.Errorf("the first rollback after all nodes have the release: %q", why)
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
@@ -21,11 +22,12 @@ func (n *Node) safeToStop(c service.Call[linkpb.Spare]) {
 		return
 	}
 	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
-		ctx, cancel := context.WithTimeout(context.Background(), offerTimeout)
-		defer cancel()
-		others := n.targets(ctx, group, nil)
+		others := n.targets(context.Background(), group, request{})
 		without := servers(n.View().Members)[m.Node]
-		own := target{name: n.name, server: n.server, incompatible: n.incompatible()}
+		own := target{Replica: leadership.Replica{Name: n.name}, server: n.server}
+		if n.incompatible() {
+			own.answer = offerIncompatible
+		}
 		lacks := wrongRelease(append(others, own), without)
 		if lacks == "" {
 			lacks = lacking(group.Status(), others, without)
@@ -40,12 +42,12 @@ func (n *Node) safeToStop(c service.Call[linkpb.Spare]) {
 // wrongRelease returns why a rollout must not stop the server `without`, or "". It objects if another voter runs a build that cannot
 // continue the group's tables. A server that has such a build itself may always stop.
 func wrongRelease(voters []target, without raftgroup.ServerID) string {
-	i := slices.IndexFunc(voters, func(t target) bool { return t.incompatible })
-	repairs := slices.ContainsFunc(voters, func(t target) bool { return t.incompatible && t.server == without })
+	i := slices.IndexFunc(voters, func(t target) bool { return t.answer == offerIncompatible })
+	repairs := slices.ContainsFunc(voters, func(t target) bool { return t.answer == offerIncompatible && t.server == without })
 	if i < 0 || repairs {
 		return ""
 	}
-	return fmt.Sprintf("the build on %s cannot continue the tables of a game, which its /readyz names; roll that node back, or give it a corrected release", voters[i].name)
+	return fmt.Sprintf("the build on %s cannot continue the tables of a game, which its /readyz names; roll that node back, or give it a corrected release", voters[i].Name)
 }
 
 // CaughtUp reports whether a replica is running and has applied nearly all that its leader has committed.
@@ -69,9 +71,9 @@ func lacking(st raftgroup.Status, others []target, without raftgroup.ServerID) s
 		left, leads = 1, true
 	}
 	for _, t := range others {
-		if t.server != without && !t.unhealthy && t.matched+maxLag >= st.LastIndex {
+		if t.server != without && t.Ready && t.Matched+maxLag >= st.LastIndex {
 			left++
-			leads = leads || t.ready || t.lacksGame || t.incompatible // a voter that lacks a game or has an incompatible build counts, or the last node of a rollback could never stop
+			leads = leads || t.answer != offerLacksLink // a voter that lacks a game or has an incompatible build counts, or the last node of a rollback could never stop
 		}
 	}
 	switch {

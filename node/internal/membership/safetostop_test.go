@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/node/internal/leadership"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 )
@@ -12,7 +13,11 @@ import (
 // TestLacking: a node may stop only if an up-to-date majority remains, including a replica that can lead.
 func TestLacking(t *testing.T) {
 	other := func(id raftgroup.ServerID, matched uint64, ready bool) target {
-		return target{server: id, matched: matched, ready: ready}
+		t := target{Replica: leadership.Replica{Matched: matched, Ready: true}, server: id}
+		if !ready {
+			t.answer = offerLacksLink
+		}
+		return t
 	}
 	level, behind := uint64(1000), uint64(1000-maxLag-1)
 	for name, c := range map[string]struct {
@@ -28,8 +33,8 @@ func TestLacking(t *testing.T) {
 		"one is behind":           {"abc", []target{other("b", level, true), other("c", behind, true)}, "b", "1 of 3"},
 		"one is nearly there":     {"abc", []target{other("b", level, true), other("c", behind+1, true)}, "b", ""},
 		"nobody else is ready":    {"abc", []target{other("b", level, false), other("c", level, false)}, "a", "no other node could take over"},
-		"one is halted":           {"abc", []target{other("b", level, true), {server: "c", matched: level, unhealthy: true}}, "b", "1 of 3"},
-		"end of a rollback":       {"abc", []target{other("b", level, false), {server: "c", matched: level, lacksGame: true}}, "a", ""},
+		"one is halted":           {"abc", []target{other("b", level, true), {server: "c", Replica: leadership.Replica{Matched: level}}}, "b", "1 of 3"},
+		"end of a rollback":       {"abc", []target{other("b", level, false), {server: "c", Replica: leadership.Replica{Matched: level, Ready: true}, answer: offerLacksGame}}, "a", ""},
 		"two":                     {"ab", []target{other("b", level, true)}, "b", "1 of 2"},
 		"alone":                   {"a", nil, "a", "0 of 1"},
 		"four of which one fails": {"abcd", []target{other("b", level, true), other("c", level, true)}, "b", "2 of 4"},

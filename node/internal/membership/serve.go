@@ -78,7 +78,6 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	}
 	run(func(ctx context.Context) error { return n.watch(ctx, nodes) })
 	run(n.balance)
-	run(n.shedLeadership)
 	run(n.watchDisk)
 	run(n.arrange)
 	run(n.awaitReplaced)
@@ -106,7 +105,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		run(n.surveys)
 		run(n.declareStalls)
 		run(n.fenceWithdrawn)
-		run(n.leadInContact)
+		run(n.watchContact)
 		run(n.releaser())
 		run(func(ctx context.Context) error { return n.in.Serve(ctx, n.port) })
 		run(tasks.AsMember)
@@ -332,11 +331,6 @@ func (n *Node) Replicas() []*Replica {
 		all = append(all, n.shards[id])
 	}
 	return all
-}
-
-// moving notifies the gateways that this node is about to transfer a group's leadership.
-func (n *Node) moving(group game.GroupID, term uint64) {
-	n.in.Announce(&linkpb.Announce{Group: uint32(group), Term: term, Moving: true})
 }
 
 // Announce tells all peers, and this node's own callers, whether this node leads a group.

@@ -32,14 +32,15 @@ func (s *slowDisk) recent() bool {
 // watchDisk keeps n.slowDisk current. It also probes the disk, because a node that is idle or has lost its replicas writes nothing, and
 // would seem healthy. After a recent stall or during probation, it probes at every check.
 func (n *Node) watchDisk(ctx context.Context) error {
-	limit := raftgroup.DefaultTimings().Stall
 	for check := 1; ; check++ {
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-phase.Next(watchDiskEvery):
 		}
-		if n.disk.StalledLately() > limit {
+		stalled := n.disk.StalledLately()
+		paused := n.transport.Pauses().Within(stalled + 2*watchDiskEvery)
+		if stalled-paused > n.stallLimit() {
 			n.slowDisk.last.Store(new(time.Now()))
 			continue
 		}
@@ -56,5 +57,15 @@ func (n *Node) watchDisk(ctx context.Context) error {
 // slow reports whether a write to the Raft log has stalled in the last seconds, or is stalled now. It checks the latter itself, because
 // the stall may be blocking watchDisk.
 func (n *Node) slow() bool {
-	return n.slowDisk.recent() || n.disk.StalledFor() > raftgroup.DefaultTimings().Stall
+	return n.slowDisk.recent() || n.stalledFor() > n.stallLimit()
+}
+
+func (n *Node) stallLimit() time.Duration {
+	return n.transport.Stretch(raftgroup.DefaultTimings().Stall)
+}
+
+// stalledFor returns for how long the log store has finished no write, without the pauses of this process.
+func (n *Node) stalledFor() time.Duration {
+	stalled := n.disk.StalledFor()
+	return stalled - n.transport.Pauses().Within(stalled)
 }

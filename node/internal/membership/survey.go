@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
 	"teahouse/node/placement"
 	"teahouse/pkg/game"
@@ -71,7 +72,7 @@ func (n *Node) askReport(ctx context.Context, v coordinator.View, m *linkpb.Memb
 	if m.Name == n.name {
 		return n.report(n.name)
 	}
-	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
+	ctx, cancel := context.WithTimeout(ctx, n.transport.Stretch(surveyTimeout))
 	defer cancel()
 	reply := new(linkpb.ReplicasReply)
 	payload, err := proto.Marshal(n.health.records.message())
@@ -117,7 +118,7 @@ func (n *Node) report(caller string) *linkpb.ReplicasReply {
 		Server: string(n.server), Members: v.Members.GetNumber(), Halted: n.hasHalted.Load(), InContact: n.contact.recent(),
 		Joining: n.gate.newDisk && n.gate.closed() != "", CopyingObjects: n.copies(v.Members.GetNumber()),
 		Slow: n.slow(), Run: n.transport.Run(), Graceful: n.disk.ClosedCleanly(), Rejoined: n.justRejoined(), NowUnixMs: time.Now().UnixMilli(),
-		DatabaseBehind: n.cfg.Stores().GetDatabaseBehind(), Impairment: impairment(n.described()),
+		DatabaseBehind: n.cfg.Stores().GetDatabaseBehind(), Impairment: leadership.Failure(n.described()),
 	}
 	var groups []*raftgroup.Group
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {
@@ -128,7 +129,7 @@ func (n *Node) report(caller string) *linkpb.ReplicasReply {
 	for _, r := range n.Replicas() {
 		groups = append(groups, r.Group)
 	}
-	usable := !n.leaving.Load() && n.disk.StalledFor() < stalledReplica
+	usable := !n.leaving.Load() && n.stalledFor() < stalledReplica
 	for _, group := range groups {
 		st := group.Status()
 		out.Halted = out.Halted || st.Halted != ""

@@ -20,7 +20,7 @@ type tenure struct {
 	losses  retry.Damper
 }
 
-// observe records a check of a shard whose preferred leader is this node. A shaky node stays so while its links are not steady.
+// observe records a check of a shard whose preferred leader is this node. An unstable node stays so while its links are not steady.
 func (t *tenures) observe(group game.GroupID, leading, steady bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -32,8 +32,8 @@ func (t *tenures) observe(group game.GroupID, leading, steady bool) {
 	}
 	g, now := t.groups[group], time.Now()
 	lost := g.leading && !leading
-	stillShaky := !steady && g.losses.Holds(now)
-	if lost || stillShaky {
+	stillUnstable := !steady && g.losses.Holds(now)
+	if lost || stillUnstable {
 		g.losses.Fault(now)
 	}
 	g.leading = leading
@@ -46,9 +46,14 @@ func (t *tenures) forget(group game.GroupID) {
 	delete(t.groups, group)
 }
 
-func (t *tenures) shaky(group game.GroupID) bool {
+// unstable reports whether this node keeps losing the leadership of any shard.
+func (t *tenures) unstable() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	g := t.groups[group]
-	return g != nil && g.losses.Holds(time.Now())
+	for _, g := range t.groups {
+		if g.losses.Holds(time.Now()) {
+			return true
+		}
+	}
+	return false
 }

@@ -40,8 +40,8 @@ type Config struct {
 	Linked  func() []string        // the gateways that have a working link to this node
 	Propose func(*coordpb.GatewayDrain, service.Reply)
 
-	SigningKey func() []byte // the public half of the key with which this node signs session tokens
-	Impaired   func() bool   // whether this node lacks what it needs to be a player's home, apart from its key
+	SigningKey func() []byte    // the public half of the key with which this node signs session tokens
+	Fault      func() time.Time // when this node last lacked what a player's home needs, apart from its key; zero = it is healthy
 	Logger     *slog.Logger
 }
 
@@ -93,7 +93,7 @@ func (s *Service) Reports() (all []*linkpb.GatewayLoad) {
 	defer s.mu.Unlock()
 	for _, name := range linked {
 		if r, known := s.reports[name]; known && time.Since(r.at) <= rememberFor {
-			all = append(all, &linkpb.GatewayLoad{Gateway: name, Load: r.load})
+			all = append(all, &linkpb.GatewayLoad{Gateway: name, Load: r.load, SentUnixMs: r.health.GetNowUnixMs()})
 		}
 	}
 	return all
@@ -121,7 +121,15 @@ func (s *Service) report(c service.Call[linkpb.Load]) {
 		s.cfg.Logger.Error("no gateway accepts this node's token key, so it signs no tokens; compare its --token-key-file with the gateways' --token-public-file")
 	}
 	advice := all.advice(c.From)
-	advice.SigningKey, advice.Impaired = key, s.cfg.Impaired() || !s.Signs()
+	now := time.Now()
+	fault := s.cfg.Fault()
+	if rejected {
+		fault = now
+	}
+	advice.SigningKey, advice.Impaired = key, !fault.IsZero()
+	if advice.Impaired {
+		advice.RecoveredMs = uint64(max(0, now.Sub(fault).Milliseconds()))
+	}
 	keyMayReturn := !token.HasKey(load.TokenKeys, key) && s.lostWithKey(key)
 	advice.Partial = listened < startWithin || keyMayReturn
 	advice.NowUnixMs = time.Now().UnixMilli()

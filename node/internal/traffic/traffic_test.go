@@ -29,7 +29,7 @@ func newRig() *rig {
 	r := &rig{members: &linkpb.Members{Level: 14}, linked: []string{"a", "b", "c"}}
 	r.Service = New(Config{
 		Leads: func() bool { return true }, Members: func() *linkpb.Members { return r.members }, Linked: func() []string { return r.linked },
-		SigningKey: func() []byte { return []byte("own") }, Impaired: func() bool { return false }, Logger: slog.New(slog.DiscardHandler),
+		SigningKey: func() []byte { return []byte("own") }, Fault: func() time.Time { return time.Time{} }, Logger: slog.New(slog.DiscardHandler),
 		Propose: func(m *coordpb.GatewayDrain, reply service.Reply) {
 			r.pending = append(r.pending, func() {
 				if m.Members != r.members.Number {

@@ -1,0 +1,115 @@
+package host
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"teahouse/node/internal/dbpath"
+	"teahouse/node/internal/scriptpool"
+	"teahouse/node/internal/workwatch"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// settlement is the one kind of work in node.settlements.
+const settlement = "settlement"
+
+func (n *node) newDatabasePath() *dbpath.Monitor {
+	return dbpath.New(dbpath.Config{
+		Probe: n.store.Probe, Logger: n.log,
+		Settlements: func() (time.Time, error) { return n.settlements.Failure(settlement) },
+		Paused:      func(within time.Duration) time.Duration { return n.transport.Pauses().Within(within) }, // the transport is made later
+	})
+}
+
+// recordSettlement tells the watch of an attempt to settle a hand.
+func (n *node) recordSettlement(r game.HandResult, err error) {
+	task := workwatch.Task{Kind: settlement, Table: r.Key.Table.String(), Repeat: func(ctx context.Context) error { return n.store.Rehearse(ctx, r) }}
+	refused := errors.Is(err, game.ErrResultConflict) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_TABLE_GONE
+	switch {
+	case refused, errors.Is(err, context.Canceled):
+		return
+	case gormstore.Denied(err):
+		task.Table = ""
+	}
+	n.settlements.Record(task, cmp.Or(errors.Unwrap(err), err)) // without the hand's key
+}
+
+// watchedWorker tells a watch of the calls for tables.
+type watchedWorker struct {
+	script.Worker
+	watch *workwatch.Watch
+}
+
+func (w watchedWorker) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
+	reply, err := w.Worker.Call(ctx, r)
+	if r.Trial || r.Table == "" {
+		return reply, err
+	}
+	trial := *r
+	trial.Trial = true
+	repeat := func(ctx context.Context) error {
+		_, err := w.Worker.Call(ctx, &trial)
+		return workerFault(err)
+	}
+	w.watch.Record(workwatch.Task{Kind: w.Describe().Name + "." + string(r.Op), Table: r.Table, Repeat: repeat}, workerFault(err))
+	return reply, err
+}
+
+// workerFault returns what the error of a call says about the workers. One that throws an exception has done its work.
+func workerFault(err error) error {
+	switch {
+	case errors.Is(err, script.ErrException):
+		return nil
+	case errors.Is(err, script.ErrUnavailable):
+		return workwatch.ErrInconclusive
+	}
+	return err
+}
+
+// watchedPool is a watchedWorker that keeps the pool's optional methods.
+type watchedPool struct {
+	*scriptpool.Pool
+	watch *workwatch.Watch
+}
+
+func (p watchedPool) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
+	return watchedWorker{p.Pool, p.watch}.Call(ctx, r)
+}
+
+// gamesDown returns the games whose workers do not start.
+func (n *node) gamesDown() []string {
+	games := n.scripts.down()
+	if w := n.cfg.Machine.Worker; w != nil {
+		if s, supervised := w.(script.Supervised); supervised && !s.Running() {
+			games = append(games, w.Describe().Name)
+		}
+	}
+	return games
+}
+
+// describe implements membership.Parts.Describe.
+func (n *node) describe() *linkpb.Yield {
+	return &linkpb.Yield{
+		Reports: n.traffic.Reports(), SigningKey: n.signingKey(), Database: n.dbPath.State(), GamesDown: n.gamesDown(),
+		Standing: &linkpb.Standing{Work: n.scriptCalls.State()},
+	}
+}
+
+// homeFault implements traffic.Config.Fault.
+func (n *node) homeFault() time.Time {
+	faults := []time.Time{n.member.ContactFault()}
+	switch path := n.dbPath.State(); {
+	case path.FailingMs != 0, len(n.gamesDown()) > 0:
+		return time.Now()
+	case path.Impaired:
+		faults = append(faults, n.dbPath.LastFault())
+	}
+	return slices.MaxFunc(faults, time.Time.Compare)
+}

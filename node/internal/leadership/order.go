@@ -1,0 +1,114 @@
+package leadership
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"teahouse/pkg/link/linkpb"
+)
+
+// order compares how well the replicas of one group would serve its players.
+type order struct {
+	Group
+	gateways gateways
+	suspects map[string]suspicion
+}
+
+func newOrder(g Group) order {
+	all := append(slices.Clone(g.Others), g.Leader)
+	return order{g, newGateways(g, all), suspects(all)}
+}
+
+// comparison is positive if a replica is better than the leader in one respect, and negative if it is worse.
+type comparison struct {
+	sign   int
+	reason Reason
+}
+
+// compare returns the comparisons in their order of importance: whether players reach the node at all, what has failed, and what is
+// suspect.
+func (o order) compare(r, leader Replica) []comparison {
+	reach := Gateway
+	if o.Signs && keyRejected(leader.Yield) {
+		reach = TokenKey
+	}
+	return []comparison{
+		{o.gateways.byAny(o.gateways.reaches, r, leader), reach},
+		{prefer(len(r.Gateways) > 0, len(leader.Gateways) > 0), Gateway},
+		{cmp.Compare(leader.Standing.LacksTables, r.Standing.LacksTables), GameVersion},
+		{byDatabase(r, leader), Database},
+		{prefer(leader.Standing.CutOff, r.Standing.CutOff), CutOff},
+		{cmp.Compare(len(leader.GamesDown), len(r.GamesDown)), Workers},
+		{byWork(r, leader), Workers},
+		{cmp.Compare(leader.Standing.LacksPaused, r.Standing.LacksPaused), GameVersion},
+		{o.gateways.byAny(o.gateways.reliesOn, r, leader), reach},
+		bySuspicion(o.suspects[r.Name], o.suspects[leader.Name]),
+		{o.gateways.byFirst(r, leader), reach},
+	}
+}
+
+// verdict is the sign of the first difference.
+func (o order) verdict(r, leader Replica) int {
+	for _, c := range o.compare(r, leader) {
+		if c.sign != 0 {
+			return c.sign
+		}
+	}
+	return 0
+}
+
+func (r Replica) lacksDatabase() bool { return r.Database.GetFailingMs() != 0 }
+
+func (r Replica) lacksGames() bool { return r.Standing.LacksTables+r.Standing.LacksPaused > 0 }
+
+// succeededSince compares the ages of one node's last success and of another's failure; 0 = there is none. Without such a success,
+// the fault may be one that all nodes share.
+func succeededSince(successMS, failureMS uint64) bool { return successMS != 0 && successMS < failureMS }
+
+func byDatabase(r, leader Replica) int {
+	better := succeededSince(r.Database.GetWroteMs(), leader.Database.GetFailingMs())
+	worse := r.lacksDatabase() && !leader.lacksDatabase()
+	return prefer(better, worse)
+}
+
+// byWork compares the kinds of script calls that both nodes have made.
+func byWork(r, leader Replica) (sign int) {
+	for _, own := range r.Standing.Work {
+		for _, other := range leader.Standing.Work {
+			switch {
+			case own.Kind != other.Kind:
+			case own.FailingMs != 0 && other.FailingMs == 0:
+				return -1
+			case own.FailingMs == 0 && succeededSince(own.SucceededMs, other.FailingMs):
+				sign = 1
+			}
+		}
+	}
+	return sign
+}
+
+// FailingWork returns a kind of script call that fails on a node, or "".
+func FailingWork(node *linkpb.Yield) string {
+	for _, w := range node.Standing.GetWork() {
+		if w.FailingMs != 0 {
+			return w.Kind
+		}
+	}
+	return ""
+}
+
+// Failure tells an operator what has failed on a node, or returns "".
+func Failure(node *linkpb.Yield) string {
+	switch {
+	case node.Database.GetFailingMs() != 0:
+		return strings.TrimSuffix("its path to the database fails: "+node.Database.Error, ": ")
+	case keyRejected(node):
+		return "a gateway lacks its token key"
+	case len(node.GamesDown) > 0:
+		return "it cannot start a worker of " + node.GamesDown[0]
+	case FailingWork(node) != "":
+		return "its workers hang or crash on " + FailingWork(node)
+	}
+	return ""
+}
