@@ -15,6 +15,7 @@ import (
 	"teahouse/node/login"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/logging"
+	"teahouse/pkg/peer"
 	"teahouse/pkg/redisstore"
 )
 
@@ -109,6 +110,8 @@ type Config struct {
 	// Echo lets the nodes answer bench.echo, for measurements.
 	Echo bool
 
+	// TimeoutMultiplier is that of the nodes and the gateways.
+	TimeoutMultiplier peer.Multiplier
 	// GatewayFlags are extra command-line flags for the gateways, such as --max-conns=20000.
 	GatewayFlags []string
 

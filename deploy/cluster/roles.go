@@ -106,14 +106,15 @@ type roleSpec struct {
 	Unsettled                 int               // limit on a shard's finished hands that are not in the database yet
 	MaxTables, MaxShardTables int
 	MatchLimits               host.MatchLimits
-	Commit                    host.Commit   `json:",omitzero"`
-	GiveUp                    time.Duration // how long a node may be unreachable before it is evicted
-	MinFree                   int64         // free disk space, in bytes, below which a node accepts no new tables
-	MaxLevel                  uint32        `json:",omitempty"` // highest cluster level that the node can run at; 0 = the build's maximum
-	Insecure                  bool          `json:",omitempty"` // no mutual TLS between the processes
-	Echo                      bool          // the node answers bench.echo
-	Profile                   string        `json:",omitempty"` // directory for a CPU profile
-	Reap                      *reapSpec     `json:",omitempty"`
+	Commit                    host.Commit     `json:",omitzero"`
+	GiveUp                    time.Duration   // how long a node may be unreachable before it is evicted
+	Multiplier                peer.Multiplier `json:",omitempty"`
+	MinFree                   int64           // free disk space, in bytes, below which a node accepts no new tables
+	MaxLevel                  uint32          `json:",omitempty"` // highest cluster level that the node can run at; 0 = the build's maximum
+	Insecure                  bool            `json:",omitempty"` // no mutual TLS between the processes
+	Echo                      bool            // the node answers bench.echo
+	Profile                   string          `json:",omitempty"` // directory for a CPU profile
+	Reap                      *reapSpec       `json:",omitempty"`
 	Log                       logging.Config
 
 	Backend backend.Config `json:",omitzero"`
@@ -152,10 +153,14 @@ func (s *Supervisor) specs() ([]roleSpec, error) {
 	for _, n := range s.nodes.Nodes {
 		specs = append(specs, s.nodeSpec(n))
 	}
+	flags := s.cfg.GatewayFlags
+	if s.cfg.TimeoutMultiplier > 1 { // earlier releases lack the flag
+		flags = append([]string{"--timeout-multiplier=" + s.cfg.TimeoutMultiplier.String()}, flags...)
+	}
 	for i := range s.cfg.Gateways {
 		specs = append(specs, roleSpec{
 			Name: gatewayName(i), Role: roleGateway, Data: s.data, Registry: s.cfg.Registry,
-			Listen: s.gatewayAddress(gatewayName(i)), Share: s.cfg.Gateways > 1 && s.cfg.Hosts == nil, Drain: s.cfg.Drain, Engine: s.cfg.Engine, Trust: s.cfg.Trust, TLS: s.tls, Flags: s.cfg.GatewayFlags,
+			Listen: s.gatewayAddress(gatewayName(i)), Share: s.cfg.Gateways > 1 && s.cfg.Hosts == nil, Drain: s.cfg.Drain, Engine: s.cfg.Engine, Trust: s.cfg.Trust, TLS: s.tls, Flags: flags,
 		})
 	}
 	for i := range specs {
@@ -174,7 +179,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
 		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables, MatchLimits: s.cfg.MatchLimits, Commit: s.cfg.Commit,
 		Backend: s.cfg.Backend, Scripts: s.cfg.Scripts,
-		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
+		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, Multiplier: s.cfg.TimeoutMultiplier, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
 	}
 	if s.cfg.Database == MariaDB { // nodes use the least-privilege account
@@ -419,7 +424,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
 			MaxTables: r.MaxTables, MaxShardTables: r.MaxShardTables, MatchLimits: r.MatchLimits, Commit: r.Commit,
-			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
+			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, TimeoutMultiplier: r.Multiplier, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
 			Archive: r.Archive, ArchiveAfter: r.After,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,
 			Backend: r.Backend, RPCs: r.rpcs, Scripts: r.Scripts,

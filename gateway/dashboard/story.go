@@ -31,7 +31,8 @@ type Happening struct {
 	Node   string       `json:"node"`
 	Group  game.GroupID `json:"group"`
 	Term   uint64       `json:"term"`
-	Groups int          `json:"groups"` // number of groups that lost their leader in this event
+	Groups int          `json:"groups"`           // number of groups that lost their leader in this event
+	Reason string       `json:"reason,omitempty"` // for a new leader: as in upstream.Turn
 	// TookUS is a duration in microseconds, or 0 if unknown. Its meaning depends on Kind:
 	//  - lost link: the time from the kill until the gateway noticed;
 	//  - new leader: how long the group had no leader;
@@ -111,7 +112,7 @@ func (s *story) closed(leads []upstream.Lead) {
 func (s *story) follow(turns []upstream.Turn) {
 	for _, t := range turns {
 		s.read = t.Number
-		h := Happening{Kind: t.Kind, Node: t.Node, Group: t.Group, Term: t.Term, Groups: len(t.Without), TookUS: t.Gap.Microseconds()}
+		h := Happening{Kind: t.Kind, Node: t.Node, Group: t.Group, Term: t.Term, Reason: t.Reason, Groups: len(t.Without), TookUS: t.Gap.Microseconds()}
 		var ends bool // t ends the fault, provided that every group then has a leader
 		switch t.Kind {
 		case upstream.Joined:

@@ -58,6 +58,9 @@ func (e *Edge) advertise() map[string]string {
 	// separately reports the groups that stay unreachable.
 	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated)
 	meta := map[string]string{fleet.Accepting: accepting(lasting, e.drain.Order().GetForced())}
+	if availability.Accepting.Failures(lasting) == availability.Surpassed {
+		meta[fleet.Fallback] = "true"
+	}
 	if until := e.certificateExpiry(); !until.IsZero() {
 		meta[fleet.Certificate] = strconv.FormatInt(until.Unix(), 10)
 	}

@@ -31,6 +31,7 @@ type Flags struct {
 	insecure          bool
 	drain             time.Duration
 	flushWindow       time.Duration
+	multiplier        peer.Multiplier
 	tls               certs.Config
 	tlsCerts, tlsKeys []string
 	adminCert         string
@@ -58,6 +59,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.registry.AddFlags(fs)
 	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down (default: known-nodes.json in --certs, if writable)")
 	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that verify session tokens; reloaded when it changes (required)")
+	fs.Var(&f.multiplier, "timeout-multiplier", "`FACTOR` from 1 to 10 for the timeouts that detect a failed peer, for slow hosts; failover takes that much longer. Use the same on all nodes and gateways")
 	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` for which small writes to a busy node link are batched, at both ends, while a process is short of CPU; 0 = no batching")
 	fs.DurationVar(&f.drain, "drain", 10*time.Second, "at shutdown, `TIME` to keep serving clients while they move to other gateways; 0 = disconnect them at once")
 	fs.DurationVar(&f.cfg.DrainDelay, "drain-delay", 0, "at shutdown, `TIME` before --drain in which /readyz fails but new clients are still accepted; for load balancers")
@@ -177,7 +179,7 @@ func (f *Flags) operator(logger *slog.Logger) (*peer.Transport, error) {
 	if err != nil {
 		return nil, err
 	}
-	return peer.New(peer.Config{Credentials: creds, Insecure: f.insecure, Logger: logger})
+	return peer.New(peer.Config{Credentials: creds, Insecure: f.insecure, TimeoutMultiplier: f.multiplier, Logger: logger})
 }
 
 // networks is a flag that may be repeated.
@@ -287,7 +289,7 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	if err != nil {
 		return cfg, nil, err
 	}
-	if cfg.Transport, err = peer.New(peer.Config{Credentials: creds, Insecure: f.insecure, Logger: logger}); err != nil {
+	if cfg.Transport, err = peer.New(peer.Config{Credentials: creds, Insecure: f.insecure, TimeoutMultiplier: f.multiplier, Logger: logger}); err != nil {
 		return cfg, nil, err
 	}
 	if cfg.Admin.Transport, err = f.operator(logger); err != nil {

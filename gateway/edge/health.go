@@ -2,6 +2,7 @@ package edge
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"teahouse/gateway/certs"
@@ -97,8 +98,9 @@ func (e *Edge) certificates() (all []health.Certificate) {
 func (e *Edge) healthReport() *linkpb.ProcessReport {
 	r := e.monitor.Report()
 	r.MaxLevel, r.TokenKeys, r.Stopped = versions.Levels().Max, e.cfg.Verifier.PublicKeys(), e.stopped.Load()
+	r.Settings = map[string]string{"timeout-multiplier": strconv.Itoa(int(e.cfg.Transport.Stretch(1)))}
 	if domains := e.cfg.TLS.Domains(); len(domains) > 0 {
-		r.Settings = map[string]string{"domain": strings.Join(domains, ",")}
+		r.Settings["domain"] = strings.Join(domains, ",")
 	}
 	if !health.Conditions(r.Conditions).Has(health.RegistryDegraded) { // otherwise its list may be out of date
 		r.Registered = e.others.Registered()
@@ -109,4 +111,11 @@ func (e *Edge) healthReport() *linkpb.ProcessReport {
 // ownHealth implements operator.Links.Own.
 func (e *Edge) ownHealth() *linkpb.HeardGateway {
 	return &linkpb.HeardGateway{Name: e.name, Process: e.healthReport(), Clients: uint32(e.door.Stats().Conns), Drained: e.drained()}
+}
+
+// cutOff implements reach.Config.CutOff.
+func (e *Edge) cutOff() bool {
+	r, ok := e.cfg.Registry.(*signed.Registry)
+	unlinked, _ := e.up.Lacks()
+	return ok && len(unlinked) == len(e.up.Routes().Names()) && r.Stats().Degraded
 }

@@ -43,7 +43,7 @@ func (e *Edge) advise(node string, leads bool, advice *linkpb.LoadReply) {
 // currentLoad returns the load report that the gateway sends to the nodes.
 func (e *Edge) currentLoad() *linkpb.Load {
 	door, state := e.door.Stats(), e.door.Availability()
-	unlinked, unsteady := e.up.Lacks()
+	unlinked, _ := e.up.Lacks()
 	report := e.healthReport()
 	refusal := strings.Join(availability.Accepting.Failures(state&^availability.Drained).Reasons(), ", ")
 	if state.Has(availability.Surpassed) && health.Conditions(report.Conditions).Has(health.ProcessPausing) {
@@ -53,7 +53,7 @@ func (e *Edge) currentLoad() *linkpb.Load {
 		Clients: uint32(door.Conns), Limit: uint32(door.MaxConns), Waiting: uint32(e.gate.Stats().Waiting), Logins: e.state.Admitted.Load(),
 		Refusal: refusal, Health: report,
 		Drained: state.Has(availability.Drained), Suspended: state.Has(availability.Suspended), Stranded: state.Has(availability.Stranded),
-		Entry: e.others.Own(), Unlinked: unlinked, Unsteady: unsteady,
+		Entry: e.others.Own(), Unlinked: unlinked, Unsteady: e.up.Suspects(),
 		TokenKeys: e.cfg.Verifier.PublicKeys(), WrongKey: state.Has(availability.WrongKey),
 	}
 }

@@ -157,8 +157,8 @@ func (r *run) awaitFirstLink(ctx context.Context) {
 func (r *run) serve(ctx context.Context) (next *handover.Next, err error) {
 	r.background.Go(func() { r.publish(r.reporting) })
 	r.registration, err = reach.Register(ctx, reach.Config{
-		Registry: r.cfg.Registry, Unreached: r.up.Unreached, Divert: r.hub.Divert, Meta: r.advertise, Complete: r.others.Complete,
-		Peers: r.compareCertificates, Logger: r.cfg.Logger,
+		Registry: r.cfg.Registry, Unreached: r.up.Unreached, Faults: r.up.Faults, Divert: r.hub.Divert, Meta: r.advertise, Complete: r.others.Complete,
+		CutOff: r.cutOff, Peers: r.compareCertificates, Logger: r.cfg.Logger,
 		Stalled:  func(g game.GroupID) bool { return r.up.Routes().Stalled(g) },
 		Instance: registry.Instance{ID: r.name, Name: r.name, Role: registry.RoleGateway, Meta: map[string]string{"clients": r.Addr()}},
 	})

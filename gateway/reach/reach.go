@@ -42,12 +42,24 @@ const (
 // them again, divertAfter restarts, which keeps a briefly free slot from causing a diversion. Release 0.6.0 lacks the key.
 const acceptingKey = "accepting"
 
-// Config configures Register. Stalled, Meta, Complete and Peers are optional.
+// Release 0.8.0 and earlier write none of these keys.
+const (
+	failedKey   = "failed"   // the groups of metaKey that the gateway does not reach at all, in the same form. The others are suspect
+	commonKey   = "faults"   // common of Config.Faults
+	fallbackKey = "fallback" // part of Config.Meta: "true" if the gateway would accept clients, were it not for Config.Divert
+)
+
+// Config configures Register. Faults, CutOff, Stalled, Meta, Complete and Peers are optional.
 type Config struct {
 	Registry registry.Registry
 	Instance registry.Instance // this gateway
 	// Unreached returns the groups whose leader this gateway does not know or reach, in order.
 	Unreached func() []game.GroupID
+	// Faults returns those of the Unreached groups that have failed; the others are behind suspect links. worst is the severity of
+	// those links' faults, and common the severity that most of this gateway's links have had lately. By default, all have failed.
+	Faults func() (failed []game.GroupID, worst, common int)
+	// CutOff reports whether this gateway has lost every source of entries. The faults in the last ones may be long over.
+	CutOff func() bool
 	// Stalled reports whether the cluster knows that a group has no leader. That overrules the entries of other gateways, which
 	// outlive a dead gateway and do not change while the registry is down.
 	Stalled func(game.GroupID) bool
@@ -67,11 +79,14 @@ type Config struct {
 // Register registers a gateway, like registry.Registry.Register, and watches the other gateways until the entry is closed.
 func Register(ctx context.Context, cfg Config) (registry.Registration, error) {
 	life, stop := context.WithCancel(context.WithoutCancel(ctx))
-	e := &entry{cfg: cfg, stop: stop, done: make(chan struct{}), lacks: streaks{}}
+	if cfg.Faults == nil {
+		cfg.Faults = func() ([]game.GroupID, int, int) { return cfg.Unreached(), 0, 0 }
+	}
+	e := &entry{cfg: cfg, stop: stop, done: make(chan struct{}), lacks: streaks{}, failed: streaks{}}
 	snapshots, err := cfg.Registry.Watch(life, registry.RoleGateway)
 	if err == nil {
 		for _, g := range cfg.Unreached() { // publish these at once: they were unreachable from the start, not lost briefly in an election
-			e.lacks[g] = tellAfter
+			e.lacks[g], e.failed[g] = tellAfter, tellAfter
 		}
 		err = e.tell(ctx)
 	}
@@ -89,10 +104,12 @@ type entry struct {
 	stop context.CancelFunc
 	done chan struct{}
 
-	registration registry.Registration
-	told         map[string]string
-	listed       []registry.Instance // the other gateways in the registry
-	lacks, alone streaks             // groups that this gateway does not reach; those of them that another gateway reaches
+	registration  registry.Registration
+	told          map[string]string
+	listed        []registry.Instance // the other gateways in the registry
+	lacks, alone  streaks             // groups that this gateway does not reach; those of them that another gateway reaches
+	failed        streaks             // those of lacks that are not merely suspect
+	worst, common int                 // from Config.Faults
 }
 
 func (e *entry) Close(ctx context.Context) error {
@@ -120,8 +137,8 @@ func (e *entry) run(ctx context.Context, snapshots <-chan registry.Snapshot) {
 	}
 }
 
-// others returns the metaKey value (unreachable groups) of each other gateway that accepts clients.
-func (e *entry) others(own map[string]string) (words []string) {
+// others returns the entries of the other gateways.
+func (e *entry) others(own map[string]string) []registry.Instance {
 	peers := e.listed
 	if e.cfg.Complete != nil {
 		peers = e.cfg.Complete(own, peers)
@@ -129,48 +146,33 @@ func (e *entry) others(own map[string]string) (words []string) {
 	if e.cfg.Peers != nil {
 		e.cfg.Peers(peers)
 	}
-	for _, i := range peers {
-		if i.Meta[acceptingKey] != "false" {
-			words = append(words, i.Meta[metaKey])
-		}
-	}
-	return words
+	return peers
 }
 
 func (e *entry) look(ctx context.Context) {
 	unreached := e.cfg.Unreached()
-	e.lacks = e.lacks.next(unreached)
+	failed, worst, common := e.cfg.Faults()
+	e.lacks, e.failed = e.lacks.next(unreached), e.failed.next(failed)
+	e.worst, e.common = worst, common
 	others := e.others(e.meta())
 	e.alone = e.alone.leak(unreached, func(g game.GroupID) bool {
 		stalled := e.cfg.Stalled != nil && e.cfg.Stalled(g)
-		return !stalled && slices.ContainsFunc(others, func(word string) bool { return reaches(word, g) })
+		return !stalled && !e.needed(g, others) && slices.ContainsFunc(others, func(o registry.Instance) bool { return e.servesBetter(o, g) })
 	})
 	diverted := e.alone.atLeast(divertAfter)
 	if len(diverted) > 0 {
 		e.cfg.Logger.Warn("diverting clients to other gateways because this one cannot reach some leaders; check its network path to the nodes, whether its process keeps pausing, and whether its cluster certificate is revoked or expired", "groups", diverted)
 	}
-	e.cfg.Divert(diverted, slices.ContainsFunc(others, func(word string) bool { return e.surpassedBy(word, diverted) }))
+	e.cfg.Divert(diverted, slices.ContainsFunc(others, func(o registry.Instance) bool { return e.surpassedBy(o, diverted) }))
 
 	first, cancel := context.WithTimeout(ctx, lookEvery) // limit only the first attempt; the registry client then retries by itself
 	defer cancel()
 	_ = e.tell(first) // on an error, either the registry is closed or the next look retries
 }
 
-// surpassedBy reports whether another gateway, whose unreachable groups word lists, reaches a diverted group and every group that
-// this gateway reaches. Two gateways never surpass each other, so at least one accepts new clients.
-func (e *entry) surpassedBy(word string, diverted []game.GroupID) bool {
-	if !slices.ContainsFunc(diverted, func(g game.GroupID) bool { return reaches(word, g) }) {
-		return false
-	}
-	return word == none || !slices.ContainsFunc(strings.Split(word, ","), func(number string) bool {
-		g, err := strconv.ParseUint(number, 10, 32)
-		return err != nil || e.lacks[game.GroupID(g)] == 0
-	})
-}
-
 // meta returns the metadata of this gateway's entry.
 func (e *entry) meta() map[string]string {
-	meta := map[string]string{metaKey: word(e.lacks.atLeast(tellAfter))}
+	meta := map[string]string{metaKey: word(e.lacks.atLeast(tellAfter)), failedKey: word(e.failed.atLeast(tellAfter)), commonKey: strconv.Itoa(e.common)}
 	maps.Copy(meta, e.cfg.Instance.Meta)
 	if e.cfg.Meta != nil {
 		maps.Copy(meta, e.cfg.Meta())

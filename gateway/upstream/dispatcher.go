@@ -28,7 +28,7 @@ type Dispatcher struct {
 	finished []finished         // finished calls that wait for Answer
 	backlogs map[string][]*call // calls that wait for room on a link, by node
 	absences *leaderlessGroups
-	unsteady []string // the nodes to which the link keeps breaking
+	suspect  []string // the nodes to which the link is suspect
 	avoided  []string // see Upstream.Avoid
 	lists    lists
 	rooms    roomPages
@@ -242,10 +242,12 @@ func (d *Dispatcher) Stats() Stats {
 func (d *Dispatcher) send(c *call) {
 	reachable := func(node string) bool { return d.links.Conn(node) != nil }
 	home := cmp.Or(c.req.Player, c.req.Session) // before login, the session id spreads clients over the nodes
-	sound := func(node string) bool {
-		return reachable(node) && !slices.Contains(d.unsteady, node) && !slices.Contains(d.avoided, node)
+	working := func(node string) bool { return reachable(node) && !slices.Contains(d.avoided, node) }
+	healthy := func(node string) bool { return working(node) && !slices.Contains(d.suspect, node) }
+	node, known := d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), healthy)
+	if !known {
+		node, known = d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), working)
 	}
-	node, known := d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), sound)
 	if !known {
 		node, known = d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), reachable)
 	}

@@ -37,6 +37,8 @@ type Turn struct {
 	// Gap is how long this gateway knew no leader of the group, after it lost the link to the previous leader or that one
 	// stepped down. It is 0 if the previous leader was known until now, or there was none.
 	Gap time.Duration
+	// Reason says, with NewLead, why the previous leader has transferred the leadership. It is "" after an election.
+	Reason string
 	// Without lists the groups whose leader became unreachable with a lost link.
 	Without []game.GroupID
 	// Planned means, with LinkLost, that the node had announced its shutdown.
@@ -52,10 +54,11 @@ const mostTurns = 256
 
 // journal remembers the last turns. The zero value is ready.
 type journal struct {
-	mu     sync.Mutex
-	number uint64
-	turns  []Turn
-	since  map[game.GroupID]time.Time // by leaderless group: when it lost its leader
+	mu        sync.Mutex
+	number    uint64
+	turns     []Turn
+	since     map[game.GroupID]time.Time // by leaderless group: when it lost its leader
+	transfers map[game.GroupID]transfer  // those that were announced since the group last got a leader
 
 	members []*linkpb.Member  // the last member list
 	runs    map[string]uint64 // by node: the process that had the last link
@@ -156,11 +159,33 @@ func (j *journal) goneLocked(now time.Time, group game.GroupID) {
 	j.since[group] = now
 }
 
+// transferWithin is how long after its announcement a transfer can explain a new leader. A transfer may fail.
+const transferWithin = 5 * time.Second
+
+type transfer struct {
+	*linkpb.Announce
+	at time.Time
+}
+
+// moving notes that a leader is about to transfer its leadership.
+func (j *journal) moving(now time.Time, a *linkpb.Announce) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if j.transfers == nil {
+		j.transfers = make(map[game.GroupID]transfer)
+	}
+	j.transfers[game.GroupID(a.Group)] = transfer{a, now}
+}
+
 // led records that a group has a new leader.
 func (j *journal) led(now time.Time, group game.GroupID, lead link.Route, s Stats) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	t := Turn{At: now, Kind: NewLead, Node: lead.Node, Group: group, Term: lead.Term}
+	if planned := j.transfers[group]; now.Sub(planned.at) < transferWithin && planned.Term+1 == lead.Term {
+		t.Reason = planned.Reason
+	}
+	delete(j.transfers, group)
 	if lost, ok := j.since[group]; ok {
 		t.Gap = now.Sub(lost)
 		delete(j.since, group)

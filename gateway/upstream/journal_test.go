@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 )
 
@@ -125,6 +126,22 @@ func TestTurnsNameMemberChangesShutdownsAndRestarts(t *testing.T) {
 				turn.Kind = "restarted"
 			}
 			got[turn.Node] = append(got[turn.Node], turn.Kind)
+		}
+	}
+}
+
+func TestNewLeaderHasTheReasonOfItsTransfer(t *testing.T) {
+	for _, c := range []struct {
+		after time.Duration
+		term  uint64
+		want  string
+	}{{0, 5, "database"}, {0, 6, ""}, {transferWithin, 5, ""}} {
+		var j journal
+		now := time.Now()
+		j.moving(now, &linkpb.Announce{Group: 1, Term: 4, Reason: "database"})
+		j.led(now.Add(c.after), 1, link.Route{Node: "b", Term: c.term}, Stats{})
+		if got := j.turns[0].Reason; got != c.want {
+			t.Errorf("%+v: %q", c, got)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package upstream
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -18,7 +19,7 @@ func TestLinkThatKeepsBreakingIsUnsteady(t *testing.T) {
 	unsteadyAfter := func(seconds int) (unsteady bool) {
 		for range seconds {
 			now = now.Add(time.Second)
-			unsteady = len(s.sweep(now, known)) > 0
+			unsteady = len(s.sweep(now, known).unsteady) > 0
 		}
 		return unsteady
 	}
@@ -42,24 +43,53 @@ func TestLinkThatKeepsBreakingIsUnsteady(t *testing.T) {
 	}
 }
 
-func TestPausesCountAsBreaks(t *testing.T) {
-	for name, c := range map[string]struct {
-		gap, used time.Duration
-		unsteady  int
-	}{
-		"paused": {longPause, time.Millisecond, 1}, "paused briefly": {longPause - 1, 0, 0}, "overloaded": {2 * time.Second, time.Second / 2, 0},
+func TestLinksAreJudgedAgainstEachOther(t *testing.T) {
+	// Each character takes two seconds. A letter breaks that link briefly, and a capital for a second. p and P pause the gateway, and
+	// x ends the link to c for good.
+	for events, want := range map[string]string{
+		"aaa":                       "[a] [a] 1 0",
+		"aaa.......":                "[] [a] 0 0",
+		"aaa......x":                "[] [] 0 1",
+		"baaa":                      "[a] [] 1 1",
+		"paaa":                      "[a] [] 1 1",
+		"bcAAA":                     "[a] [a] 2 1",
+		"b.......aaa":               "[a] [a] 1 0",
+		"abcabcabc":                 "[a b c] [] 1 1",
+		"abcabcab.....c.....":       "[c] [] 1 0",
+		"bcbcbcAAA":                 "[a b c] [] 2 1",
+		"ppp":                       "[] [] 0 1",
+		"PPP":                       "[a b c] [] 2 2",
+		"aaa..........a........bbb": "[b] [b] 1 0",
 	} {
 		s, now := steadiness{nodes: map[string]*linkHistory{}}, time.Now()
-		s.linkUp("a", 1)
-		for i := range time.Duration(4) {
-			if len(s.sweep(now, map[string]string{"a": "address"})) > 0 {
-				t.Errorf("%s: unsteady before the third gap", name)
-			}
-			now = now.Add(c.gap)
-			s.notePause(now, i*c.used)
+		known := map[string]string{"a": "address", "b": "address", "c": "address"}
+		for node := range known {
+			s.linkUp(node, 1)
 		}
-		if got := s.sweep(now, map[string]string{"a": "address"}); len(got) != c.unsteady {
-			t.Errorf("%s: %v", name, got)
+		var v verdict
+		pass := func(d time.Duration) {
+			for end := now.Add(d); now.Before(end); now = now.Add(100 * time.Millisecond) {
+				v = s.sweep(now, known)
+			}
+		}
+		for event := range strings.SplitSeq(events, "") {
+			node, length := strings.ToLower(event), time.Second
+			if node == event {
+				length = 300 * time.Millisecond
+			}
+			switch node {
+			case "p":
+				s.notePause(now, length)
+			case "x":
+				s.linkDown(now, "c")
+			}
+			s.linkDown(now, node)
+			pass(length)
+			s.linkUp(node, 1) // the next sweep drops an unknown node
+			pass(2*time.Second - length)
+		}
+		if got := fmt.Sprint(v.recurring, v.suspect, v.worst, v.common); got != want {
+			t.Errorf("%s: %s, want %s", events, got, want)
 		}
 	}
 }
@@ -69,7 +99,7 @@ func TestLossesCountAsBreaks(t *testing.T) {
 	s.linkUp("a", 1)
 	for _, losses := range []uint64{0, 1, 1, 1, 2, 3} {
 		s.noteLosses(now, "a", losses)
-		if unsteady := s.sweep(now, map[string]string{"a": "address"}); (len(unsteady) > 0) != (losses == 3) {
+		if unsteady := s.sweep(now, map[string]string{"a": "address"}).unsteady; (len(unsteady) > 0) != (losses == 3) {
 			t.Errorf("after %d losses: %v", losses, unsteady)
 		}
 	}
@@ -79,11 +109,11 @@ func TestGatewayTurnsAwayFromAnUnsteadyNode(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
 	r.reg.show(a, b)
+	toB := b.link()
 	for range 3 {
 		a.link().Close()
 	}
 	conn := a.link()
-	b.link()
 	announce(t, conn, game.Coordinator, 1)
 	if err := conn.SendMembers(&linkpb.Members{Number: 1, Members: []*linkpb.Member{{Name: "a", Weight: 1}, {Name: "b", Weight: 1}}}); err != nil {
 		t.Fatal(err)
@@ -109,5 +139,15 @@ func TestGatewayTurnsAwayFromAnUnsteadyNode(t *testing.T) {
 	}
 	homes(b, 16)
 	r.up.Avoid([]string{"b"})
-	homes(a, 1) // no node is sound, so the ring decides
+	homes(a, 16) // a suspect link is better than a failed node
+
+	if suspects := r.up.Suspects(); fmt.Sprint(suspects) != "[a]" {
+		t.Errorf("suspects %v", suspects)
+	}
+	for deadline := time.Now().Add(time.Minute); len(r.up.Suspects()) != 2; toB = b.link() {
+		if time.Now().After(deadline) {
+			t.Fatal("the gateway prefers a node although all its links keep breaking")
+		}
+		toB.Close()
+	}
 }

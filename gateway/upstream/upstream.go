@@ -264,7 +264,7 @@ func (u *Upstream) Routes() *route.Snapshot {
 func (u *Upstream) Unreached() []game.GroupID {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return u.dispatcher.ledBy(append([]string{""}, u.dispatcher.unsteady...)...)
+	return u.dispatcher.ledBy(append([]string{""}, u.steadiness.verdict.recurring...)...)
 }
 
 // Call sends req to the node that executes it. done is called exactly once, from any goroutine and perhaps before Call
@@ -352,6 +352,7 @@ func (u *Upstream) announced(conn *link.Conn, a *linkpb.Announce) {
 	var led, moving bool
 	if a.Moving {
 		moving = u.dispatcher.Moving(conn.Peer().Name, a)
+		u.journal.moving(time.Now(), a)
 	} else {
 		group := game.GroupID(a.Group)
 		before := u.dispatcher.snapshot.Leader(group)

@@ -17,9 +17,10 @@ import (
 	"teahouse/registry"
 )
 
-// Keys of a gateway's entry. Release 0.6.0 writes neither.
+// Keys of a gateway's entry. Release 0.6.0 writes none.
 const (
 	Accepting   = "accepting"   // whether it takes new clients: "true", "false" or "standby". Package reach reads it too
+	Fallback    = "fallback"    // "true" if it refuses clients only because another gateway seems better. For package reach
 	Certificate = "certificate" // earliest expiry among its certificates for clients, in Unix seconds
 )
 
@@ -83,7 +84,9 @@ func (v *View) Complete(own map[string]string, listed []registry.Instance) (all 
 			delete(v.others, name)
 			continue
 		}
-		unheard := o.listed == nil && v.leader.at.Sub(o.heard) > answerLifetime
+		relayed := o.load != nil && len(v.leader.GetSigningKey()) > 0 // release 0.7.0 passes no reports on
+		expected := o.listed == nil || relayed                        // an entry in the registry may outlive the gateway's links
+		unheard := expected && v.leader.at.Sub(o.heard) > answerLifetime
 		if !unheard { // a gateway that the leader does not hear can log no client in
 			all = append(all, registry.Instance{Name: name, Meta: o.entry})
 		}
@@ -120,12 +123,18 @@ func (v *View) Answered(node string, leads bool, reply *linkpb.LoadReply) {
 	}
 }
 
-// ImpairedNodes returns the nodes that have asked not to be a player's home.
+// ImpairedNodes returns the nodes that should be no player's home: all that have failed, and then the suspect ones with the latest
+// faults, up to half of all nodes.
 func (v *View) ImpairedNodes() (names []string) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	for node, a := range v.nodes {
-		if a.Impaired {
+	byRecovery := func(a, b string) int {
+		return cmp.Or(cmp.Compare(v.nodes[a].RecoveredMs, v.nodes[b].RecoveredMs), cmp.Compare(a, b))
+	}
+	for _, node := range slices.SortedFunc(maps.Keys(v.nodes), byRecovery) {
+		a := v.nodes[node]
+		dispensable := a.RecoveredMs == 0 || len(names) < len(v.nodes)/2
+		if a.Impaired && dispensable {
 			names = append(names, node)
 		}
 	}

@@ -183,3 +183,29 @@ func TestClockAndRegistered(t *testing.T) {
 		}
 	})
 }
+
+func TestSuspicionTakesAtMostHalfOfTheHomes(t *testing.T) {
+	for want, recovered := range map[string][]uint64{"[1]": {9, 5, 7}, "[0 2]": {0, 5, 0}, "[3 1]": {9, 5, 7, 0}} {
+		var v View
+		for i, ms := range recovered {
+			v.Answered(fmt.Sprint(i), false, &linkpb.LoadReply{Impaired: true, RecoveredMs: ms})
+		}
+		if got := fmt.Sprint(v.ImpairedNodes()); got != want {
+			t.Errorf("%v: %s, want %s", recovered, got, want)
+		}
+	}
+}
+
+func TestListedGatewayThatTheLeaderNoLongerHearsIsNoAlternative(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var v View
+		v.Answered("node", true, passesOn([]byte("key"), new(linkpb.Load)))
+		time.Sleep(answerLifetime + time.Second)
+		for key, want := range map[string]int{"key": 0, "": 1} { // a leader of release 0.7.0 sends neither its key nor reports
+			v.Answered("node", true, passesOn([]byte(key)))
+			if others := v.Complete(nil, []registry.Instance{{Name: "0", Meta: map[string]string{Accepting: "true"}}}); len(others) != want {
+				t.Errorf("key %q: %v", key, others)
+			}
+		}
+	})
+}

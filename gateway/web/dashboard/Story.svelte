@@ -7,6 +7,14 @@
 
   const group = (e: Happening) => (e.group ? t("shard", { n: e.group }) : t("coordinator"));
 
+  const reasons = ["shutdown", "removal", "gateway", "token_key", "game_version", "database", "cut_off", "workers", "probation", "slow_database", "preferred"] as const;
+
+  /** A reason from a later release is shown as it is. */
+  function why(e: Happening): string {
+    const known = reasons.find((reason) => reason === e.reason);
+    return e.reason ? " · " + t("h_transferred", { why: known ? t(`why_${known}`) : e.reason }) : "";
+  }
+
   function says(e: Happening): string {
     const time = took(e.took_us);
     switch (e.kind) {
@@ -27,7 +35,7 @@
       case "link back":
         return t("h_linkBack", { node: e.node });
       case "new leader":
-        return t("h_newLeader", { group: group(e), node: e.node, term: String(e.term) }) + (e.took_us ? " · " + t("h_without", { took: time }) : "");
+        return t("h_newLeader", { group: group(e), node: e.node, term: String(e.term) }) + why(e) + (e.took_us ? " · " + t("h_without", { took: time }) : "");
       case "settled":
         return t("h_settled", { took: time }) + " · " + t("h_costs", { resent: e.resent, unknown: e.unknown });
     }

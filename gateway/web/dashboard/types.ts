@@ -100,6 +100,7 @@ export interface Happening {
   group: number;
   term: number;
   groups: number;
+  reason?: string;
   took_us: number;
   resent: number;
   unknown: number;
