@@ -6,8 +6,11 @@ import (
 	"errors"
 	"io"
 	"net"
+	"strings"
 	"sync"
 	"time"
+
+	"github.com/go-sql-driver/mysql"
 
 	"teahouse/pkg/gormstore"
 )
@@ -40,16 +43,17 @@ func (w *world) databaseServer(_ string, p *process) func(context.Context) error
 }
 
 // overNetwork puts the simulated network between a node and its database.
-func (w *world) overNetwork(p *process) func(driver.Connector) driver.Connector {
+func (w *world) overNetwork(p *process, f *flaws) func(driver.Connector) driver.Connector {
 	server := w.addr(databaseHost, databasePort)
 	return func(c driver.Connector) driver.Connector {
-		return &remoteDatabase{c, func(ctx context.Context) (net.Conn, error) { return p.Dial(ctx, server) }}
+		return &remoteDatabase{c, f, func(ctx context.Context) (net.Conn, error) { return p.Dial(ctx, server) }}
 	}
 }
 
 type remoteDatabase struct {
 	driver.Connector
-	dial func(context.Context) (net.Conn, error)
+	flaws *flaws
+	dial  func(context.Context) (net.Conn, error)
 }
 
 func (d *remoteDatabase) Connect(ctx context.Context) (driver.Conn, error) {
@@ -115,6 +119,9 @@ func (c *remoteConn) echo(ctx context.Context) (err error) {
 func (c *remoteConn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
 	if err := c.roundTrip(ctx); err != nil {
 		return nil, err
+	}
+	if c.database.flaws.rejected.Load() && strings.HasPrefix(query, "INSERT") && strings.Contains(query, "archives") {
+		return nil, &mysql.MySQLError{Number: 1142, Message: "INSERT command denied"}
 	}
 	return c.sqliteConn.PrepareContext(ctx, query)
 }

@@ -35,6 +35,12 @@ type fault struct {
 	hidden   bool
 	// passes means that it is an event which leaves nothing broken.
 	passes bool
+	// lingers means that admin health may name it beside a later fault.
+	lingers bool
+	// permanent means that it has no repair.
+	permanent bool
+	// scripted means that the swarm must play a scripted game.
+	scripted bool
 
 	// costsTurns means that players may lose turns to it: it is no loss of a gateway or of a leader that the nodes can see.
 	costsTurns bool
@@ -104,7 +110,7 @@ func cut(hosts []string, d direction, peers []string, s symptom) fault {
 	}
 }
 
-// brokenPaths lets faults overlap: of those that break a path now, the newest counts.
+// brokenPaths lets faults overlap: of those that break a path now, the newest counts. Delays add to that.
 type brokenPaths struct {
 	mu     sync.Mutex
 	faults map[path][]*symptom
@@ -123,7 +129,10 @@ func (b *brokenPaths) set(n *simnet.Net, paths []path, s *symptom, broken bool) 
 		}
 		var line simnet.Line
 		for _, newer := range b.faults[p] {
-			line = newer.line
+			if newer.line.Delay == 0 {
+				line.Break, line.Loss = newer.line.Break, newer.line.Loss
+			}
+			line.Delay += newer.line.Delay
 		}
 		n.Set(p.from, p.to, line)
 	}
@@ -200,7 +209,8 @@ func drainedGateway(name string) fault {
 
 // drainedNode is not repaired: the node leaves the cluster once the other faults let it.
 func drainedNode(name string) fault {
-	return fault{text: name + ": drained", spoils: []string{name}, hidden: true, begin: func(w *world) func() {
+	return fault{text: name + ": drained", spoils: []string{name}, hidden: true, permanent: true, begin: func(w *world) func() {
+		w.flawsOf(name).drained = true
 		_, err := w.operator.Nodes(w.t.Context(), &linkpb.Nodes{Drain: name})
 		w.logger("plan").Info("asked for the drain", "error", err)
 		return func() {}
@@ -209,12 +219,14 @@ func drainedNode(name string) fault {
 
 // flaws are the faults of one process's settings and disk.
 type flaws struct {
-	keys     cluster.Keys // the source of its token key; "" = the cluster's
-	maxConns int
-	expired  bool // its certificate has expired
+	keys      cluster.Keys // the source of its token key; "" = the cluster's
+	maxConns  int
+	expired   bool // its certificate has expired
+	olderGame bool
+	drained   bool
 
-	syncTakes atomic.Int64 // as a time.Duration
-	diskFull  atomic.Bool
+	syncTakes                                             atomic.Int64 // as a time.Duration
+	diskFull, rejected, workersHang, hasHung, workersDown atomic.Bool
 }
 
 func (w *world) flawsOf(name string) *flaws {
@@ -237,6 +249,7 @@ func misconfigured(name, how string, set func(w *world, wrong bool)) fault {
 	return fault{text: name + ": " + how, spoils: []string{name}, suspects: []string{name}, begin: func(w *world) func() {
 		set(w, true)
 		w.restart(name)
+		time.Sleep(100 * time.Millisecond) // a node that is cut off while it checks the schema would keep SQLite's lock, which has no timeout
 		return func() {
 			set(w, false)
 			w.restart(name)

@@ -51,7 +51,12 @@ func TestLastingFaults(t *testing.T) {
 	slow(t)
 	list, haproxy, leastConn := balancers[0], balancers[1], balancers[2]
 	first, second, nodes := []string{"gateway-1"}, []string{"gateway-2"}, numbered("node", 3)
+	small := plan{nodes: 3, gateways: 2}
+	stutters := repaired(cut(first, both, nodes, flapping(rejecting, time.Second, time.Second)), 6*time.Second)
 	for name, p := range map[string]plan{
+		"held gateway is the last": {3, 2, haproxy, []fault{stutters, stutters.after(22 * time.Second), cut(second, both, append(nodes, "registry"), silent)}},
+		"slowness that all share":  {3, 2, list, []fault{small.sharedStalls(20 * time.Second), small.slowerDatabase(160 * time.Millisecond), restarted("node-2").after(3 * time.Second)}},
+		"failing work":             {3, 2, list, []fault{repaired(rejectedWrites("node-1"), 20*time.Second), hungWorkers("node-2")}},
 		"gateway with a wrong key": {3, 2, haproxy, []fault{wrongKey("gateway-2"), reconnects.after(5 * time.Second)}},
 		"node with a wrong key":    {3, 2, list, []fault{wrongKey("node-1"), election("node-1").after(5 * time.Second), reconnects.after(time.Second)}},
 		"cut-off gateway":          {3, 2, haproxy, []fault{unregistered("gateway-1"), cut(second, both, nodes, silent).after(time.Minute)}},
@@ -72,6 +77,9 @@ func (p plan) run(t *testing.T, seed uint64) {
 	if every(p.faults, func(f fault) bool { return f.passes || !f.costsTurns }) {
 		queues = shortTurns(t)
 	}
+	if slices.ContainsFunc(p.faults, func(f fault) bool { return f.scripted }) {
+		queues = queuesFile(t, scriptedQueues)
+	}
 	tune := func(cfg *host.Config) { cfg.Unsettled, cfg.Queues = 2, queues }
 	simulate(t, seed, p.nodes, p.gateways, tune, func(w *world) {
 		var groups [][]string
@@ -81,7 +89,7 @@ func (p plan) run(t *testing.T, seed uint64) {
 		core := p.core(groups)
 		w.t.Logf("%v\nworking core: %v", p, core)
 		if core == nil {
-			p.faults = slices.DeleteFunc(slices.Clone(p.faults), func(f fault) bool { return f.endsSessions })
+			p.faults = slices.DeleteFunc(slices.Clone(p.faults), func(f fault) bool { return f.endsSessions || f.scripted }) // with no better leader, tables are voided
 		}
 		w.front.balance(p.balancer, w.gatewayAddresses())
 		w.players, w.pace = 8, 250*time.Millisecond
@@ -102,6 +110,9 @@ func (p plan) run(t *testing.T, seed uint64) {
 				w.logger("plan").Error("the guarantee is broken", "error", err)
 				w.t.Error(err)
 			}
+			if every(p.faults, func(f fault) bool { return f.passes || f.lingers }) {
+				w.staysSpread(returnWithin + 2*time.Second)
+			}
 		})
 		w.demandTurns()
 	})
@@ -114,7 +125,7 @@ func (w *world) settle(faults []fault) {
 	if len(lasting) < len(faults) {
 		time.Sleep(2 * lookEvery) // an election restarts a node
 	}
-	if len(lasting) == 1 {
+	if len(lasting) == 1 && !slices.ContainsFunc(faults, func(f fault) bool { return f.lingers }) {
 		w.demandDiagnosis(lasting[0], end)
 	}
 	time.Sleep(time.Until(end))

@@ -50,7 +50,7 @@ func (p plan) peersOf(names ...string) (peers []string) {
 	return slices.DeleteFunc(slices.Compact(peers), func(peer string) bool { return slices.Contains(names, peer) })
 }
 
-// draw invents one to three lasting faults, and up to two passing events after them.
+// draw invents one to three lasting faults, up to two passing events after them, and sometimes a history before them.
 func draw(seed uint64) plan {
 	r := rand.New(rand.NewPCG(seed, 2))
 	p := plan{nodes: pick(r, 3, 3, 3, 3, 4, 5), gateways: pick(r, 2, 2, 3), balancer: pick(r, balancers[0], balancers[0], balancers[1], balancers[1], balancers[2])}
@@ -71,7 +71,30 @@ func draw(seed uint64) plan {
 			p.faults = append(p.faults, event.after(between(r, time.Second, 8*time.Second)))
 		}
 	}
+	history := p.drawHistory(r)
+	if p.balancer.leastConn && len(history) > 0 {
+		p.balancer = balancers[1]
+	}
+	p.faults = append(history, p.faults...)
 	return p
+}
+
+// drawHistory returns slowness that all nodes share, and faults that are repaired.
+func (p plan) drawHistory(r *rand.Rand) (history []fault) {
+	switch r.IntN(8) {
+	case 0:
+		history = append(history, p.sharedStalls(between(r, 10*time.Second, 30*time.Second)))
+	case 1:
+		history = append(history, p.slowerDatabase(pick(r, 80*time.Millisecond, 160*time.Millisecond)))
+	}
+	f := p.drawFault(r)
+	if f.endsSessions || f.permanent || f.scripted {
+		return history
+	}
+	for i := range time.Duration(pick(r, 0, 0, 0, 1, 1, 2)) { // a relapse doubles a hold
+		history = append(history, repaired(f, between(r, 5*time.Second, 20*time.Second)).after(i*22*time.Second))
+	}
+	return history
 }
 
 func (f fault) harmsGateway() bool {
@@ -93,7 +116,7 @@ func (p plan) drawFault(r *rand.Rand) fault {
 	process := pick(r, node, gateway)
 	machine := []string{strings.Replace(gateway, "gateway", "node", 1), gateway}
 	victims := pick(r, []string{node}, []string{node}, []string{gateway}, []string{gateway}, machine)
-	switch r.IntN(20) {
+	switch r.IntN(23) {
 	case 0:
 		return dead(victims...)
 	case 1:
@@ -115,6 +138,8 @@ func (p plan) drawFault(r *rand.Rand) fault {
 		return expired(process, p.peersOf(process))
 	case 9:
 		return slowDisk(node, between(r, 100*time.Millisecond, 3*time.Second))
+	case 10, 11, 12:
+		return pick(r, rejectedWrites, hungWorkers, deadWorkers, olderGame)(node)
 	}
 	return cut(victims, pick(r, both, both, outbound, inbound), drawPeers(r, p.peersOf(victims...)), drawSymptom(r))
 }

@@ -28,8 +28,16 @@ const (
 func shortTurns(t *testing.T) string {
 	const queues = `{"queues": [{"name": "bench", "hands": [1], "turn_limit": "4s", "reserve": "0s", "time_credit": %t, "modes": [
 		{"name": "xuezhan", "game": "mahjong", "rules": {"min_claim_ms": 0}}, {"name": "gomoku", "game": "gomoku"}]}]}`
+	return queuesFile(t, fmt.Sprintf(queues, *credit))
+}
+
+// scriptedQueues makes the swarm play countdown.
+const scriptedQueues = `{"queues": [{"name": "bench", "hands": [1], "turn_limit": "8s", "reserve": "0s", "modes": [
+	{"name": "countdown", "game": "countdown"}, {"name": "gomoku", "game": "gomoku"}]}]}`
+
+func queuesFile(t *testing.T, text string) string {
 	file := filepath.Join(t.TempDir(), "queues.json")
-	if err := os.WriteFile(file, fmt.Appendf(nil, queues, *credit), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return file

@@ -60,6 +60,8 @@ type world struct {
 	turns   turns
 	broken  brokenPaths
 
+	failsMoves bool // a script has failed on moves
+
 	t        *testing.T
 	net      *simnet.Net
 	rand     *rand.Rand
@@ -244,7 +246,7 @@ func (w *world) start(name string) {
 		"node": w.node, "gateway": w.gateway, "registry": w.embedded, databaseHost: w.databaseServer,
 	}
 	run := programs[role](name, p)
-	p.dead.Store(w.flawsOf(name).expired) // it may exit
+	p.dead.Store(w.flawsOf(name).expired || w.flawsOf(name).drained) // it may exit
 	w.running[name] = p
 	go func() {
 		defer close(p.ended)
@@ -261,7 +263,7 @@ func (w *world) node(name string, p *process) func(context.Context) error {
 		Certs: w.keys.Certs(name), TokenKeyFile: cmp.Or(flaws.keys, w.keys).Token(), Expect: w.founders, Registry: w.registry(), Database: w.database(),
 		Data: filepath.Join(w.dir, name), Sync: true, MinFree: 1, Archive: "database", Logger: w.logger(name),
 		LinkListen: p.Addr(linkPort), Status: status.Config{Listen: p.Addr(statusPort), TokenFile: w.keys.Status()},
-		Machine: host.Machine{Listen: p.Listen, Connect: p.Dial, Logs: disk, Database: w.overNetwork(p)},
+		Machine: host.Machine{Listen: p.Listen, Connect: p.Dial, Logs: disk, Database: w.overNetwork(p, flaws), Worker: newCountdown(flaws)},
 	}
 	if w.tune != nil {
 		w.tune(&cfg)
@@ -423,6 +425,9 @@ func (w *world) play(faults func()) report.Summary {
 	s.Stop()
 	playing.Wait()
 	w.must(err)
+	if w.failsMoves { // the swarm does not repeat such a move, and demandTurns judges the lost turn
+		summary.Audit.PromptsTimedOut = 0
+	}
 	if !summary.Audit.Clean() || summary.Outages.Open != 0 || summary.HandsUnfinished != 0 || summary.HandsFinished == 0 {
 		w.t.Errorf("%+v; %d players stand still; %d hands are finished, %d are not", summary.Audit, summary.Outages.Open, summary.HandsFinished, summary.HandsUnfinished)
 	}
