@@ -130,6 +130,9 @@ test("a moderator opens the evidence against a guest, and a ban takes the guest'
   Object.assign(config.queues.find((q) => q.name === "standard")!, { hands: [1], turn_limit: "10m", bots_after: undefined });
   writeFileSync(join(data, "queues.json"), JSON.stringify(config));
   await on.cluster.tell("admin", "queues", "set", join(data, "queues.json"));
+  // The servers cache the list for a moment. A page with the old one would ask for four hands, and be refused.
+  const listed = async () => (await fetch(`${on.cluster.url}/api/v1/queues`)).json();
+  await expect.poll(listed, { interval: 300 }).toHaveProperty("queues", expect.arrayContaining([expect.objectContaining({ name: "standard", hands: [1] })]));
 
   const [desktop, phone] = looks as [Look, Look];
   const [dan, eve] = await Promise.all([Player.enter(on, desktop), Player.enter(on, phone)]);
