@@ -7,10 +7,11 @@ previous=$input/previous
 # type_here HEADING [N] runs a block of the Ansible guide.
 type_here() {
   block $guide "$@" >"$box/block"
-  quietly env ANSIBLE_CONFIG=deploy/ansible/ansible.cfg PATH="$PWD/bin:$PATH" bash -e "$box/block"
+  quietly env ANSIBLE_CONFIG=deploy/ansible/ansible.cfg PATH="$PWD/bin:$PATH" bash -e "$box/block" </dev/null
 }
 
-playbook() { ANSIBLE_CONFIG=deploy/ansible/ansible.cfg quietly ansible-playbook "deploy/ansible/$1.yml" "${@:2}"; }
+# playbook opens its own standard input, because Ansible refuses a shared one that another process has made non-blocking.
+playbook() { ANSIBLE_CONFIG=deploy/ansible/ansible.cfg quietly ansible-playbook "deploy/ansible/$1.yml" "${@:2}" </dev/null; }
 
 site() { playbook site "$@"; }
 
