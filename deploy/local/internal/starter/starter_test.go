@@ -226,6 +226,7 @@ func TestSource(t *testing.T) {
 	top := t.TempDir()
 	release := filepath.Join(top, "tea house")
 	must(t, createFile(filepath.Join(release, "go.mod"), []byte("module "+teahouseModule+"\n")))
+	must(t, createFile(filepath.Join(top, "a,b", "go.mod"), []byte("module "+teahouseModule+"\n")))
 	fromGit := debug.Module{Version: "v0.0.0", Replace: &debug.Module{Path: "git.example/you/teahouse", Version: "v0.5.0", Sum: "h1:x"}}
 	for name, c := range map[string]struct {
 		program program
@@ -237,6 +238,7 @@ func TestSource(t *testing.T) {
 		"a git URL":           {program{module: fromGit}, "", replacedBy("git.example/you/teahouse v0.5.0")},
 		"a published module":  {program{module: debug.Module{Version: "v0.5.0", Sum: "h1:x"}}, "", source{teahouseModule, "v0.5.0", ""}},
 		"a given directory":   {program{module: fromGit}, release, replacedBy(`"../tea house"`)},
+		"a path with a comma": {program{}, filepath.Join(top, "a,b"), replacedBy(`"../a,b"`)},
 		"a given git version": {program{module: fromGit}, "git.example/me/teahouse.git@main", replacedBy("git.example/me/teahouse.git main")},
 	} {
 		if got, err := c.program.source(c.given, filepath.Join(top, "game")); err != nil || got != c.want {
