@@ -22,14 +22,14 @@ type Commit struct {
 	// group commit off.
 	Interval time.Duration
 	// ShardsPerNode is the number of shards that each node leads, which the cluster adopts while this node leads the coordinator.
-	// The default is 1, or 2 in a cluster that was created below level 10.
+	// The default is 2, or 1 in a cluster that was created at levels 10 to 15.
 	ShardsPerNode int
 }
 
 // AddFlags adds --commit-interval and --shards-per-node.
 func (c *Commit) AddFlags(f *pflag.FlagSet) {
 	f.Var((*commitInterval)(c), "commit-interval", "longest `TIME` that a busy node delays a move to commit it together with others, at most 100ms; a lightly loaded node commits at once; 0 turns group commit off")
-	f.IntVar(&c.ShardsPerNode, "shards-per-node", 0, "`NUMBER` of shards that each node leads, 1 to 8, the same on all nodes; fewer shards make larger commits, more shards use more cores (default 1, or 2 in a cluster created below level 10)")
+	f.IntVar(&c.ShardsPerNode, "shards-per-node", 0, "`NUMBER` of shards that each node leads, 1 to 8, the same on all nodes; fewer shards make larger commits, more shards balance load in smaller steps and use more cores (default 2, or 1 in a cluster created at levels 10 to 15)")
 }
 
 // Check validates the settings.
@@ -53,13 +53,13 @@ func (c Commit) interval() time.Duration {
 
 // shards returns the number of shards per node. The default depends on the cluster's creation, so an upgrade retires no shard.
 func (c Commit) shards(birth game.Birth) int {
-	switch {
+	switch level := membership.BirthLevel(birth); {
 	case c.ShardsPerNode != 0:
 		return c.ShardsPerNode
-	case !versions.OpenGames.At(membership.BirthLevel(birth)):
-		return 2
+	case versions.OpenGames.At(level) && !versions.Balancing.At(level):
+		return 1
 	}
-	return 1
+	return 2
 }
 
 // shardTables returns the limit on a shard's tables; 0 = the shard's default. With one shard per node, the default is doubled.

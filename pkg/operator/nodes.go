@@ -23,6 +23,8 @@ type Nodes struct {
 	Loss      *Loss      `json:"loss,omitempty"`      // set by a dry run of declaring a shard lost
 
 	Gateways []Gateway `json:"gateways,omitempty"` // sorted by name
+
+	Full []string `json:"full,omitempty"` // one sentence for each resource that no node has to spare
 }
 
 // Admission says how new nodes join.
@@ -73,6 +75,23 @@ type Node struct {
 	LeadsCoordinator bool `json:"leads_coordinator"`
 
 	Calls Calls `json:"calls"`
+
+	Load *Load `json:"load,omitempty"` // nil = the node has not reported any
+}
+
+// Load is the use of a node's busiest resource.
+type Load struct {
+	Busy     float64 `json:"busy"`           // from 0 to 1
+	Resource string  `json:"resource"`       // "CPU", "CPU wait", "commit pipeline" or "workers"
+	Game     string  `json:"game,omitempty"` // the scripted game whose workers are meant
+}
+
+func newLoad(u *linkpb.Usage) *Load {
+	if len(u.GetResources()) == 0 {
+		return nil
+	}
+	busiest := slices.MaxFunc(u.Resources, func(a, b *linkpb.Resource) int { return cmp.Compare(a.Busy, b.Busy) })
+	return &Load{Busy: busiest.Busy, Resource: busiest.Name, Game: busiest.Game}
 }
 
 // Shard is a Raft group and the nodes that host it.
@@ -106,7 +125,7 @@ func (n Nodes) Find(name string) (node Node, ok bool) {
 func newNodes(r *linkpb.NodesReply) Nodes {
 	n := Nodes{Plan: Plan{Hold: r.Hold, Next: r.Next, Transfers: r.Transfers, Voters: r.Voters}, Admission: Admission{Manual: r.Manual, Joins: []Join{}}, Nodes: []Node{}, Shards: []Shard{}}
 	n.DatabaseProblem, n.RedisProblem = r.Stores.GetDatabase(), r.Stores.GetRedis()
-	n.Level, n.Restoring = r.Members.GetLevel(), newRestoring(r.Restoring)
+	n.Level, n.Restoring, n.Full = r.Members.GetLevel(), newRestoring(r.Restoring), r.Full
 	if r.Loss != nil {
 		n.Loss = &Loss{Voided: int(r.Loss.Voided), Restored: int(r.Loss.Restored)}
 	}
@@ -118,6 +137,7 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 			Name: m.Name, Zone: m.Zone, Weight: max(1, m.Weight), Draining: m.Draining, Silent: slices.Contains(r.Silent, m.Name), Unheard: slices.Contains(r.Unheard, m.Name),
 			Halted: slices.Contains(r.Halted, m.Name), Behind: slices.Contains(r.Behind, m.Name),
 			Slow: slices.Contains(r.Slow, m.Name), Probation: r.Probation[m.Name], DatabaseBehind: r.DatabaseBehind[m.Name], Impairment: r.Impairments[m.Name],
+			Load: newLoad(r.Usage[m.Name]),
 		})
 	}
 	slices.SortFunc(n.Nodes, func(a, b Node) int { // node-9 before node-10

@@ -91,6 +91,10 @@ const (
 	Liveness Feature = 15
 	// Inventories are the objects that tables read for their players, and that hands change.
 	Inventories Feature = Liveness
+
+	// Balancing is every replicated format that release 0.8.0 cannot read. New tables are placed by the nodes' weights and headroom,
+	// and wait while the cluster is full.
+	Balancing Feature = 16
 )
 
 const (
@@ -108,4 +112,4 @@ func (f Feature) At(level uint32) bool { return level >= uint32(f) }
 func (f Feature) Level() uint32 { return uint32(f) }
 
 // Levels returns the cluster levels at which this build can run.
-func Levels() Range { return Range{FirstLevel, Liveness.Level()} }
+func Levels() Range { return Range{FirstLevel, Balancing.Level()} }

@@ -188,7 +188,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86, 0}
 }
 
 type ObjectReply_Fault int32
@@ -243,7 +243,7 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87, 0}
 }
 
 // Watch is a long poll for the events that a table's spectators may see by now. It is answered when there is something new, or after
@@ -3800,6 +3800,8 @@ type NodesReply struct {
 	Traffic        *Traffic               `protobuf:"bytes,200,opt,name=traffic,proto3" json:"traffic,omitempty"`                                                                                                               // as the gateways have reported it to the coordinator's leader
 	DatabaseBehind map[string]string      `protobuf:"bytes,210,rep,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by member: a description of its writes that the database has lost
 	Impairments    map[string]string      `protobuf:"bytes,22,rep,name=impairments,proto3" json:"impairments,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`                              // by member: ReplicasReply.impairment
+	Usage          map[string]*Usage      `protobuf:"bytes,23,rep,name=usage,proto3" json:"usage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`                                          // by member, without the shards; a member without a current report is absent
+	Full           []string               `protobuf:"bytes,24,rep,name=full,proto3" json:"full,omitempty"`                                                                                                                      // one sentence for each resource that no node has to spare
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -3970,6 +3972,20 @@ func (x *NodesReply) GetDatabaseBehind() map[string]string {
 func (x *NodesReply) GetImpairments() map[string]string {
 	if x != nil {
 		return x.Impairments
+	}
+	return nil
+}
+
+func (x *NodesReply) GetUsage() map[string]*Usage {
+	if x != nil {
+		return x.Usage
+	}
+	return nil
+}
+
+func (x *NodesReply) GetFull() []string {
+	if x != nil {
+		return x.Full
 	}
 	return nil
 }
@@ -4168,6 +4184,7 @@ type ReplicasReply struct {
 	NowUnixMs      int64                  `protobuf:"varint,24,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`              // its clock
 	Impairment     string                 `protobuf:"bytes,25,opt,name=impairment,proto3" json:"impairment,omitempty"`                                // why it leaves leaderships to other nodes by itself; empty = it does not
 	DatabaseBehind string                 `protobuf:"bytes,210,opt,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty"` // describes the node's writes that the database has lost; empty = none
+	Usage          *Usage                 `protobuf:"bytes,26,opt,name=usage,proto3" json:"usage,omitempty"`                                          // absent = not measured, as by release 0.8.0 and earlier
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -4314,6 +4331,152 @@ func (x *ReplicasReply) GetDatabaseBehind() string {
 	return ""
 }
 
+func (x *ReplicasReply) GetUsage() *Usage {
+	if x != nil {
+		return x.Usage
+	}
+	return nil
+}
+
+// Usage says how busy a node is.
+type Usage struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The first is the busiest of the resources that all games share. The workers of each scripted game follow, by name.
+	Resources     []*Resource `protobuf:"bytes,1,rep,name=resources,proto3" json:"resources,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Usage) Reset() {
+	*x = Usage{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Usage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Usage) ProtoMessage() {}
+
+func (x *Usage) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Usage.ProtoReflect.Descriptor instead.
+func (*Usage) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+}
+
+func (x *Usage) GetResources() []*Resource {
+	if x != nil {
+		return x.Resources
+	}
+	return nil
+}
+
+// Resource is the use of one resource of a node. busy and rate are averages over the last seconds.
+type Resource struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`                                                                                  // the scripted game whose workers it is; empty = all games share it
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                                                                                  // for the operator, such as "CPU"
+	Busy          float64                `protobuf:"fixed64,3,opt,name=busy,proto3" json:"busy,omitempty"`                                                                                // 1 = saturated
+	Rate          float64                `protobuf:"fixed64,4,opt,name=rate,proto3" json:"rate,omitempty"`                                                                                // operations per second for the shards that the node leads: script calls, or else log commands
+	Shards        map[uint32]float64     `protobuf:"bytes,5,rep,name=shards,proto3" json:"shards,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"` // by shard: operations in the last second
+	Incidental    bool                   `protobuf:"varint,6,opt,name=incidental,proto3" json:"incidental,omitempty"`                                                                     // most of the use is not the games' rules, so it says little about the cost of a table
+	Contended     bool                   `protobuf:"varint,7,opt,name=contended,proto3" json:"contended,omitempty"`                                                                       // the node is short of CPU because of other processes, and has little work of its own
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Resource) Reset() {
+	*x = Resource{}
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Resource) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Resource) ProtoMessage() {}
+
+func (x *Resource) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Resource.ProtoReflect.Descriptor instead.
+func (*Resource) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+}
+
+func (x *Resource) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *Resource) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Resource) GetBusy() float64 {
+	if x != nil {
+		return x.Busy
+	}
+	return 0
+}
+
+func (x *Resource) GetRate() float64 {
+	if x != nil {
+		return x.Rate
+	}
+	return 0
+}
+
+func (x *Resource) GetShards() map[uint32]float64 {
+	if x != nil {
+		return x.Shards
+	}
+	return nil
+}
+
+func (x *Resource) GetIncidental() bool {
+	if x != nil {
+		return x.Incidental
+	}
+	return false
+}
+
+func (x *Resource) GetContended() bool {
+	if x != nil {
+		return x.Contended
+	}
+	return false
+}
+
 // Applicant is a node that waits for an operator's approval to join.
 type Applicant struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4326,7 +4489,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4338,7 +4501,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4351,7 +4514,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Applicant) GetName() string {
@@ -4391,7 +4554,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4403,7 +4566,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4416,7 +4579,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -4478,7 +4641,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4490,7 +4653,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4503,7 +4666,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Spare) GetNode() string {
@@ -4522,7 +4685,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4534,7 +4697,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4547,7 +4710,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -4571,7 +4734,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4583,7 +4746,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4596,7 +4759,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -4629,7 +4792,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4641,7 +4804,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4654,7 +4817,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -4679,7 +4842,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4691,7 +4854,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4704,7 +4867,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -4769,7 +4932,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4781,7 +4944,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4794,7 +4957,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -4831,7 +4994,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4843,7 +5006,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4856,7 +5019,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -4909,7 +5072,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4921,7 +5084,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4934,7 +5097,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -4982,7 +5145,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4994,7 +5157,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5007,7 +5170,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -5035,7 +5198,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5047,7 +5210,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5060,7 +5223,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -5091,7 +5254,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5103,7 +5266,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5116,7 +5279,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *WhyReply) GetName() string {
@@ -5220,7 +5383,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5232,7 +5395,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5245,7 +5408,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -5266,7 +5429,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5278,7 +5441,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5291,7 +5454,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -5326,7 +5489,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5338,7 +5501,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5351,7 +5514,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -5378,7 +5541,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5390,7 +5553,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5403,7 +5566,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -5429,7 +5592,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5441,7 +5604,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5454,7 +5617,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 type CollectReply struct {
@@ -5466,7 +5629,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5478,7 +5641,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5491,7 +5654,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -5511,7 +5674,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5523,7 +5686,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5536,7 +5699,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -5567,7 +5730,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5579,7 +5742,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5592,7 +5755,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -5635,7 +5798,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5647,7 +5810,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5660,7 +5823,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -5701,7 +5864,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5713,7 +5876,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5726,7 +5889,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -5755,7 +5918,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5767,7 +5930,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5780,7 +5943,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -5815,7 +5978,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5827,7 +5990,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5840,7 +6003,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -5868,7 +6031,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5880,7 +6043,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5893,7 +6056,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -5919,7 +6082,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5931,7 +6094,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5944,7 +6107,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -5971,7 +6134,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5983,7 +6146,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5996,7 +6159,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -6064,7 +6227,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6076,7 +6239,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6089,7 +6252,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -6159,7 +6322,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6171,7 +6334,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6184,7 +6347,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -6220,7 +6383,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6232,7 +6395,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6245,7 +6408,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -6337,7 +6500,7 @@ type Stores struct {
 
 func (x *Stores) Reset() {
 	*x = Stores{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6349,7 +6512,7 @@ func (x *Stores) String() string {
 func (*Stores) ProtoMessage() {}
 
 func (x *Stores) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6362,7 +6525,7 @@ func (x *Stores) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stores.ProtoReflect.Descriptor instead.
 func (*Stores) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Stores) GetDatabase() string {
@@ -6396,7 +6559,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6408,7 +6571,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6421,7 +6584,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -6456,7 +6619,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6468,7 +6631,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6481,7 +6644,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{90}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -6572,7 +6735,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6584,7 +6747,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6597,7 +6760,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{91}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -6680,7 +6843,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6692,7 +6855,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6705,7 +6868,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{92}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -6735,7 +6898,7 @@ type Reattach_Session struct {
 
 func (x *Reattach_Session) Reset() {
 	*x = Reattach_Session{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6747,7 +6910,7 @@ func (x *Reattach_Session) String() string {
 func (*Reattach_Session) ProtoMessage() {}
 
 func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6811,7 +6974,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6823,7 +6986,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6886,7 +7049,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6898,7 +7061,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6945,7 +7108,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6957,7 +7120,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6997,7 +7160,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[101]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7009,7 +7172,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[101]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7055,7 +7218,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[102]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7067,7 +7230,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[102]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7143,7 +7306,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[103]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7155,7 +7318,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[103]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7168,7 +7331,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{85, 0}
+	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -7518,7 +7681,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04nameB\a\n" +
 	"\x05_holdB\t\n" +
 	"\a_votersB\t\n" +
-	"\a_manual\"\xa7\b\n" +
+	"\a_manual\"\xcd\t\n" +
 	"\n" +
 	"NodesReply\x123\n" +
 	"\amembers\x18\x01 \x01(\v2\x19.teahouse.link.v1.MembersR\amembers\x123\n" +
@@ -7543,7 +7706,9 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\tprobation\x18\x15 \x03(\v2+.teahouse.link.v1.NodesReply.ProbationEntryR\tprobation\x124\n" +
 	"\atraffic\x18\xc8\x01 \x01(\v2\x19.teahouse.link.v1.TrafficR\atraffic\x12Z\n" +
 	"\x0fdatabase_behind\x18\xd2\x01 \x03(\v20.teahouse.link.v1.NodesReply.DatabaseBehindEntryR\x0edatabaseBehind\x12O\n" +
-	"\vimpairments\x18\x16 \x03(\v2-.teahouse.link.v1.NodesReply.ImpairmentsEntryR\vimpairments\x1a<\n" +
+	"\vimpairments\x18\x16 \x03(\v2-.teahouse.link.v1.NodesReply.ImpairmentsEntryR\vimpairments\x12=\n" +
+	"\x05usage\x18\x17 \x03(\v2'.teahouse.link.v1.NodesReply.UsageEntryR\x05usage\x12\x12\n" +
+	"\x04full\x18\x18 \x03(\tR\x04full\x1a<\n" +
 	"\x0eProbationEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aA\n" +
@@ -7552,7 +7717,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a>\n" +
 	"\x10ImpairmentsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xe9\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aQ\n" +
+	"\n" +
+	"UsageEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12-\n" +
+	"\x05value\x18\x02 \x01(\v2\x17.teahouse.link.v1.UsageR\x05value:\x028\x01\"\xe9\x01\n" +
 	"\tRestoring\x12\x18\n" +
 	"\awaiting\x18\x01 \x01(\rR\awaiting\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\rR\x06failed\x12?\n" +
@@ -7577,7 +7746,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\toutage_ms\x18\x05 \x01(\x03R\boutageMs\x12\x1d\n" +
 	"\n" +
 	"healthy_ms\x18\x06 \x01(\x03R\thealthyMs\x12\x17\n" +
-	"\aterm_ms\x18\a \x01(\x03R\x06termMs\"\xdf\x03\n" +
+	"\aterm_ms\x18\a \x01(\x03R\x06termMs\"\x8e\x04\n" +
 	"\rReplicasReply\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x12\x18\n" +
 	"\amembers\x18\x02 \x01(\x04R\amembers\x12\x17\n" +
@@ -7598,7 +7767,23 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
 	"impairment\x18\x19 \x01(\tR\n" +
 	"impairment\x12(\n" +
-	"\x0fdatabase_behind\x18\xd2\x01 \x01(\tR\x0edatabaseBehind\"K\n" +
+	"\x0fdatabase_behind\x18\xd2\x01 \x01(\tR\x0edatabaseBehind\x12-\n" +
+	"\x05usage\x18\x1a \x01(\v2\x17.teahouse.link.v1.UsageR\x05usage\"A\n" +
+	"\x05Usage\x128\n" +
+	"\tresources\x18\x01 \x03(\v2\x1a.teahouse.link.v1.ResourceR\tresources\"\x93\x02\n" +
+	"\bResource\x12\x12\n" +
+	"\x04game\x18\x01 \x01(\tR\x04game\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
+	"\x04busy\x18\x03 \x01(\x01R\x04busy\x12\x12\n" +
+	"\x04rate\x18\x04 \x01(\x01R\x04rate\x12>\n" +
+	"\x06shards\x18\x05 \x03(\v2&.teahouse.link.v1.Resource.ShardsEntryR\x06shards\x12\x1e\n" +
+	"\n" +
+	"incidental\x18\x06 \x01(\bR\n" +
+	"incidental\x12\x1c\n" +
+	"\tcontended\x18\a \x01(\bR\tcontended\x1a9\n" +
+	"\vShardsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"K\n" +
 	"\tApplicant\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x12\x12\n" +
@@ -7822,7 +8007,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 104)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 108)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -7885,66 +8070,70 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*Loss)(nil),               // 58: teahouse.link.v1.Loss
 	(*Records)(nil),            // 59: teahouse.link.v1.Records
 	(*ReplicasReply)(nil),      // 60: teahouse.link.v1.ReplicasReply
-	(*Applicant)(nil),          // 61: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 62: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 63: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 64: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 65: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 66: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 67: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 68: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 69: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 70: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 71: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 72: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 73: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 74: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 75: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 76: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 77: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 78: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 79: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 80: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 81: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 82: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 83: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 84: teahouse.link.v1.Told
-	(*Tell)(nil),               // 85: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 86: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 87: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 88: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 89: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 90: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 91: teahouse.link.v1.LiveReply
-	(*Stores)(nil),             // 92: teahouse.link.v1.Stores
-	(*LiveGateway)(nil),        // 93: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 94: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 95: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 96: teahouse.link.v1.LiveSeat
-	(*Reattach_Session)(nil),   // 97: teahouse.link.v1.Reattach.Session
-	nil,                        // 98: teahouse.link.v1.LevelReply.GatewaysEntry
-	(*OldReply_Kind)(nil),      // 99: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 100: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 101: teahouse.link.v1.Nodes.Zone
-	nil,                        // 102: teahouse.link.v1.NodesReply.ProbationEntry
-	nil,                        // 103: teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	nil,                        // 104: teahouse.link.v1.NodesReply.ImpairmentsEntry
-	(*Restoring_Failure)(nil),  // 105: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 106: teahouse.link.v1.Records.Record
-	(*ObjectReply_Listed)(nil), // 107: teahouse.link.v1.ObjectReply.Listed
-	(*wirepb.RoundResult)(nil), // 108: teahouse.v1.RoundResult
-	(*GatewayLoad)(nil),        // 109: teahouse.link.v1.GatewayLoad
-	(*Versions)(nil),           // 110: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 111: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 112: teahouse.link.v1.Members
-	(*Traffic)(nil),            // 113: teahouse.link.v1.Traffic
-	(*wirepb.Progress)(nil),    // 114: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 115: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 116: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 117: teahouse.v1.Removed
+	(*Usage)(nil),              // 61: teahouse.link.v1.Usage
+	(*Resource)(nil),           // 62: teahouse.link.v1.Resource
+	(*Applicant)(nil),          // 63: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 64: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 65: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 66: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 67: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 68: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 69: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 70: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 71: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 72: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 73: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 74: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 75: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 76: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 77: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 78: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 79: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 80: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 81: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 82: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 83: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 84: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 85: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 86: teahouse.link.v1.Told
+	(*Tell)(nil),               // 87: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 88: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 89: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 90: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 91: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 92: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 93: teahouse.link.v1.LiveReply
+	(*Stores)(nil),             // 94: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 95: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 96: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 97: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 98: teahouse.link.v1.LiveSeat
+	(*Reattach_Session)(nil),   // 99: teahouse.link.v1.Reattach.Session
+	nil,                        // 100: teahouse.link.v1.LevelReply.GatewaysEntry
+	(*OldReply_Kind)(nil),      // 101: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 102: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 103: teahouse.link.v1.Nodes.Zone
+	nil,                        // 104: teahouse.link.v1.NodesReply.ProbationEntry
+	nil,                        // 105: teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	nil,                        // 106: teahouse.link.v1.NodesReply.ImpairmentsEntry
+	nil,                        // 107: teahouse.link.v1.NodesReply.UsageEntry
+	(*Restoring_Failure)(nil),  // 108: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 109: teahouse.link.v1.Records.Record
+	nil,                        // 110: teahouse.link.v1.Resource.ShardsEntry
+	(*ObjectReply_Listed)(nil), // 111: teahouse.link.v1.ObjectReply.Listed
+	(*wirepb.RoundResult)(nil), // 112: teahouse.v1.RoundResult
+	(*GatewayLoad)(nil),        // 113: teahouse.link.v1.GatewayLoad
+	(*Versions)(nil),           // 114: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 115: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 116: teahouse.link.v1.Members
+	(*Traffic)(nil),            // 117: teahouse.link.v1.Traffic
+	(*wirepb.Progress)(nil),    // 118: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 119: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 120: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 121: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
-	97,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
+	99,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
 	12,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
 	11,  // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
 	10,  // 3: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
@@ -7953,58 +8142,63 @@ var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
 	15,  // 7: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
 	16,  // 8: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
-	108, // 9: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
-	109, // 10: teahouse.link.v1.Yield.reports:type_name -> teahouse.link.v1.GatewayLoad
+	112, // 9: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
+	113, // 10: teahouse.link.v1.Yield.reports:type_name -> teahouse.link.v1.GatewayLoad
 	23,  // 11: teahouse.link.v1.Yield.database:type_name -> teahouse.link.v1.DatabasePath
 	21,  // 12: teahouse.link.v1.Yield.standing:type_name -> teahouse.link.v1.Standing
 	22,  // 13: teahouse.link.v1.Standing.work:type_name -> teahouse.link.v1.Work
-	110, // 14: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	111, // 15: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	112, // 16: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	98,  // 17: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
+	114, // 14: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	115, // 15: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	116, // 16: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	100, // 17: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
 	35,  // 18: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
 	35,  // 19: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
 	41,  // 20: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
 	1,   // 21: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	99,  // 22: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	100, // 23: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	101, // 24: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	112, // 25: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	62,  // 26: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	61,  // 27: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	92,  // 28: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	101, // 22: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	102, // 23: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	103, // 24: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	116, // 25: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	64,  // 26: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	63,  // 27: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	94,  // 28: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
 	57,  // 29: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
 	58,  // 30: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	102, // 31: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	113, // 32: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
-	103, // 33: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	104, // 34: teahouse.link.v1.NodesReply.impairments:type_name -> teahouse.link.v1.NodesReply.ImpairmentsEntry
-	105, // 35: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	106, // 36: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	67,  // 37: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	114, // 38: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	115, // 39: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	116, // 40: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	80,  // 41: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	82,  // 42: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 43: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	84,  // 44: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	117, // 45: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	82,  // 46: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 47: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 48: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	107, // 49: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	94,  // 50: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	95,  // 51: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	56,  // 52: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	93,  // 53: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	92,  // 54: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	96,  // 55: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	56,  // [56:56] is the sub-list for method output_type
-	56,  // [56:56] is the sub-list for method input_type
-	56,  // [56:56] is the sub-list for extension type_name
-	56,  // [56:56] is the sub-list for extension extendee
-	0,   // [0:56] is the sub-list for field type_name
+	104, // 31: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	117, // 32: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
+	105, // 33: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	106, // 34: teahouse.link.v1.NodesReply.impairments:type_name -> teahouse.link.v1.NodesReply.ImpairmentsEntry
+	107, // 35: teahouse.link.v1.NodesReply.usage:type_name -> teahouse.link.v1.NodesReply.UsageEntry
+	108, // 36: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	109, // 37: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	61,  // 38: teahouse.link.v1.ReplicasReply.usage:type_name -> teahouse.link.v1.Usage
+	62,  // 39: teahouse.link.v1.Usage.resources:type_name -> teahouse.link.v1.Resource
+	110, // 40: teahouse.link.v1.Resource.shards:type_name -> teahouse.link.v1.Resource.ShardsEntry
+	69,  // 41: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	118, // 42: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	119, // 43: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	120, // 44: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	82,  // 45: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	84,  // 46: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 47: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	86,  // 48: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	121, // 49: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	84,  // 50: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 51: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 52: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	111, // 53: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	96,  // 54: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	97,  // 55: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	56,  // 56: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	95,  // 57: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	94,  // 58: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	98,  // 59: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	61,  // 60: teahouse.link.v1.NodesReply.UsageEntry.value:type_name -> teahouse.link.v1.Usage
+	61,  // [61:61] is the sub-list for method output_type
+	61,  // [61:61] is the sub-list for method input_type
+	61,  // [61:61] is the sub-list for extension type_name
+	61,  // [61:61] is the sub-list for extension extendee
+	0,   // [0:61] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -8018,15 +8212,15 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	file_pkg_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[7].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[51].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[64].OneofWrappers = []any{}
-	file_pkg_link_linkpb_cluster_proto_msgTypes[89].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[66].OneofWrappers = []any{}
+	file_pkg_link_linkpb_cluster_proto_msgTypes[91].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   104,
+			NumMessages:   108,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

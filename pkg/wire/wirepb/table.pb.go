@@ -1629,15 +1629,19 @@ func (x *Moving) GetTable() uint64 {
 
 // Progress reports the state of a waiting ticket.
 type Progress struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Ticket        uint64                 `protobuf:"varint,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
-	WaitedMs      uint32                 `protobuf:"varint,2,opt,name=waited_ms,json=waitedMs,proto3" json:"waited_ms,omitempty"`
-	People        uint32                 `protobuf:"varint,3,opt,name=people,proto3" json:"people,omitempty"`                             // players who could be seated together now, including this one
-	Seats         uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`                               // seats at the table
-	BotsInMs      uint32                 `protobuf:"varint,5,opt,name=bots_in_ms,json=botsInMs,proto3" json:"bots_in_ms,omitempty"`       // time until bots fill the table; 0 = never
-	WaitMs        uint32                 `protobuf:"varint,6,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`               // estimated remaining wait; 0 = unknown
-	MinSeats      uint32                 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`         // players with which a smaller table may start; 0 = only full tables start
-	StartsInMs    uint32                 `protobuf:"varint,8,opt,name=starts_in_ms,json=startsInMs,proto3" json:"starts_in_ms,omitempty"` // with min_seats: time until a smaller table may start, at least 1
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Ticket     uint64                 `protobuf:"varint,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	WaitedMs   uint32                 `protobuf:"varint,2,opt,name=waited_ms,json=waitedMs,proto3" json:"waited_ms,omitempty"`
+	People     uint32                 `protobuf:"varint,3,opt,name=people,proto3" json:"people,omitempty"`                             // players who could be seated together now, including this one
+	Seats      uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`                               // seats at the table
+	BotsInMs   uint32                 `protobuf:"varint,5,opt,name=bots_in_ms,json=botsInMs,proto3" json:"bots_in_ms,omitempty"`       // time until bots fill the table; 0 = never
+	WaitMs     uint32                 `protobuf:"varint,6,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`               // estimated remaining wait; 0 = unknown
+	MinSeats   uint32                 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`         // players with which a smaller table may start; 0 = only full tables start
+	StartsInMs uint32                 `protobuf:"varint,8,opt,name=starts_in_ms,json=startsInMs,proto3" json:"starts_in_ms,omitempty"` // with min_seats: time until a smaller table may start, at least 1
+	// The servers have no capacity for another table of this game. The ticket keeps its place, and bots_in_ms, wait_ms and min_seats are 0.
+	// The ticket of a room's own table gets a Progress only for such a wait.
+	Full          bool   `protobuf:"varint,9,opt,name=full,proto3" json:"full,omitempty"`
+	Place         uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"` // with full: the ticket's place in line, from 1
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1724,6 +1728,20 @@ func (x *Progress) GetMinSeats() uint32 {
 func (x *Progress) GetStartsInMs() uint32 {
 	if x != nil {
 		return x.StartsInMs
+	}
+	return 0
+}
+
+func (x *Progress) GetFull() bool {
+	if x != nil {
+		return x.Full
+	}
+	return false
+}
+
+func (x *Progress) GetPlace() uint32 {
+	if x != nil {
+		return x.Place
 	}
 	return 0
 }
@@ -4813,7 +4831,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04over\x18\x02 \x01(\bR\x04over\"\x1e\n" +
 	"\x06Moving\x12\x14\n" +
-	"\x05table\x18\x01 \x01(\x04R\x05table\"\xe3\x01\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\"\x8d\x02\n" +
 	"\bProgress\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x1b\n" +
 	"\twaited_ms\x18\x02 \x01(\rR\bwaitedMs\x12\x16\n" +
@@ -4824,7 +4842,10 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\await_ms\x18\x06 \x01(\rR\x06waitMs\x12\x1b\n" +
 	"\tmin_seats\x18\a \x01(\rR\bminSeats\x12 \n" +
 	"\fstarts_in_ms\x18\b \x01(\rR\n" +
-	"startsInMs\"K\n" +
+	"startsInMs\x12\x12\n" +
+	"\x04full\x18\t \x01(\bR\x04full\x12\x14\n" +
+	"\x05place\x18\n" +
+	" \x01(\rR\x05place\"K\n" +
 	"\aMatched\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
