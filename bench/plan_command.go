@@ -63,7 +63,7 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine")
 	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down")
 	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default: as many as needed, up to the coordinator's measured ceiling)")
-	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 8192)")
+	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 4096)")
 	flags.IntVar(&load.MaxShardMatches, "max-shard-matches", 0, "the nodes' limit on correspondence matches in a shard (default 100000)")
 	flags.IntVar(&load.StateBytes, "state-bytes", 0, "size of the game's state (default: as small as mahjong's)")
 	flags.IntVar(&load.ViewBytes, "view-bytes", 0, "size of one seat's view, if the game sends a view for each move (default: small events)")

@@ -28,7 +28,7 @@ func knownCrowd() Trial {
 	return runs.Crowd
 }
 
-// pause estimates the failover pause in milliseconds for a shard with this many players and moves per second, or returns 0. Both
+// pause estimates the failover pause in milliseconds for a node with this many players and moves per second, or returns 0. Both
 // lengthen it, so it is the higher of two lines: over the moves through Large, and over the players through the crowd. Costs without
 // trials use the built-in ones.
 func (c Costs) pause(players, movesPerS float64) float64 {
@@ -43,7 +43,7 @@ func (c Costs) pause(players, movesPerS float64) float64 {
 	return max(pauseOnLine(c.Small, c.Large, movesOf, movesPerS), pauseOnLine(c.Small, c.crowd, playersOf, players))
 }
 
-// pauseOnLine returns the pause at one shard's load, on the line through two trials. It uses the cluster's part of their pauses if both have it.
+// pauseOnLine returns the pause at one node's load, on the line through two trials. It uses the cluster's part of their pauses if both have it.
 func pauseOnLine(low, high Trial, loadOf func(Trial) float64, load float64) float64 {
 	from, to := low.PauseMS, high.PauseMS
 	if low.ClusterPauseMS > 0 && high.ClusterPauseMS > 0 {

@@ -35,8 +35,8 @@ func TestPausePassesThroughTheBenchmarks(t *testing.T) {
 	for _, run := range []Trial{runs.Small, runs.Large, runs.Crowd} {
 		pace := time.Duration(float64(run.Players) / run.MovesPerS * float64(time.Second))
 		p, err := Make(Known(), Load{Players: run.Players, Pace: pace, Cores: 64, Use: 0.5})
-		if err != nil || p.Shards != nodes || math.Abs(p.PauseMS-run.ClusterPauseMS) > 0.01 {
-			t.Errorf("%d players on %d shards: %v ms, measured %v ms: %v", run.Players, p.Shards, p.PauseMS, run.ClusterPauseMS, err)
+		if err != nil || p.Nodes != nodes || math.Abs(p.PauseMS-run.ClusterPauseMS) > 0.01 {
+			t.Errorf("%d players on %d nodes: %v ms, measured %v ms: %v", run.Players, p.Nodes, p.PauseMS, run.ClusterPauseMS, err)
 		}
 	}
 }

@@ -41,10 +41,10 @@ func (l Load) checkMatches() error {
 // matchBytes is the memory of a match on one replica. It assumes that the game's state does not compress.
 func (l Load) matchBytes() float64 { return sleepingBytes + float64(l.StateBytes) }
 
-// nodesForMatches is the number of shards that hold the matches. A shard stays while its node is down, so none is spare.
+// nodesForMatches is the number of nodes whose shards hold the matches. A shard stays while its node is down, so none is spare.
 func (l Load) nodesForMatches() float64 {
 	each := min(float64(cmp.Or(l.MaxShardMatches, shardMatches)), shardMatchBytes/l.matchBytes())
-	return math.Ceil(float64(l.Matches) / math.Ceil(full*each))
+	return math.Ceil(float64(l.Matches) / (ShardsPerNode * math.Ceil(full*each)))
 }
 
 // matchCosts returns the matches' costs for one node, assuming that it also hosts a replica of the coordinator.

@@ -18,9 +18,9 @@ func TestPlanOfMatches(t *testing.T) {
 		says  string
 	}{
 		{Load{Matches: 200_000}, 3, "within the default"},
-		{Load{Matches: 1_000_000}, 13, "raise the nodes' --max-matches"},
-		{Load{Matches: 1_000_000, MaxShardMatches: 200_000}, 7, "Their number is EXTRAPOLATED"},
-		{Load{Matches: 200_000, StateBytes: 20_000}, 11, "their snapshots"},
+		{Load{Matches: 1_000_000}, 7, "raise the nodes' --max-matches"},
+		{Load{Matches: 1_000_000, MaxShardMatches: 200_000}, 4, "Their number is EXTRAPOLATED"},
+		{Load{Matches: 200_000, StateBytes: 20_000}, 6, "their snapshots"},
 	} {
 		l := c.load
 		l.Players, l.Pace, l.Cores, l.Use = 4, time.Second, 4, 0.5

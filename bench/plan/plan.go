@@ -36,7 +36,7 @@ type Load struct {
 // The programs' default limits, which a plan must respect.
 const (
 	ShardTables    = 4096    // tables per shard; twice as many if its node leads only one shard
-	ShardsPerNode  = 2       // shards led per node in a cluster created below level 10; plans assume a new cluster, with one shard per node
+	ShardsPerNode  = 2       // shards led per node in a new cluster
 	ClusterTables  = 100_000 // tables per cluster
 	GatewayClients = 50_000  // clients per gateway
 )
@@ -102,7 +102,7 @@ func Make(c Costs, l Load) (p Plan, err error) {
 		return p, errors.New("plan: the idle load alone exceeds the CPU budget; increase --cores or --use")
 	}
 	byWork := math.Ceil(p.MovesPerS/c.nodeCPU().rateFor(room-c.NodeIdle)) + 1
-	byTables := math.Ceil(float64(p.Tables)/(full*float64(cmp.Or(l.MaxShardTables, ShardsPerNode*ShardTables)))) + 1
+	byTables := math.Ceil(float64(p.Tables)/(full*ShardsPerNode*float64(cmp.Or(l.MaxShardTables, ShardTables)))) + 1
 	p.Nodes = int(max(minNodes, byWork, byTables, l.nodesForMatches()))
 	switch float64(p.Nodes) {
 	case minNodes:
@@ -114,11 +114,12 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	default:
 		p.nodesFor = "the shards' limits on matches"
 	}
-	p.Shards, p.matches = p.Nodes, l.matchCosts(p.Nodes)
+	p.Shards = ShardsPerNode * p.Nodes
+	p.matches = l.matchCosts(p.Nodes)
 	rate := p.MovesPerS / float64(p.Nodes)
 	p.NodeCores = c.nodeCPU().at(rate) + c.NodeIdle
 	p.NodeMB = c.NodeMB + float64(p.Tables)*(c.TableKB+sizes.tableBytes/1000)/1000/float64(p.Nodes-1) + p.matches.memoryMB
-	p.PauseMS = c.pause(float64(l.Players)/float64(p.Shards), p.MovesPerS/float64(p.Shards))
+	p.PauseMS = c.pause(float64(l.Players)/float64(p.Nodes), rate)
 
 	work := p.MovesPerS*cmp.Or(c.Large.GatewayMoveUS, c.GatewayMoveUS)/1e6 + float64(l.Players)*c.ClientUS/1e6
 	byWork = math.Ceil(work/(room-c.GatewayIdle)) + 1
@@ -144,7 +145,7 @@ func (p Plan) Rows() [][3]string {
 		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
 		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("about %s fsyncs per second", n(p.Syncs))},
 		p.coordinatorRow(),
-		{"shards", fmt.Sprint(p.Shards), "created automatically, one per node"},
+		{"shards", fmt.Sprint(p.Shards), "created automatically, two per node"},
 		p.pauseRow(),
 		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " cores in use on each"},
 		{"memory per gateway", n(p.GateMB) + " MB", "TLS clients, including those of one failed gateway"},

@@ -44,12 +44,12 @@ func TestPlan(t *testing.T) {
 		nodes, shards, gateways int
 		beyond                  float64
 	}{
-		{Load{Players: 4, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 3, 3, 2, 0.004},
-		{Load{Players: 1000, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 3, 3, 2, 1},
+		{Load{Players: 4, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 3, 6, 2, 0.004},
+		{Load{Players: 1000, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 3, 6, 2, 1},
 		// 10 processors for nodes, of which each machine gives 1.9; 2 for gateways; and one more of each.
-		{Load{Players: 100_000, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 7, 7, 4, 100},
+		{Load{Players: 100_000, Pace: 10 * time.Second, Cores: 4, Use: 0.5}, 7, 14, 4, 100},
 		// As many tables as the shards of all but one can take.
-		{Load{Players: 100_000, Pace: time.Hour, Cores: 4, Use: 0.5}, 5, 5, 4, 0.2777777777777778},
+		{Load{Players: 100_000, Pace: time.Hour, Cores: 4, Use: 0.5}, 5, 10, 4, 0.2777777777777778},
 	} {
 		p, err := Make(c, w.load)
 		if err != nil || p.Nodes != w.nodes || p.Shards != w.shards || p.Gateways != w.gateways || p.Beyond != w.beyond {

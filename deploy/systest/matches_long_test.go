@@ -78,6 +78,8 @@ type many struct {
 	ada, gus  *correspondent // the players of the few matches that have moves
 }
 
+const manyShardsPerNode = 2
+
 // boot starts the cluster whose data directory and database have this name.
 func (m *many) boot(name string) {
 	m.Helper()
@@ -85,7 +87,7 @@ func (m *many) boot(name string) {
 	m.stateFile = filepath.Join(m.TempDir(), "state.json")
 	m.restoring = newRestoring(m.T, cluster.Config{
 		Nodes: 3, Sync: true, Data: filepath.Join(m.dir, name), State: m.stateFile, Database: m.dsn(name), Profile: *manyProfile,
-		MatchLimits: limitsFor(*manyCount),
+		MatchLimits: limitsFor(*manyCount), Commit: host.Commit{ShardsPerNode: manyShardsPerNode},
 	})
 	m.ctx = m.Context()
 }
@@ -302,7 +304,7 @@ func (m *many) scale() {
 		lines = 0
 		_, m.state = ready(m.T, m.Client)
 		counts := m.check(nodes)
-		if spread := slices.Max(counts) - slices.Min(counts); spread > max(*manyCount/nodes/50, playedMatches) {
+		if spread := slices.Max(counts) - slices.Min(counts); spread > max(*manyCount/len(counts)/50, playedMatches) {
 			m.Errorf("the shards have %v matches", counts)
 		}
 		m.reportMemory()
@@ -376,9 +378,9 @@ func (m *many) savedPositions() (positions map[uint64][]string) {
 	return positions
 }
 
-// check verifies that every match exists once, with three replicas and a database row, that the given number of shards hold them,
+// check verifies that every match exists once, with three replicas and a database row, that all shards of this many nodes hold some,
 // and that the matches with moves have their saved positions. It returns the number of matches on each shard.
-func (m *many) check(shards int) (counts []int) {
+func (m *many) check(nodes int) (counts []int) {
 	m.Helper()
 	m.awaitZero("missing, surplus or unsaved copies", func() (wrong int) {
 		copies := 0
@@ -388,7 +390,7 @@ func (m *many) check(shards int) (counts []int) {
 			}
 		}
 		counts = m.shardMatches()
-		for _, difference := range []int{copies - 3**manyCount, sum(counts) - *manyCount, len(counts) - shards} {
+		for _, difference := range []int{copies - 3**manyCount, sum(counts) - *manyCount, len(counts) - nodes*manyShardsPerNode} {
 			wrong += max(difference, -difference)
 		}
 		return wrong

@@ -99,8 +99,8 @@ func sameLogs(t *testing.T, c *cluster.Client, data string, acknowledged io.Read
 	if !r.Clean() || len(moves) == 0 || r.Moves.Found != len(moves) {
 		t.Errorf("%d moves: %+v", len(moves), r)
 	}
-	if len(r.Groups) != 4 {
-		t.Errorf("%d groups, want the coordinator's and one of each node", len(r.Groups))
+	if len(r.Groups) != len(held) {
+		t.Errorf("%d groups, but the nodes ran %d", len(r.Groups), len(held))
 	}
 	for _, g := range r.Groups {
 		// During shutdown a new leader may append entries that the stopped nodes never receive.

@@ -17,6 +17,7 @@ import (
 
 	"teahouse/bench/failover"
 	"teahouse/deploy/cluster"
+	"teahouse/node/host"
 	"teahouse/pkg/daemon"
 )
 
@@ -43,9 +44,9 @@ func TestDatabaseOutage(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	needMariaDB(t).Stop() // only an availability check; the cluster runs its own server
-	const bound, players, shards = 2, 48, 3
+	const bound, players, shards = 2, 48, 6
 	state := filepath.Join(t.TempDir(), "state.json")
-	c := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Unsettled: bound})
+	c := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Unsettled: bound, Commit: host.Commit{ShardsPerNode: shards / 3}})
 	for _, fault := range []func(time.Duration) failover.Fault{
 		func(lasts time.Duration) failover.Fault { return failover.Fault{Down: lasts} },
 		func(lasts time.Duration) failover.Fault { return failover.Fault{Stop: lasts} },

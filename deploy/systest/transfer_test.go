@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
+	"teahouse/node/host"
 	"teahouse/pkg/game"
 )
 
@@ -15,7 +16,8 @@ import (
 func TestMatchesFollowCapacity(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	r := newRestoring(t, cluster.Config{Nodes: 1, Data: t.TempDir(), Executable: alias(t, withQuiz)})
+	oneEach := host.Commit{ShardsPerNode: 1} // six matches then divide evenly over two nodes and over three
+	r := newRestoring(t, cluster.Config{Nodes: 1, Data: t.TempDir(), Executable: alias(t, withQuiz), Commit: oneEach})
 	ada, gus := r.player("Ada", ""), r.player("Gus", "")
 	var matches []*pairing
 	positions, deadlines := map[*pairing][]string{}, map[*pairing]int64{}

@@ -44,7 +44,7 @@ const (
 	mostResumes = 50_000    // at once
 
 	sessionsPerGateway = 50_000
-	sessionsPerHome    = 8192 * seatsPerTable // a node with a full shard, at the default limit
+	sessionsPerHome    = 8192 * seatsPerTable // a node with full shards, at the default limit
 
 	// ceilingPatience ends a step that takes too long. The figures are not checked against any limit.
 	ceilingPatience = 30 * time.Minute

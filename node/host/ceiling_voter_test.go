@@ -109,7 +109,8 @@ func TestCeilingVoter(t *testing.T) {
 		Certs: spec.Certs, Data: spec.Data, LinkListen: spec.Listen, TokenKeyFile: spec.TokenKey, Database: spec.Database,
 		Registry: connect.Config{Addr: connect.Scheme + spec.Registry, TokenFile: spec.RegistryToken},
 		Expect:   voters, Sync: true, MaxTables: spec.MaxTables, Logger: slog.New(slog.NewTextHandler(os.Stderr, nil)),
-		Ready: func(map[string]string) { serving.Store(starting.Load()) },
+		Commit: Commit{ShardsPerNode: 1}, // the stand-in announces one shard for each voter
+		Ready:  func(map[string]string) { serving.Store(starting.Load()) },
 		callShards: func(started any) outbox.OrderedCall {
 			n := started.(*node)
 			starting.Store(n)

@@ -53,7 +53,8 @@ func (c Commit) interval() time.Duration {
 
 // shards returns the number of shards per node. The default depends on the cluster's creation, so an upgrade retires no shard.
 func (c Commit) shards(birth game.Birth) int {
-	switch level := membership.BirthLevel(birth); {
+	level := membership.BirthLevel(birth)
+	switch {
 	case c.ShardsPerNode != 0:
 		return c.ShardsPerNode
 	case versions.OpenGames.At(level) && !versions.Balancing.At(level):

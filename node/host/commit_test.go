@@ -34,8 +34,12 @@ func TestCommitFlags(t *testing.T) {
 
 func TestUpgradedClusterKeepsItsShards(t *testing.T) {
 	createdAt := func(level uint32) game.Birth { return game.Birth{Voters: []game.Server{{Level: level}}} }
-	old, current := createdAt(versions.LevelOpen-1), createdAt(versions.LevelOpen)
-	if got := [3]int{Commit{}.shards(old), Commit{}.shards(current), Commit{ShardsPerNode: 1}.shards(old)}; got != [3]int{2, 1, 1} {
-		t.Errorf("shards per node of an upgraded cluster, a new one, and with the flag: %v", got)
+	for level, want := range map[uint32]int{9: 2, 10: 1, 15: 1, 16: 2, versions.Levels().Max: 2} {
+		if got := (Commit{}).shards(createdAt(level)); got != want {
+			t.Errorf("created at level %d: %d shards per node, want %d", level, got, want)
+		}
+		if got := (Commit{ShardsPerNode: 4}).shards(createdAt(level)); got != 4 {
+			t.Errorf("created at level %d: %d shards per node, although the flag says 4", level, got)
+		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"teahouse/node/host"
 )
 
-// Under group commit, each shard's leader delays its appends to one of its two followers. Every node leads one shard and follows the two
+// Under group commit, each shard's leader delays its appends to one of its two followers. Every node leads some shards and follows the
 // others, so cutting the power of each node, and of each pair, hits leaders, undelayed followers, and both at once.
 func TestPowerCutsUnderGroupCommit(t *testing.T) {
 	slow(t)
