@@ -105,7 +105,9 @@ type dumping struct {
 	*restoring
 	db      *daemon.MariaDB
 	browser *http.Client
-	newest  struct{ table, player uint64 }
+
+	newestTables map[game.GroupID]uint64 // by shard, since each numbers its own tables
+	newestPlayer uint64
 
 	mu       sync.Mutex
 	events   map[string]json.RawMessage // the first body of each webhook-id
@@ -115,7 +117,7 @@ type dumping struct {
 }
 
 func newDumping(t *testing.T, cfg cluster.Config) *dumping {
-	r := &dumping{db: needMariaDB(t), events: make(map[string]json.RawMessage)}
+	r := &dumping{db: needMariaDB(t), newestTables: make(map[game.GroupID]uint64), events: make(map[string]json.RawMessage)}
 	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) {
 		body, err := io.ReadAll(req.Body)
 		r.mu.Lock()
@@ -145,10 +147,11 @@ func newDumping(t *testing.T, cfg cluster.Config) *dumping {
 func (r *dumping) start(players ...*correspondent) *pairing {
 	r.Helper()
 	m := r.open("gomoku", 1, players...)
-	if seq := game.TableID(m.id).Seq(); seq < r.newest.table {
-		r.Errorf("table number %d follows %d", seq, r.newest.table)
+	id := game.TableID(m.id)
+	if newest := r.newestTables[id.Shard()]; id.Seq() <= newest {
+		r.Errorf("table %v follows number %d", id, newest)
 	}
-	r.newest.table = game.TableID(m.id).Seq()
+	r.newestTables[id.Shard()] = id.Seq()
 	return m
 }
 
@@ -186,7 +189,7 @@ func (r *restoring) stop(name string, signal syscall.Signal) {
 // restore follows the manual, and waits for the backend's event.
 func (r *dumping) restore(d dump) {
 	r.Helper()
-	r.newest.player = uint64(r.player("Last", "").Player())
+	r.newestPlayer = uint64(r.player("Last", "").Player())
 	now, err := r.State(r.ctx)
 	r.must(err)
 	nodes := slices.DeleteFunc(now.Processes, func(p cluster.Process) bool { return p.Role != "node" })
@@ -205,8 +208,8 @@ func (r *dumping) restore(d dump) {
 	r.must(starting.Wait())
 	r.must(r.AwaitHealthy(r.ctx))
 	r.ctx, r.state = ready(r.T, r.Client) // the node has new ports
-	if next := uint64(r.player("Next", "").Player()); next <= r.newest.player {
-		r.Errorf("player %d follows %d", next, r.newest.player)
+	if next := uint64(r.player("Next", "").Player()); next <= r.newestPlayer {
+		r.Errorf("player %d follows %d", next, r.newestPlayer)
 	}
 
 	r.restores++
