@@ -57,6 +57,21 @@ func TestProgressOfTheTicket(t *testing.T) {
 	}
 }
 
+// The members of a room get the Progress of its ticket, which they know only from the room.
+func TestProgressOfARoomsTicket(t *testing.T) {
+	d := newTestHub(t, nil).listen()
+	c := d.client().login(9, 4)
+	id := d.hub.all()[0].id
+	d.hub.Push(notice(t, id, &wirepb.Notice{Body: &wirepb.Notice_Room{Room: &wirepb.Room{Code: 42, Revision: 2, Ticket: 77}}}))
+	c.push()
+	want := &wirepb.Notice{Body: &wirepb.Notice_Progress{Progress: &wirepb.Progress{Ticket: 77, Full: true, Place: 3}}}
+	d.hub.Push(notice(t, id, want))
+	got := &wirepb.Notice{}
+	if err := proto.Unmarshal(c.push().Payload, got); err != nil || !proto.Equal(got, want) {
+		t.Errorf("got %v, %v; want %v", got, err, want)
+	}
+}
+
 func notice(t *testing.T, session uint64, n *wirepb.Notice) *linkpb.Push {
 	t.Helper()
 	payload, err := proto.Marshal(n)

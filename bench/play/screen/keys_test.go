@@ -226,6 +226,9 @@ func TestLobby(t *testing.T) {
 	press(m, "enter")
 	m.Told(screen.Waiting{Progress: &wirepb.Progress{People: 2, Seats: 4, BotsInMs: 3000}})
 	shows("2 of 4 seats filled")
+	m.Told(screen.Waiting{Progress: &wirepb.Progress{People: 4, Seats: 4, Full: true, Place: 12}})
+	shows("The servers are full")
+	shows("number 12 in line")
 	if w := press(m, "esc"); len(w) != 1 || w[0] != (screen.Cancel{}) {
 		t.Errorf("%v", w)
 	}

@@ -239,7 +239,9 @@ func (m *Model) lobbyView() string {
 
 func (m *Model) queueView() string {
 	lines := []string{bold(m.say("Finding a table..", "正在匹配..")), ""}
-	if p := m.waiting; p != nil {
+	if p := m.waiting; p.GetFull() {
+		lines = append(lines, m.say("The servers are full.", "服务器已满。"), m.say("You are number %d in line.", "你排在第 %d 位。", p.Place))
+	} else if p != nil {
 		ms := func(n uint32) string { return m.span(time.Duration(n) * time.Millisecond) }
 		lines = append(lines, m.say("%d of %d seats filled", "%[2]d 个座位已有 %[1]d 人", p.People, p.Seats))
 		if p.WaitMs > 0 {

@@ -50,6 +50,12 @@ export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
 /** "joining": the join is unanswered, as while it waits for admission. "waiting": for other players. "matched": the table is loading. */
 export type QueueStage = "joining" | "waiting" | "matched";
 
+/** The servers have no capacity for the player's table yet. The ticket keeps its place. */
+export interface CapacityWait {
+  /** The place in line, from 1. */
+  place: number;
+}
+
 /** Another tab or device holds the player's session. */
 export interface Standby {
   /** "playing": it has a live seat, ticket or room. "elsewhere": it has none. "closed": it has disconnected. "unknown": that could not be found out. */
@@ -122,6 +128,8 @@ export interface Events<View, Move> {
   invited: (invitation: Invitation) => void;
   /** The player's way from `join` to a table has reached another stage; undefined once it is over. */
   queue: (stage: QueueStage | undefined) => void;
+  /** GameClient.capacityWait has changed. */
+  capacityWait: (wait: CapacityWait | undefined) => void;
   /** Auto-play has taken over the player's seat, or has stopped. */
   autoPlay: (on: boolean) => void;
   /** With the option `standby`: GameClient.standby has changed. */
@@ -174,6 +182,11 @@ export class GameClient<View = unknown, Move = unknown> {
 
   get queueStage(): QueueStage | undefined {
     return queueStageOf(this.core.state);
+  }
+
+  /** Set while the ticket of a queue, room or rematch waits because the servers are full. `queueStage` is then "waiting". */
+  get capacityWait(): CapacityWait | undefined {
+    return capacityWaitOf(this.core.state);
   }
 
   /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
@@ -712,6 +725,10 @@ function queueStageOf({ joining, ticket, bound, table, match }: ClientState): Qu
   return bound !== 0n && !table && match === undefined ? "matched" : undefined;
 }
 
+function capacityWaitOf({ ticket }: ClientState): CapacityWait | undefined {
+  return ticket?.progress?.full ? { place: ticket.progress.place } : undefined;
+}
+
 function autoPlays({ table }: ClientState): boolean {
   const seat = table?.seats[table.seat];
   const gone = table?.ended || table?.released || seat?.resigned || seat?.left;
@@ -732,7 +749,7 @@ const noticed = {
 };
 
 /** The events whose listeners also get undefined. */
-const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "autoPlay", "standby"];
+const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "capacityWait", "autoPlay", "standby"];
 
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
 const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
@@ -750,6 +767,7 @@ const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof
   leftRoom: ({ leftRoom }) => (leftRoom ? [`${leftRoom.revision}/${leftRoom.code}`, leftRoomOf(leftRoom)] : []),
   missedResult: ({ missedResult }) => (missedResult ? [missedResult.table, lateResultOf(missedResult)] : []),
   queue: (state) => [queueStageOf(state), queueStageOf(state)],
+  capacityWait: (state) => [capacityWaitOf(state)?.place, capacityWaitOf(state)],
   autoPlay: (state) => [autoPlays(state) || undefined, autoPlays(state)],
   standby: (state) => (state.standby ? [`${state.standby.reason}/${state.standby.turns}`, standbyOf(state)] : []),
   connection: ({ connection }) => [connection.stage, connection],

@@ -14,7 +14,7 @@ export * as protocol from "./protocol";
 export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges";
 export type { ChatMessage } from "./chat";
 export type { Friend, Invitation } from "./friends";
-export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game";
+export type { CapacityWait, Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game";
 export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches";
 export type { LateResult, Result, Standing } from "./result";
 export type { LeftRoom, ListedRoom, Room, RoomList, RoomMember, RoomQuery, RoomSettings } from "./room";

@@ -187,3 +187,15 @@ test("a result that has arrived as a notice is not missed", async () => {
   await gateway.reconnect({ missedResult });
   expect(gateway.client.missedResult).toBeUndefined();
 });
+
+test("a room's ticket reports each place in line once, until the servers have capacity or the ticket ends", async () => {
+  const gateway = await Gateway.online();
+  const waits = gateway.events("capacityWait");
+  const stages = gateway.events("queue");
+  await gateway.notice({ case: "room", value: { code: 4217, revision: 2n, ticket: 9n, members: [bob, ann], play: { game: "quiz" } } });
+  for (const place of [3, 3, 0, 1]) await gateway.notice({ case: "progress", value: { ticket: 9n, full: place > 0, place } });
+  expect(gateway.client.capacityWait).toEqual({ place: 1 });
+  await gateway.notice({ case: "unqueued", value: { ticket: 9n } });
+  expect(waits).toEqual([{ place: 3 }, undefined, { place: 1 }, undefined]);
+  expect(stages).toEqual(["waiting", undefined]);
+});

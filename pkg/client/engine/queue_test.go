@@ -59,3 +59,23 @@ func TestWhyATicketIsGone(t *testing.T) {
 		}
 	}
 }
+
+// A room's ticket, which the client knows only from the room, has a Progress too.
+func TestProgressOfARoomsTicket(t *testing.T) {
+	e := engine.New(engine.Config{})
+	e.Up(&wirepb.LoginReply{Player: 7, Token: "t", Epoch: 1})
+	want := &wirepb.Progress{Ticket: 77, Full: true, Place: 3}
+	for _, n := range []*wirepb.Notice{
+		{Body: &wirepb.Notice_Room{Room: &wirepb.Room{Code: 42, Revision: 2, Ticket: 77}}},
+		{Body: &wirepb.Notice_Progress{Progress: want}},
+	} {
+		payload, err := proto.Marshal(n)
+		if err != nil {
+			t.Fatal(err)
+		}
+		e.Push(&wirepb.Push{Kind: wirepb.Push_NOTICE, Payload: payload})
+	}
+	if got := e.Progress(); !proto.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

@@ -17,6 +17,9 @@ namespace Teahouse
         /// <summary>The ticket has ended without a table, for the given reason. <see cref="Code.Ok"/> means that its round is over already.</summary>
         public event EventHandler<Code>? Unqueued;
 
+        /// <summary><see cref="CapacityWait"/> has changed.</summary>
+        public event EventHandler<CapacityWait?>? CapacityWaitChanged;
+
         /// <summary><see cref="Room"/> has changed.</summary>
         public event EventHandler<Room?>? RoomChanged;
 
@@ -25,6 +28,9 @@ namespace Teahouse
 
         /// <summary>The player's ticket in a live queue, or 0.</summary>
         public ulong Ticket { get; private set; }
+
+        /// <summary>Set while the ticket of a queue, room or rematch waits because the servers are full; otherwise null.</summary>
+        public CapacityWait? CapacityWait { get; private set; }
 
         /// <summary>The id of the live table at which the player sits, or 0. The client attaches to it by itself.</summary>
         public ulong LiveTable { get; private set; }
@@ -121,6 +127,9 @@ namespace Teahouse
             var (room, ended) = (lobby?.Room, lobby?.Unqueued);
             if (room != Room) Raise(() => RoomChanged?.Invoke(this, room));
             if (ended != null && ended != unqueued) Raise(() => Unqueued?.Invoke(this, ended.Code));
+            var wait = lobby?.CapacityWait;
+            if (wait?.Place != CapacityWait?.Place) Raise(() => CapacityWaitChanged?.Invoke(this, wait));
+            CapacityWait = wait;
             (Ticket, LiveTable, Room, unqueued) = (lobby?.Ticket ?? 0, lobby?.Table ?? 0, room, ended);
             (Unseated, LeftRoom, MissedResult) = (lobby?.Unseated, lobby?.Missed.Room, lobby?.Missed.Result);
         }

@@ -305,6 +305,24 @@ namespace Teahouse.Tests
             Failed<RefusedException>(Code.Superseded, open);
         }
 
+        public static void RoomWaitsForCapacity()
+        {
+            using var rig = Online();
+            rig.Client.CapacityWaitChanged += (_, wait) => rig.Log.Add($"place:{wait?.Place}");
+            rig.Notice("{'room':{'code':42,'revision':'2','ticket':'5'}}");
+            rig.Notice("{'progress':{'ticket':'5','full':true,'place':3}}");
+            rig.Notice("{'progress':{'ticket':'5','full':true,'place':3}}");
+            rig.Notice("{'progress':{'ticket':'4','full':true,'place':9}}");
+            Equal(3, rig.Client.CapacityWait.Place);
+            rig.Expect("place:3");
+            rig.Notice("{'progress':{'ticket':'5'}}");
+            rig.Expect("place:");
+            rig.Notice("{'progress':{'ticket':'5','full':true,'place':1}}");
+            rig.Expect("place:1");
+            rig.Notice("{'unqueued':{'ticket':'5'}}");
+            rig.Expect("place:");
+        }
+
         public static void RoomCommandsInDoubt()
         {
             using var rig = Online();

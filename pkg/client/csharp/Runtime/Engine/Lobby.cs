@@ -13,12 +13,15 @@ namespace Teahouse.Engine
         private ulong next; // the number of this login's next command
         private ulong newest; // the last table, which a late room must not bind again
         private ulong revision; // of the room
+        private CapacityWait? capacityWait; // of this ticket or an earlier one
 
         public Lobby(Protocol protocol) => this.protocol = protocol;
 
         public ulong Table { get; private set; }
         public ulong Ticket { get; private set; }
         public Room? Room { get; private set; }
+
+        public CapacityWait? CapacityWait => capacityWait?.Ticket == Ticket ? capacityWait : null;
 
         /// <summary>The ticket of the last Matched notice.</summary>
         public ulong Announced { get; private set; }
@@ -47,6 +50,7 @@ namespace Teahouse.Engine
             if (notice["matched"] is { IsNull: false } matched) Matched(matched["ticket"].AsUInt64(), matched["table"].AsUInt64());
             if (notice["unqueued"] is { IsNull: false } ended && Ticket != 0 && ended["ticket"].AsUInt64() == Ticket && Table == 0) Unqueue(ended["code"].Code());
             if (notice["room"] is { IsNull: false } room) Adopt(new Room(room));
+            if (notice["progress"] is { IsNull: false } progress) Progressed(progress);
         }
 
         public void Unbind(ulong table)
@@ -154,6 +158,12 @@ namespace Teahouse.Engine
             if (ticket != Announced) protocol.Seats.EndStay(table);
             Announced = ticket;
             Bind(table);
+        }
+
+        private void Progressed(JsonValue progress)
+        {
+            if (Ticket == 0 || progress["ticket"].AsUInt64() != Ticket) return;
+            capacityWait = progress["full"].AsBool() ? new CapacityWait(progress) : null;
         }
 
         private void Bind(ulong table)

@@ -27,6 +27,17 @@ namespace Teahouse
         internal JsonValue ToJson() => JsonValue.Map(("queue", Queue), ("mode", Mode), ("stake", Stake), ("hands", Hands));
     }
 
+    /// <summary>The servers have no capacity for the player's table yet. The ticket keeps its place.</summary>
+    public sealed class CapacityWait
+    {
+        internal CapacityWait(JsonValue progress) => (Ticket, Place) = (progress["ticket"].AsUInt64(), progress["place"].AsInt32());
+
+        /// <summary>The place in line, from 1.</summary>
+        public int Place { get; }
+
+        internal ulong Ticket { get; }
+    }
+
     /// <summary>A matchmaking queue.</summary>
     public sealed class QueueInfo
     {

@@ -74,11 +74,18 @@ client.on("standby", (standby) => {
 });
 
 const waits = { joining: "Waiting to join the queue…", waiting: "Waiting for players…", matched: "Starting…" };
-client.on("queue", (stage) => {
-  if (stage) showStatus(waits[stage]);
-  else if (Object.values(waits).includes(byId("status").textContent ?? "")) showStatus("");
+let shownWait = "";
+client.on("queue", showWait);
+client.on("capacityWait", showWait);
+
+function showWait() {
+  const { queueStage, capacityWait } = client;
+  let wait = queueStage ? waits[queueStage] : "";
+  if (capacityWait) wait = `The servers are full. You are number ${capacityWait.place} in line.`;
+  if (wait || byId("status").textContent === shownWait) showStatus(wait); // the end of a wait clears no other status
+  shownWait = wait;
   showButtons();
-});
+}
 
 // Auto-play takes over from a player who runs out of time.
 client.on("autoPlay", (on) => {
