@@ -2,6 +2,7 @@ export const en = {
   looking: "Finding a table",
   joining: "Waiting to join",
   crowded: "The server has not let you in yet. You keep your place.",
+  full: "The servers are full. You are number {place} in line.",
   usually: "usually about {time}",
   botsIn: "bots join in {time}",
   botsNow: "bots are joining",

@@ -1,5 +1,11 @@
+import type { Ticket } from "../../net/client";
 import { texts } from "../texts";
 import { en } from "./en";
 import { zh } from "./zh";
 
 export const t = texts(en, zh);
+
+/** Says that the ticket waits for capacity, and where in line; "" = it does not. */
+export function capacityText(ticket: Ticket | undefined): string {
+  return ticket?.progress?.full ? t("full", { place: ticket.progress.place }) : "";
+}

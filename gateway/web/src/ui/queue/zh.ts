@@ -2,6 +2,7 @@ export const zh = {
   looking: "正在匹配",
   joining: "正在等待加入",
   crowded: "服务器尚未放行，你的排队位置会保留。",
+  full: "服务器已满，你排在第 {place} 位。",
   usually: "预计 {time}",
   botsIn: "{time}后机器人补位",
   botsNow: "机器人正在加入",
