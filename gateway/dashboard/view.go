@@ -41,6 +41,8 @@ type View struct {
 	Tables   []Table     `json:"tables"`  // the newest live tables of each shard
 	Matches  []Table     `json:"matches"` // the newest correspondence matches of each shard
 	Events   []Happening `json:"events"`  // newest first
+
+	Full []string `json:"full,omitempty"` // one sentence for each resource that no node has to spare
 }
 
 // Gateway describes one gateway of the cluster.
@@ -80,6 +82,10 @@ type Node struct {
 	Outlier  bool   `json:"outlier"`
 	// Stopped means that the node has no link because it was shut down gracefully.
 	Stopped bool `json:"stopped"`
+	// Load is the use of the node's busiest resource, from 0 to 1; -1 = not reported.
+	Load         float64 `json:"load"`
+	LoadResource string  `json:"load_resource"` // such as "CPU"; "" = not reported
+	LoadGame     string  `json:"load_game"`     // the scripted game whose workers are meant, or ""
 }
 
 // Group describes a node's replica of a Raft group; group 0 is the coordinator.
@@ -134,8 +140,16 @@ func (b *Board) View() View {
 	return View{
 		Gateway: b.cfg.Gateway, Most: own.Most, Play: b.cfg.Play, Demo: b.cfg.Demo != nil, Hold: b.placed.GetHold(), Next: b.placed.GetNext(),
 		Gateways: b.gatewaysLocked(contacts), Nodes: b.nodesLocked(contacts), Events: b.story.newest(), Queues: append([]Queue{}, b.queues...),
-		Tables: b.tablesLocked(false), Matches: b.tablesLocked(true),
+		Tables: b.tablesLocked(false), Matches: b.tablesLocked(true), Full: b.recentLocked().GetFull(),
 	}
+}
+
+// recentLocked returns the latest report of the coordinator's leader, or nil if its measurements are too old to show.
+func (b *Board) recentLocked() *linkpb.NodesReply {
+	if time.Since(b.placedAt) >= 2*idle {
+		return nil
+	}
+	return b.placed
 }
 
 func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
@@ -222,18 +236,20 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 	for _, l := range b.cfg.Nodes.Leads() {
 		led[uint32(l.Group)] = l
 	}
+	recent := b.recentLocked()
 	all := []Node{}
 	for _, c := range contacts {
 		h := b.nodes[c.Name]
-		n := Node{Name: c.Name, Linked: c.Linked, SilentMS: c.SinceMS, OldMS: -1, Groups: []Group{}}
+		n := Node{Name: c.Name, Linked: c.Linked, SilentMS: c.SinceMS, OldMS: -1, Load: -1, Groups: []Group{}}
 		n.Stopped = !c.Linked && b.story.exits[c.Name] == stopped
 		for _, m := range b.placed.GetMembers().GetMembers() {
 			if m.Name == c.Name {
 				n.Zone, n.Draining = m.Zone, m.Draining
 			}
 		}
-		if time.Since(b.placedAt) < 2*idle {
-			n.addCalls(b.placed.GetTraffic())
+		n.addCalls(recent.GetTraffic())
+		if c.Linked {
+			n.addLoad(recent.GetUsage()[c.Name])
 		}
 		if h != nil {
 			n.Why = h.lastError
@@ -266,6 +282,14 @@ func (n *Node) addCalls(traffic *linkpb.Traffic) {
 		if c.Node == n.Name {
 			n.Calls, n.MeanUS, n.P99US = c.Calls, c.MeanUs, c.P99Us
 			n.Errors, n.InFlight, n.Outlier = c.Errors, c.InFlight, c.Outlier
+		}
+	}
+}
+
+func (n *Node) addLoad(usage *linkpb.Usage) {
+	for _, r := range usage.GetResources() {
+		if r.Busy > n.Load {
+			n.Load, n.LoadResource, n.LoadGame = r.Busy, r.Name, r.Game
 		}
 	}
 }

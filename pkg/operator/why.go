@@ -57,6 +57,9 @@ type Ticket struct {
 	People   uint32 `json:"people"`     // players who could be seated together now, including this one
 	Seats    uint32 `json:"seats"`      // seats per table
 	BotsInMS uint32 `json:"bots_in_ms"` // time until bots fill the table; 0 = never
+
+	Full  bool   `json:"full,omitempty"`  // the cluster has no capacity for another table of the game
+	Place uint32 `json:"place,omitempty"` // with Full: the ticket's place in line, from 1
 }
 
 // Table is where a player sits.
@@ -97,7 +100,10 @@ func (l *Links) locate(ctx context.Context, player game.PlayerID) (Whereabouts, 
 	w := Whereabouts{Player: player, Name: r.Name, Gateway: r.Gateway}
 	if r.Ticket != 0 {
 		p := r.Progress
-		w.Ticket = &Ticket{r.Queue, r.Mode, r.Stake, r.Hands, r.Away, p.GetWaitedMs(), p.GetPeople(), p.GetSeats(), p.GetBotsInMs()}
+		w.Ticket = &Ticket{
+			Queue: r.Queue, Mode: r.Mode, Stake: r.Stake, Hands: r.Hands, Away: r.Away,
+			WaitedMS: p.GetWaitedMs(), People: p.GetPeople(), Seats: p.GetSeats(), BotsInMS: p.GetBotsInMs(), Full: p.GetFull(), Place: p.GetPlace(),
+		}
 	}
 	if id := game.TableID(r.Table); id != 0 {
 		w.Table = &Table{ID: id, Shard: id.Shard(), Confirmed: r.Confirmed}
@@ -151,6 +157,13 @@ func (w Whereabouts) say(lost *wirepb.Unqueued) string {
 		return text + ", by " + t.Attached
 	case q != nil && q.Away:
 		return fmt.Sprintf("has a ticket for %s/%s but is offline; the ticket keeps its place for a few seconds and is not matched", q.Queue, q.Mode)
+	case q != nil && q.Full:
+		where := "a room"
+		if q.Queue != "" {
+			where = fmt.Sprintf("%s/%s (stake %d, %d hands)", q.Queue, q.Mode, q.Stake, q.Hands)
+		}
+		return fmt.Sprintf("waits in %s for %v; the cluster has no capacity for another table, and the ticket is number %d in line",
+			where, (time.Duration(q.WaitedMS) * time.Millisecond).Round(time.Second), q.Place)
 	case q != nil:
 		text := fmt.Sprintf("waits in %s/%s (stake %d, %d hands) for %v; of %d seats, %d could be filled now",
 			q.Queue, q.Mode, q.Stake, q.Hands, (time.Duration(q.WaitedMS) * time.Millisecond).Round(time.Second), q.Seats, q.People)

@@ -4,7 +4,7 @@
   import Hold from "./Hold.svelte";
   import type { Live } from "./live.svelte";
   import type { Node, View } from "./types";
-  import { bytes, storeProblems, t, took } from "./words";
+  import { bytes, loadOf, storeProblems, t, took } from "./words";
 
   let { live, view, acts, ask, all }: { live: Live; view: View; acts: boolean; ask: (what: "drain" | "undrain", node: string) => void; all: () => void } = $props();
 
@@ -55,6 +55,9 @@
       <span class="right"><button class="button small" disabled={busy[""]} onclick={() => act("", "add")}>{busy[""] ? t("adding") : t("addNode")}</button></span>
     {/if}
   </header>
+  {#each view.full ?? [] as shortage, i (i)}
+    <p class="full"><b class="bad">{t("clusterFull")}</b> <span lang="en">{shortage}</span></p>
+  {/each}
   {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
   <div class="map" bind:this={map} bind:clientHeight={height} bind:clientWidth={width}>
     <div class="gateways">
@@ -74,6 +77,7 @@
     <div class="nodes">
       {#each nodes as n (n.name)}
         {@const led = n.groups.filter((g) => g.does === "leads")}
+        {@const load = loadOf(n)}
         <div class="box node" class:lost={!n.linked && !n.stopped} class:stopped={n.stopped} data-name={n.name}>
           <div class="name">
             <b><i aria-hidden="true"></i>{n.name}</b>
@@ -89,6 +93,8 @@
           </div>
           <Cells groups={n.groups} />
           <dl>
+            <dt>{t("load")}</dt><dd>{load.percent}</dd>
+            {#if load.resource}<dd class="resource">{load.resource}</dd>{/if}
             <dt>{t("cpu")}</dt><dd>{n.linked && n.old_ms >= 0 ? `${Math.round(n.cpu * 100)} %` : "–"}</dd>
             <dt>{t("heap")}</dt><dd>{n.linked ? bytes(n.heap_bytes) : "–"}</dd>
             <dt>{t("fsync")}</dt><dd>{n.linked && n.sync_us ? took(n.sync_us) : "–"}</dd>
@@ -112,6 +118,10 @@
 </section>
 
 <style>
+  .full {
+    margin-bottom: var(--s3);
+    overflow-wrap: anywhere;
+  }
   .map {
     position: relative;
     display: grid;
@@ -199,6 +209,12 @@
     margin: 0;
     text-align: right;
     font-weight: 700;
+  }
+  .resource {
+    grid-column: 1 / -1;
+    color: var(--text-2);
+    font-weight: 400;
+    overflow-wrap: anywhere;
   }
   .acts {
     display: flex;

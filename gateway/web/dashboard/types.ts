@@ -27,6 +27,7 @@ export interface View {
   tables: Table[];
   matches: Table[];
   events: Happening[];
+  full?: string[];
 }
 
 /** Health is health.Result of package pkg/health. */
@@ -59,6 +60,9 @@ export interface Node {
   errors: number;
   in_flight: number;
   outlier: boolean;
+  load: number;
+  load_resource: string;
+  load_game: string;
 }
 
 export interface Group {

@@ -23,6 +23,15 @@ export const storeProblems = (node: Node): string[] =>
     return why ? [t(`${store}Problem`, { why: named(`s_${why}`) })] : [];
   });
 
+const resources = new Map<string, Key>([["CPU", "cpu"], ["CPU wait", "cpuWait"], ["commit pipeline", "commitPipeline"], ["workers", "gameWorkers"]]);
+
+/** loadOf formats the use of a node's busiest resource, and names that resource. */
+export function loadOf(node: Pick<Node, "load" | "load_resource" | "load_game">): { percent: string; resource: string } {
+  if (!node.load_resource) return { percent: "–", resource: "" };
+  const key = resources.get(node.load_resource);
+  return { percent: `${Math.round(node.load * 100)} %`, resource: key ? t(key, { game: node.load_game }) : node.load_resource };
+}
+
 /** took says a time as people measure it: 850 µs, 14 ms, 2.3 s. */
 export function took(us: number): string {
   if (us < 1000) return `${us} µs`;
