@@ -43,6 +43,11 @@ export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
 };
 /** "joining": the join is unanswered, as while it waits for admission. "waiting": for other players. "matched": the table is loading. */
 export type QueueStage = "joining" | "waiting" | "matched";
+/** The servers have no capacity for the player's table yet. The ticket keeps its place. */
+export interface CapacityWait {
+    /** The place in line, from 1. */
+    place: number;
+}
 /** Another tab or device holds the player's session. */
 export interface Standby {
     /** "playing": it has a live seat, ticket or room. "elsewhere": it has none. "closed": it has disconnected. "unknown": that could not be found out. */
@@ -121,6 +126,8 @@ export interface Events<View, Move> {
     invited: (invitation: Invitation) => void;
     /** The player's way from `join` to a table has reached another stage; undefined once it is over. */
     queue: (stage: QueueStage | undefined) => void;
+    /** GameClient.capacityWait has changed. */
+    capacityWait: (wait: CapacityWait | undefined) => void;
     /** Auto-play has taken over the player's seat, or has stopped. */
     autoPlay: (on: boolean) => void;
     /** With the option `standby`: GameClient.standby has changed. */
@@ -153,6 +160,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
     /** The player's room or party. */
     get room(): Room | undefined;
     get queueStage(): QueueStage | undefined;
+    /** Set while the ticket of a queue, room or rematch waits because the servers are full. `queueStage` is then "waiting". */
+    get capacityWait(): CapacityWait | undefined;
     /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
     get autoPlay(): boolean;
     /**

@@ -10,7 +10,7 @@ export * as protocol from "./protocol.js";
 export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges.js";
 export type { ChatMessage } from "./chat.js";
 export type { Friend, Invitation } from "./friends.js";
-export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game.js";
+export type { CapacityWait, Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game.js";
 export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches.js";
 export type { LateResult, Result, Standing } from "./result.js";
 export type { LeftRoom, ListedRoom, Room, RoomList, RoomMember, RoomQuery, RoomSettings } from "./room.js";

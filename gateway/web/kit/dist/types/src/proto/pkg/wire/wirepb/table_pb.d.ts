@@ -700,6 +700,19 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
      * @generated from field: uint32 starts_in_ms = 8;
      */
     startsInMs: number;
+    /**
+     * The servers have no capacity for another table of this game. The ticket keeps its place, and bots_in_ms, wait_ms and min_seats are 0.
+     * The ticket of a room's own table gets a Progress only for such a wait.
+     *
+     * @generated from field: bool full = 9;
+     */
+    full: boolean;
+    /**
+     * with full: the ticket's place in line, from 1
+     *
+     * @generated from field: uint32 place = 10;
+     */
+    place: number;
 };
 /**
  * Describes the message teahouse.v1.Progress.
