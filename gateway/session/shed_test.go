@@ -2,10 +2,12 @@ package session
 
 import (
 	"net"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -44,6 +46,41 @@ func TestShed(t *testing.T) {
 		d.hub.Shed(0, 9, time.Second)
 		for _, c := range clients {
 			c.bye(wirepb.Code_SHUTTING_DOWN, true)
+		}
+	})
+}
+
+func TestShedAsksClientsWithoutALiveTableFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := newTestHub(t, nil)
+		streams := []stream{{}, {table: table, released: true}, {table: table, correspondence: true}}
+		idle := len(streams)
+		streams = append(streams, slices.Repeat([]stream{{table: table}}, 20)...)
+		var clients []*testClient
+		for i, state := range streams {
+			ours, theirs := net.Pipe()
+			defer ours.Close()
+			go d.hub.Serve(theirs, nil, Via{})
+			clients = append(clients, d.over(ours).login(uint64(i+1), 4))
+			synctest.Wait()
+			s := d.hub.players[game.PlayerID(i+1)]
+			s.mu.Lock()
+			s.stream = state
+			s.mu.Unlock()
+		}
+		if asked, moving := d.hub.ShedCounting(idle, 99, time.Minute); asked != idle || moving != idle {
+			t.Fatalf("%d asked, %d moving", asked, moving)
+		}
+		for _, c := range clients[:idle] {
+			if m := c.next(); m.GetGoingAway() == nil {
+				t.Fatalf("got %v", m)
+			}
+			c.conn.Close()
+		}
+		synctest.Wait()
+		d.hub.ShedCounting(1, 99, time.Minute)
+		if asked, moving := d.hub.ShedCounting(2, 99, time.Minute); asked != 2 || moving != 3 {
+			t.Errorf("of the seated clients, %d asked, %d moving", asked, moving)
 		}
 	})
 }
