@@ -19,6 +19,9 @@ func (e *Edge) conditions() availability.State {
 	if e.drained() {
 		state |= availability.Drained
 	}
+	if e.rebalance.HasEnough() {
+		state |= availability.Rebalancing
+	}
 	return state
 }
 
@@ -55,8 +58,8 @@ func (e *Edge) probes() map[string]http.HandlerFunc {
 // gateway leaves the Starting state even if no load balancer probes it.
 func (e *Edge) advertise() map[string]string {
 	// Leave out the conditions that an election can toggle, because each change is a write to the registry. Package reach
-	// separately reports the groups that stay unreachable.
-	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated)
+	// separately reports the groups that stay unreachable. A gateway that rebalances still takes every client that arrives.
+	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated | availability.Rebalancing)
 	meta := map[string]string{fleet.Accepting: accepting(lasting, e.drain.Order().GetForced())}
 	if availability.Accepting.Failures(lasting) == availability.Surpassed {
 		meta[fleet.Fallback] = "true"

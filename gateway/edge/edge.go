@@ -53,17 +53,18 @@ import (
 
 // Edge is one gateway. Make it with New; Run it once.
 type Edge struct {
-	cfg    Config
-	name   string // the gateway's name in its cluster certificate
-	hub    *session.Hub
-	loop   *engine.Loops // nil = each client has a goroutine
-	api    *httpapi.Server
-	door   *front.Door
-	gate   *admission.Gate
-	drain  *load.Drain
-	up     *upstream.Upstream
-	tracer *tracing.Tracer // nil = off
-	ln     net.Listener
+	cfg       Config
+	name      string // the gateway's name in its cluster certificate
+	hub       *session.Hub
+	loop      *engine.Loops // nil = each client has a goroutine
+	api       *httpapi.Server
+	door      *front.Door
+	gate      *admission.Gate
+	drain     *load.Drain
+	rebalance *load.Rebalance
+	up        *upstream.Upstream
+	tracer    *tracing.Tracer // nil = off
+	ln        net.Listener
 	// asksFor is the configured address for which ln was opened; empty = the listener was supplied from outside.
 	asksFor string
 	page    *status.Page     // the status endpoint; nil = off
@@ -261,6 +262,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	}
 	late.Upstream = e.up
 	e.drain, e.monitor = e.newDrain(), e.newMonitor()
+	e.rebalance = e.newRebalance()
 	if cfg.TLS != nil {
 		cfg.TLS.Share(acmeshare.New(e.up, cfg.Logger))
 	}

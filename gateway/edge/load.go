@@ -28,6 +28,10 @@ func (e *Edge) newDrain() *load.Drain {
 	}
 }
 
+func (e *Edge) newRebalance() *load.Rebalance {
+	return &load.Rebalance{Sessions: e.hub, Delay: e.drain.Delay, Grace: e.drain.Grace, Logger: e.cfg.Logger}
+}
+
 func (e *Edge) drained() bool { return e.drain.InEffect() }
 
 // advise takes in a node's answer to a load report.
@@ -36,6 +40,7 @@ func (e *Edge) advise(node string, leads bool, advice *linkpb.LoadReply) {
 	e.up.Avoid(e.others.ImpairedNodes())
 	if leads {
 		e.compareKeys()
+		e.rebalance.Advise(advice) // first, because its end would cancel the moves of a drain
 		e.drain.Advise(advice, e.door.Stats().Conns)
 	}
 }
@@ -45,13 +50,14 @@ func (e *Edge) currentLoad() *linkpb.Load {
 	door, state := e.door.Stats(), e.door.Availability()
 	unlinked, _ := e.up.Lacks()
 	report := e.healthReport()
-	refusal := strings.Join(availability.Accepting.Failures(state&^availability.Drained).Reasons(), ", ")
+	const ordered = availability.Drained | availability.Rebalancing
+	refusal := strings.Join(availability.Accepting.Failures(state&^ordered).Reasons(), ", ")
 	if state.Has(availability.Surpassed) && health.Conditions(report.Conditions).Has(health.ProcessPausing) {
 		refusal = "it sends its clients to other gateways" // the cause is not its reach
 	}
 	return &linkpb.Load{
 		Clients: uint32(door.Conns), Limit: uint32(door.MaxConns), Waiting: uint32(e.gate.Stats().Waiting), Logins: e.state.Admitted.Load(),
-		Refusal: refusal, Health: report,
+		Refusal: refusal, Health: report, Rebalance: e.rebalance.Progress(),
 		Drained: state.Has(availability.Drained), Suspended: state.Has(availability.Suspended), Stranded: state.Has(availability.Stranded),
 		Entry: e.others.Own(), Unlinked: unlinked, Unsteady: e.up.Suspects(),
 		TokenKeys: e.cfg.Verifier.PublicKeys(), WrongKey: state.Has(availability.WrongKey),

@@ -103,6 +103,10 @@ func drainGatewayAction(m *linkpb.DrainGateway) string {
 	return option(!m.DryRun, fmt.Sprintf("gateway %sdrain %.64s%s", option(m.Undo, "un"), m.Gateway, option(m.Force, " --force")))
 }
 
+func rebalanceGatewaysAction(m *linkpb.RebalanceGateways) string {
+	return option(!m.DryRun, "gateway rebalance")
+}
+
 func nodesAction(m *linkpb.Nodes) string { return option(!m.DryRun, NodesChange(m)) }
 
 // NodesChange describes the requested change to the nodes as the operator's command, or returns "" if there is none.

@@ -111,6 +111,8 @@ const (
 	MethodLoad         = "cluster.load"          // Load, from a gateway to every node
 	MethodDrainGateway = "cluster.drain-gateway" // DrainGateway, from an operator to the coordinator's leader
 
+	MethodRebalanceGateways = "cluster.rebalance-gateways" // RebalanceGateways, from an operator to the coordinator's leader
+
 	// health.proto has their messages:
 	MethodHealth     = "cluster.health"      // HealthQuery, from an operator to any node
 	MethodNodeReport = "cluster.node-report" // no payload, from a node to any other
@@ -206,6 +208,7 @@ var methods = []Method{
 	{Name: MethodChallenges, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ChallengeFilter), Reply: new(linkpb.ChallengesReply)},
 	{Name: MethodWithdrawChallenges, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ChallengeFilter), Reply: new(linkpb.WithdrawChallengesReply), Mutates: true, action: described(withdrawChallengesAction)},
 	{Name: MethodDrainGateway, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.DrainGateway), Reply: new(linkpb.DrainGatewayReply), Mutates: true, action: described(drainGatewayAction)},
+	{Name: MethodRebalanceGateways, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RebalanceGateways), Reply: new(linkpb.RebalanceGatewaysReply), Mutates: true, action: described(rebalanceGatewaysAction)},
 	{Name: MethodEndTable, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.EndTable), Reply: new(linkpb.EndTableReply), Mutates: true, action: described(endTableAction)},
 	{Name: MethodMessages, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ListMessages), Reply: new(linkpb.ListMessagesReply)},
 	{Name: MethodRemoveMessages, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RemoveMessages), Reply: new(linkpb.RemoveMessagesReply), Mutates: true, action: described(removeMessagesAction)},

@@ -84,7 +84,7 @@ func TestMethodMatrix(t *testing.T) {
 		{"gateway", link.ToNode, "renew unled live follow acme"},
 		{"admin", link.ToCoordinator, "level queues ban boards old maintain place announce distrust nodes audit why open webhooks redeliver"},
 		{"admin", link.ToCoordinator, "search player reports resolve clips remove-clip"},
-		{"admin", link.ToCoordinator, "games match-clocks end-table challenges withdraw-challenges"},
+		{"admin", link.ToCoordinator, "games match-clocks end-table challenges withdraw-challenges rebalance-gateways"},
 		{"admin", link.ToCoordinator, "messages remove-messages remove-name announcements remove-announcement public-chat evidence"},
 		{"admin", link.ToGroup, "spare"},
 		{"admin", link.ToShard, "seat"},

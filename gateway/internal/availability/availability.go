@@ -31,6 +31,7 @@ const (
 	OutOfDescriptors
 	Full
 	WrongKey
+	Rebalancing
 
 	// These refine Leaving and Drained, and fail no check by themselves.
 	Closed    // the listener is open only for health checks
@@ -55,6 +56,7 @@ var conditions = []struct {
 	{OutOfDescriptors, "out of file descriptors"},
 	{Full, "full: --max-conns or --max-unread is reached"},
 	{WrongKey, "its session.pub lacks the nodes' signing key, which another gateway has"},
+	{Rebalancing, "rebalancing: it has its share of the clients"},
 }
 
 // Has reports whether any of the given conditions holds.
@@ -119,7 +121,7 @@ var (
 	// Serving ignores Isolated, because all gateways may be isolated at once. If another one reaches the nodes, Surpassed is set.
 	Serving = Check{"/servez", "serving", Ready.failsOn&^Isolated | CertificateExpired | OutOfDescriptors, http.StatusServiceUnavailable}
 	// Accepting fails with 404, the status on which HAProxy and nginx can skip a server without marking it as failed.
-	Accepting = Check{"/acceptz", "accepting", Serving.failsOn | Isolated | Full, http.StatusNotFound}
+	Accepting = Check{"/acceptz", "accepting", Serving.failsOn | Isolated | Full | Rebalancing, http.StatusNotFound}
 )
 
 // ForBalancers reports whether only load balancers use the check. A proxy may send one for each client request, so no rate limit applies.

@@ -13,6 +13,7 @@ func TestWhichChecksAConditionFails(t *testing.T) {
 	for state, want := range map[State]string{
 		0: "[200 200 200 200]", Full: "[200 200 200 404]", CertificateExpired: "[200 200 503 404]", OutOfDescriptors: "[200 200 503 404]",
 		Leaving: unready, Drained: unready, Surpassed: unready, Starting: unready, WrongKey: unready, Isolated: "[200 503 200 404]",
+		Rebalancing: "[200 200 200 404]",
 	} {
 		var got []int
 		for _, check := range []Check{Live, Ready, Serving, Accepting} {

@@ -85,9 +85,13 @@ func (d *Drain) Advise(advice *linkpb.LoadReply, clients int) {
 	if room == 0 || d.refusals.pending() || now.Sub(d.since) < d.Delay {
 		return
 	}
-	due := int(movesPerSecond * min(now.Sub(d.moved), reportEvery).Seconds())
+	d.Clients.Shed(due(now.Sub(d.moved), advice), room, d.Grace)
 	d.moved = now
-	d.Clients.Shed(due-int(advice.Waiting), room, d.Grace)
+}
+
+// due returns how many clients may be asked to move, this long after the previous ones. It may be negative.
+func due(elapsed time.Duration, advice *linkpb.LoadReply) int {
+	return int(movesPerSecond*min(elapsed, reportEvery).Seconds()) - int(advice.Waiting)
 }
 
 func (d *Drain) stop() {

@@ -1,4 +1,4 @@
-// Package load reports a gateway's load to the nodes, and carries out an operator's drain.
+// Package load reports a gateway's load to the nodes, and carries out an operator's drain or rebalancing.
 //
 // The member list says whether the gateway is drained, so a drain survives any restart. The coordinator's leader answers each report
 // with the room on the other gateways, which paces the drain. Without that leader no client could resume elsewhere, so none is moved.

@@ -1,5 +1,5 @@
 // Package traffic keeps the gateways' load reports. From them it tells operators how fast each node answers, decides whether a gateway
-// may be drained, and tells each gateway about the others.
+// may be drained, directs the rebalancing of clients, and tells each gateway about the others.
 //
 // Every node receives the reports, so a new leader of the coordinator knows the gateways at once. Placement never reads them: load
 // follows leadership, so moving it off an overloaded node would overload the next. Only node/host imports this package.
@@ -50,6 +50,7 @@ type Service struct {
 	cfg Config
 
 	keyRejected atomic.Bool // as of the last report
+	rebalancer  rebalancer
 
 	mu      sync.Mutex
 	reports map[string]report // by gateway
@@ -69,8 +70,9 @@ func New(cfg Config) *Service { return &Service{cfg: cfg, reports: make(map[stri
 // Methods returns the handlers.
 func (s *Service) Methods() service.Methods {
 	return service.Methods{
-		link.MethodLoad:         service.Typed(s.report),
-		link.MethodDrainGateway: service.Typed(func(c service.Call[linkpb.DrainGateway]) { s.drain(c, drainAttempts) }),
+		link.MethodLoad:              service.Typed(s.report),
+		link.MethodDrainGateway:      service.Typed(func(c service.Call[linkpb.DrainGateway]) { s.drain(c, drainAttempts) }),
+		link.MethodRebalanceGateways: service.Typed(s.rebalance),
 	}
 }
 
@@ -121,6 +123,7 @@ func (s *Service) report(c service.Call[linkpb.Load]) {
 		s.cfg.Logger.Error("no gateway accepts this node's token key, so it signs no tokens; compare its --token-key-file with the gateways' --token-public-file")
 	}
 	advice := all.advice(c.From)
+	advice.Rebalance = s.rebalancer.order(c.From, all, s.cfg.Leads())
 	now := time.Now()
 	fault := s.cfg.Fault()
 	if rejected {
