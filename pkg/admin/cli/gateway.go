@@ -12,10 +12,13 @@ import (
 
 func gatewayCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "gateway", Short: "List, check, drain or hot-restart gateways", Args: process.NoArgs,
-		RunE: func(*cobra.Command, []string) error { return errors.New("want list, check, drain, undrain or restart") },
+		Use: "gateway", Short: "List, check, drain, rebalance or hot-restart gateways", Args: process.NoArgs,
+		RunE: func(*cobra.Command, []string) error {
+			return errors.New("want list, check, drain, undrain, rebalance or restart")
+		},
 	}
-	cmd.AddCommand(listGatewaysCommand(t), checkGatewayCommand(t), drainGatewayCommand(t), undrainGatewayCommand(t), restartGatewayCommand(t))
+	cmd.AddCommand(listGatewaysCommand(t), checkGatewayCommand(t), drainGatewayCommand(t), undrainGatewayCommand(t), rebalanceGatewaysCommand(t),
+		restartGatewayCommand(t))
 	return cmd
 }
 

@@ -21,6 +21,7 @@ import (
 
 func listGatewaysCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{Use: "list", Short: "List the gateways with their clients, limits and states"}
+	cmd.PostRun = func(cmd *cobra.Command, _ []string) { hintAtRebalance(cmd, t) }
 	return showCommand(t, cmd, func(n operator.Nodes) any { return append([]operator.Gateway{}, n.Gateways...) }, printGateways)
 }
 
