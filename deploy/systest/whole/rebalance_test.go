@@ -49,6 +49,7 @@ func (w *world) demandAccepting() {
 }
 
 func TestRebalanceFillsAnEmptyGateway(t *testing.T) {
+	slow(t)
 	for _, c := range []struct {
 		name      string
 		balancer  balancer
@@ -57,7 +58,7 @@ func TestRebalanceFillsAnEmptyGateway(t *testing.T) {
 	}{
 		{"HAProxy", balancers[1], patience, 8},
 		{"interrupted", balancers[1], time.Second, 8},
-		{"no balancer", balancers[0], patience, 4 * 8},
+		{"no balancer", balancers[0], 2 * patience, (4 + 3) * 8}, // a falling series of rounds, and three that gain nothing,
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			simulate(t, 1, 1, 3, nil, func(w *world) {
@@ -72,7 +73,7 @@ func TestRebalanceFillsAnEmptyGateway(t *testing.T) {
 						t.Errorf("%d clients have moved without the command", moves)
 					}
 					out := w.gatewayCommand("rebalance", c.lasts)
-					if strings.Contains(out, "the gateways are even") != (c.lasts == patience) {
+					if strings.Contains(out, "the gateways are even") != (c.lasts > time.Second) {
 						t.Error(out)
 					}
 					time.Sleep(20 * time.Second)
@@ -95,6 +96,7 @@ func TestRebalanceFillsAnEmptyGateway(t *testing.T) {
 
 // As behind a virtual IP, clients reach only the first gateway.
 func TestRebalanceSaysThatClientsComeBack(t *testing.T) {
+	slow(t)
 	queues := shortTurns(t)
 	simulate(t, 1, 1, 2, func(cfg *host.Config) { cfg.Queues = queues }, func(w *world) {
 		w.players, w.pace = 8, time.Second

@@ -77,7 +77,7 @@ type round struct {
 	running bool
 	arrived bool      // a gateway below its share has admitted a client
 	busy    time.Time // when a gateway last had clients to move
-	failure string
+	failure string    // why it has ended early
 }
 
 // part describes a gateway at the start of a round.
@@ -123,10 +123,6 @@ func (r *round) observe(all fleet, leads bool) {
 		r.busy = time.Now()
 	}
 	r.running = time.Since(r.busy) < settleFor
-	if !r.running && !r.arrived {
-		r.failure = "the clients only come back: none has arrived at " + r.parts[0].gateway +
-			"; check that they can reach it, and that the load balancer lists it and checks /acceptz"
-	}
 }
 
 // obstacle says why the round must end early, or returns "".

@@ -155,7 +155,7 @@ func TestRoundEndsIfClientsOnlyComeBack(t *testing.T) {
 		id := r.ask(false).Round
 		r.loads["a"].Logins, r.loads["b"].Logins = 8, 8
 		r.loads["a"].Rebalance = &linkpb.RebalanceProgress{Sessions: 100, Round: id, Asked: trialClients}
-		r.expect(5*time.Second, false, "only come back: none has arrived at c")
+		r.expect(5*time.Second, false, "")
 		r.ask(false)
 		r.expect(10*time.Second, true, "") // the progress in the previous round does not count
 	})

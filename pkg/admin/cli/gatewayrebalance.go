@@ -17,8 +17,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// roundTimeout limits the wait for one round of rebalancing. The coordinator's leader ends a round after five minutes.
-const roundTimeout = 6 * time.Minute
+const (
+	// roundTimeout limits the wait for one round of rebalancing. The coordinator's leader ends a round after five minutes.
+	roundTimeout = 6 * time.Minute
+	// detourRounds is how many rounds may gain little among three or more gateways. A client with a list of addresses moves to the
+	// next one, so it may reach the empty gateway only through another.
+	detourRounds = 3
+)
 
 func rebalanceGatewaysCommand(t *target) *cobra.Command {
 	var dryRun bool
@@ -73,6 +78,10 @@ func askRebalance(ctx context.Context, cluster admin.Cluster, dryRun bool) (*lin
 // followRebalance waits for the running round, and starts another while each removes at least a quarter of the surplus. One round may
 // not be enough, because the load balancer decides where a client arrives.
 func followRebalance(cmd *cobra.Command, cluster admin.Cluster, state *linkpb.RebalanceGatewaysReply) (*linkpb.RebalanceGatewaysReply, error) {
+	detours := 0
+	if len(state.Gateways) > 2 {
+		detours = detourRounds
+	}
 	for state.Running {
 		after, err := awaitRound(cmd, cluster, state.Round)
 		switch {
@@ -82,9 +91,12 @@ func followRebalance(cmd *cobra.Command, cluster admin.Cluster, state *linkpb.Re
 			return nil, errors.New("rebalancing has stopped: " + inert(after.Failure))
 		case after.Surplus == 0:
 			return after, nil
-		case 4*after.Surplus > 3*state.Surplus:
-			return nil, fmt.Errorf("rebalancing has stopped: most clients come back to gateways that have enough, so the surplus went from %d to %d; "+
-				"check that the load balancer lists every gateway and checks /acceptz", state.Surplus, after.Surplus)
+		case 4*after.Surplus <= 3*state.Surplus:
+		case detours > 0:
+			detours--
+		default:
+			return nil, fmt.Errorf("rebalancing has stopped: the clients only come back to gateways that have enough, and the surplus is still %d; "+
+				"check that clients can reach every gateway, and that the load balancer checks /acceptz", after.Surplus)
 		}
 		state, err = askRebalance(cmd.Context(), cluster, false)
 		if err != nil {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -44,6 +45,8 @@ func TestRebalanceMessages(t *testing.T) {
 		return &linkpb.RebalanceGatewaysReply{Round: round, Surplus: surplus}
 	}
 	shares := []*linkpb.GatewayShare{{Gateway: "a", Clients: 3, Share: 4}, {Gateway: "b", Excluded: "drained"}}
+	amongThree := running(1, 20)
+	amongThree.Gateways = []*linkpb.GatewayShare{{}, {}, {}}
 	for _, c := range []struct {
 		line    string
 		replies replies
@@ -56,7 +59,8 @@ func TestRebalanceMessages(t *testing.T) {
 		{"rebalance --dry-run", replies{running(1, 0)}, "nothing to move", 0, false},
 		{"rebalance", replies{running(1, 20), running(1, 9), running(1, 0), ended(1, 0)}, "9 clients to move\n… waiting for the last clients\n", 1, false},
 		{"rebalance", replies{running(1, 20), ended(1, 15), running(2, 15), ended(2, 0)}, "the gateways are even", 2, false},
-		{"rebalance", replies{running(1, 20), ended(1, 16)}, "come back to gateways that have enough, so the surplus went from 20 to 16", 1, true},
+		{"rebalance", replies{running(1, 20), ended(1, 16)}, "only come back to gateways that have enough, and the surplus is still 16", 1, true},
+		{"rebalance", slices.Repeat(replies{amongThree, ended(1, 20)}, 9), "only come back", 1 + detourRounds, true},
 		{"rebalance", replies{running(1, 20), {Round: 1, Failure: "b has dropped out"}}, "stopped: b has dropped out", 1, true},
 		{"rebalance", replies{running(1, 20), ended(0, 0)}, "leader has changed", 1, true},
 		{"rebalance", replies{running(1, 20)}, "deadline exceeded", 1, true},

@@ -814,7 +814,7 @@ type RebalanceGatewaysReply struct {
 	// The last round that this leader has started:
 	Round         uint64 `protobuf:"varint,3,opt,name=round,proto3" json:"round,omitempty"` // 0 = none
 	Running       bool   `protobuf:"varint,4,opt,name=running,proto3" json:"running,omitempty"`
-	Failure       string `protobuf:"bytes,5,opt,name=failure,proto3" json:"failure,omitempty"` // why it has ended early or moved no client
+	Failure       string `protobuf:"bytes,5,opt,name=failure,proto3" json:"failure,omitempty"` // why it has ended early
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
