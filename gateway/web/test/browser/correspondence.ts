@@ -1,18 +1,16 @@
 // The tests of correspondence matches. They share the cluster of policy.browser.ts, which has the JSON game "duel".
 import { expect, test } from "vitest";
-import { looks, open, shoot, type Look } from "./browser.ts";
+import { looks, open, shoot, touch, type Look } from "./browser.ts";
 import type { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
 const stones = (p: Player): Promise<number> => p.page.locator(".board :is(.black, .white)").count();
 
-/** Places the game's nth stone. A new prompt ignores taps for a moment, and a finger needs two. */
+/** Places the game's nth stone. A tap waits until the point is enabled, and a finger needs two. */
 export async function place(p: Player, point: number, n: number): Promise<void> {
-  await p.page.locator(`[data-point='${point}'][aria-disabled=false]`).waitFor();
-  await expect.poll(async () => {
-    if ((await stones(p)) < n) await p.page.locator(`[data-point='${point}']`).dispatchEvent("click");
-    return stones(p);
-  }).toBe(n);
+  await p.tap(`[data-point='${point}']`);
+  if (touch(p.look)) await p.tap(`[data-point='${point}'].chosen`);
+  await expect.poll(() => stones(p)).toBe(n);
 }
 
 export function correspondence(on: ReturnType<typeof stage>): void {
@@ -110,7 +108,8 @@ export function correspondence(on: ReturnType<typeof stage>): void {
     // The first tap on a phone asks for the second, and the board stays under the finger.
     await bob.page.locator("[data-point='0'][aria-disabled=false]").waitFor();
     const board = await bob.page.locator(".board").boundingBox();
-    await expect.poll(() => bob.tap("[data-point='0']").then(() => bob.page.locator("[data-call=confirm]").count())).toBe(1);
+    await bob.tap("[data-point='0']");
+    await bob.page.locator("[data-call=confirm]").waitFor();
     expect(await bob.page.locator(".board").boundingBox()).toEqual(board);
     await bob.check("match-confirm");
 

@@ -170,6 +170,36 @@ test.for(["1366x768", "1920x1080", "360x640"])("the gomoku table has all its lin
   await page.context().close();
 });
 
+test("the gomoku board is disabled for as long as a new prompt ignores taps", async ({ expect }) => {
+  const { page } = await open(browser, { size: "1440x900", theme: "night", language: "en" });
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 3_600_000);
+  await page.goto(`${base}?state=gomoku&confirm=always`);
+  const point = page.locator("[data-point='113']");
+  const confirm = page.locator("[data-call=confirm]");
+  const change = (fields: string) => page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, ${fields} } }))`);
+  await point.waitFor();
+  for (const prompt of ["first", "second"]) {
+    await page.clock.runFor(249);
+    expect(await point.isEnabled(), prompt).toBe(false);
+    await point.dispatchEvent("click");
+    expect(await confirm.count(), prompt).toBe(0);
+
+    await page.clock.runFor(1);
+    expect(await point.isEnabled(), prompt).toBe(true);
+    await point.dispatchEvent("click");
+    expect(await confirm.count(), prompt).toBe(1);
+
+    // A snapshot repeats the prompt.
+    await change("question: { ...s.table.question }");
+    expect(await point.isEnabled(), prompt).toBe(true);
+    expect(await confirm.count(), prompt).toBe(1);
+
+    await change("question: { ...s.table.question, number: s.table.question.number + 1n }");
+  }
+  await page.context().close();
+});
+
 test("a table names the other players that are reconnecting, for as long as they are", async ({ expect }) => {
   const { page } = await open(browser, { size: "360x640", theme: "night", language: "en" });
   await page.goto(`${base}?state=credit-cards`);

@@ -10,6 +10,7 @@
   import { confirms } from "./confirm";
   import { exitOf } from "./exit";
   import Grid from "./Grid.svelte";
+  import { guardMs } from "./guard";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
@@ -57,15 +58,19 @@
   let board: HTMLElement;
   let panel: HTMLElement;
   let panelHeight = $state(0); // before the first tap; the board below it must not move until the second
-  let opened = -Infinity;
+  let guarded = $state(true); // the prompt is too new to be answered
   const prompt = $derived(table.question?.number); // other news of the table keeps the chosen point
   $effect(() => {
-    if (prompt !== undefined) opened = performance.now();
     chosen = undefined;
+    guarded = true;
+    if (prompt === undefined) return;
+    const timer = setTimeout(() => (guarded = false), guardMs);
+    return () => clearTimeout(timer);
   });
+  const playable = (point: number) => !!question && !guarded && !stones.has(point);
   const coordinates = (point: number) => ({ x: point % size, y: Math.floor(point / size) });
   function place(point: number) {
-    if (!question || stones.has(point) || performance.now() - opened < 250) return;
+    if (!playable(point)) return;
     if ((coarse.matches || confirms(table)) && chosen !== point) {
       resigning = undefined;
       panelHeight = panel.offsetHeight;
@@ -193,7 +198,7 @@
           data-point={point}
           tabindex={point === at ? 0 : -1}
           aria-label={[pointName(coordinates(point)), stone ? t(stone === 1 ? "black" : "white") : ""].filter(Boolean).join(t("listed"))}
-          aria-disabled={!question || stone > 0}
+          aria-disabled={!playable(point)}
           onfocus={() => (focus = point)}
           onkeydown={key}
           onclick={() => place(point)}

@@ -3,11 +3,9 @@ import type { Client, ClientState } from "../../net/client";
 import { Prompt_Kind, View_Phase } from "../../proto/mahjong";
 import { Code } from "../../proto/wire";
 import { settings } from "../settings.svelte";
+import { guardMs } from "./guard";
 import { apart, keep, sorted, type Held } from "./held";
 import { choices, suggested, type Choice } from "./question";
-
-/** A button may appear under a finger that was meant for something else: a question takes no answer so soon. */
-const guardMs = 250;
 
 /**
  * Play is the own seat at a table of mahjong: the hand as it stands on the screen, what is picked, and what a tap
