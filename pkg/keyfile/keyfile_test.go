@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -226,6 +227,59 @@ func TestEntryAddedWhileADirectoryIsClaimed(t *testing.T) {
 				refused(t, err, dir, c.refusal)
 			} else if err != nil {
 				t.Error(err)
+			}
+		})
+	}
+}
+
+// recordedDirectory reports the given owner, and records each change of the mode.
+type recordedDirectory struct {
+	*os.File
+	owner int
+	modes []fs.FileMode
+}
+
+func (d *recordedDirectory) Stat() (fs.FileInfo, error) {
+	info, err := d.File.Stat()
+	if err != nil {
+		return nil, err
+	}
+	info.Sys().(*syscall.Stat_t).Uid = uint32(d.owner)
+	return info, nil
+}
+
+func (d *recordedDirectory) Chmod(mode fs.FileMode) error {
+	d.modes = append(d.modes, mode)
+	return d.File.Chmod(mode)
+}
+
+func TestClaimChangesTheModeOnlyAsNeeded(t *testing.T) {
+	me := os.Geteuid()
+	for name, c := range map[string]struct {
+		mode  fs.FileMode
+		owner int
+		want  []fs.FileMode
+	}{
+		"private":         {0o700, me, nil},
+		"readable":        {0o755, me, []fs.FileMode{0o700}},
+		"writable":        {0o775, me, []fs.FileMode{0o710, 0o700}},
+		"of another user": {0o775, me + 1, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			file, err := os.Open(t.TempDir())
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer file.Close()
+			if err := file.Chmod(c.mode); err != nil {
+				t.Fatal(err)
+			}
+			dir := &recordedDirectory{File: file, owner: c.owner}
+			if err := claimEmpty(dir); err != nil {
+				t.Fatal(err)
+			}
+			if !slices.Equal(dir.modes, c.want) {
+				t.Errorf("set the modes %v, want %v", dir.modes, c.want)
 			}
 		})
 	}
