@@ -4,13 +4,10 @@ import (
 	"context"
 	"log/slog"
 	"math"
-	"os"
-	"path/filepath"
 	"runtime"
 	"runtime/metrics"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/prometheus/procfs"
@@ -41,41 +38,16 @@ func memoryLimit(proc string) int64 {
 	return slices.Min(limits) / 100 * limitPercent
 }
 
-// cgroupLimits returns the readable memory limits of the process's cgroups and their ancestors, for cgroup v1 and v2.
+// cgroupLimits returns the readable memory limits of the process's cgroups. An unlimited one has "max" or a huge number.
 func cgroupLimits(fs procfs.FS) (limits []int64) {
-	self, err := fs.Self()
-	if err != nil {
-		return nil
-	}
-	groups, _ := self.Cgroups()
-	mounts, _ := self.MountInfo()
-	for _, g := range groups {
-		for _, m := range mounts {
-			_, hasMemory := m.SuperOptions["memory"]
-			v1 := m.FSType == "cgroup" && hasMemory && slices.Contains(g.Controllers, "memory")
-			v2 := m.FSType == "cgroup2" && g.HierarchyID == 0
-			below, err := filepath.Rel(m.Root, g.Path) // a container mounts only its own part of the tree
-			applies := v1 || v2
-			if applies && err == nil && filepath.IsLocal(below) {
-				limits = append(limits, limitsUpward(m.MountPoint, below)...)
+	for _, dir := range cgroupDirs(fs, "memory") {
+		for _, name := range []string{"memory.max", "memory.high", "memory.limit_in_bytes"} {
+			if limit, err := strconv.ParseInt(readSetting(dir, name), 10, 64); err == nil && limit > 0 {
+				limits = append(limits, limit)
 			}
 		}
 	}
 	return limits
-}
-
-// limitsUpward reads the limits of a cgroup and of its ancestors up to the mount point. An unlimited one has "max" or a huge number.
-func limitsUpward(mount, group string) (limits []int64) {
-	for _, name := range []string{"memory.max", "memory.high", "memory.limit_in_bytes"} {
-		text, _ := os.ReadFile(filepath.Join(mount, group, name))
-		if limit, err := strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64); err == nil && limit > 0 {
-			limits = append(limits, limit)
-		}
-	}
-	if group == "." {
-		return limits
-	}
-	return append(limits, limitsUpward(mount, filepath.Dir(group))...)
 }
 
 // WatchMemory logs a warning when the memory in use nears the soft limit, whether that is SetMemory's or GOMEMLIMIT.

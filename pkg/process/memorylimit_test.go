@@ -13,6 +13,30 @@ import (
 	"time"
 )
 
+// fakeProc returns a directory that stands for /proc, and also holds the files of the cgroups.
+func fakeProc(t *testing.T, groups, mounts string, files map[string]string) string {
+	dir := t.TempDir()
+	write := func(name, text string) {
+		name = filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("meminfo", "MemTotal:       25600000 kB\n")
+	write("7/cgroup", groups)
+	write("7/mountinfo", strings.ReplaceAll(mounts, "DIR", dir))
+	for name, text := range files {
+		write(name, text)
+	}
+	if err := os.Symlink("7", filepath.Join(dir, "self")); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
 func TestMemoryLimit(t *testing.T) {
 	const (
 		machine = 25_600_000 * 1024
@@ -36,25 +60,7 @@ func TestMemoryLimit(t *testing.T) {
 		"mount of another":   {"4:memory:/docker/b\n", v1, files{"cg/memory.limit_in_bytes": "2000000000\n"}, machine},
 		"unreadable content": {"0::/\n", v2, files{"cg/memory.max": "-1 x"}, machine},
 	} {
-		dir := t.TempDir()
-		write := func(name, text string) {
-			name = filepath.Join(dir, name)
-			if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}
-		write("meminfo", "MemTotal:       25600000 kB\n")
-		write("7/cgroup", c.groups)
-		write("7/mountinfo", strings.ReplaceAll(c.mounts, "DIR", dir))
-		for name, text := range c.files {
-			write(name, text)
-		}
-		if err := os.Symlink("7", filepath.Join(dir, "self")); err != nil {
-			t.Fatal(err)
-		}
+		dir := fakeProc(t, c.groups, c.mounts, c.files)
 		if got, want := memoryLimit(dir), c.available*8/10; got != want {
 			t.Errorf("%s: %d bytes, want %d", name, got, want)
 		}

@@ -328,3 +328,18 @@ func (p *Pool) Stats() Stats {
 		FailedStarts: p.failedStarts.Load(), DroppedLines: p.dropped.Load(), Restarts: maps.Clone(p.restarts), Took: p.took.Snapshot(),
 	}
 }
+
+// Worked implements usage.Workers.
+func (p *Pool) Worked() (total time.Duration, workers int) {
+	return time.Duration(p.took.Snapshot().SumUS) * time.Microsecond, p.cfg.Workers
+}
+
+// Processes returns the process ids of the workers.
+func (p *Pool) Processes() (pids []int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for w := range p.processes {
+		pids = append(pids, w.pid)
+	}
+	return pids
+}
