@@ -183,9 +183,11 @@ func (s *State) order(m *coordpb.OpenTable, e *Effects) game.Code {
 		return s.orderMatch(m, e)
 	}
 	running := s.tables.GetOpen(game.TableID(order.GetTable()))
-	shard := s.capacity.Place(s.env.NextID(s.lastID), s.capacity.LiveLoads(s.now))
-	placeable := shard != 0 && s.capacity.FreeTables() > 0 && s.topology.Playable(play.GetGame())
-	if running == nil && !placeable {
+	var shard game.GroupID
+	if running == nil && s.capacity.FreeTables() > 0 && s.topology.Playable(play.GetGame()) {
+		shard = s.placeOrder(play.GetGame())
+	}
+	if running == nil && shard == 0 {
 		return wirepb.Code_QUEUE_FULL
 	}
 	t := tickets.Private(play)

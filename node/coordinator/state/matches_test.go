@@ -264,8 +264,9 @@ func TestMatchLimits(t *testing.T) {
 		w.expect(matchOrder("more", a.Player, 0), wirepb.Code_MATCHES_FULL)
 		w.expect(roomAct(a, 1, create(overDays(2, true))), wirepb.Code_OK)
 		w.expect(roomAct(a, 2, accepting(start)), wirepb.Code_MATCHES_FULL)
-		for i, l := range w.capacity.LiveLoads(w.now) {
-			if n := w.matches.OnShard(game.GroupID(i + 1)); l.Tables != 0 || n < 1 || n > 6 {
+		for _, sh := range w.topology.Shards() {
+			l := w.capacity.LiveLoad(sh.ID(), w.now)
+			if n := w.matches.OnShard(sh.ID()); l.Tables != 0 || n < 1 || n > 6 {
 				t.Errorf("shard %d has %d of 31 matches, and a live load of %d", l.Shard, n, l.Tables)
 			}
 		}

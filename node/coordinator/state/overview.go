@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/capacity"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/policy"
@@ -50,6 +51,8 @@ type waiter struct {
 	places           []notice // where to reach the players
 	kind             int      // index in Overview.kinds
 	people           int      // the most players that could share a table now, including this ticket's
+	seats            int      // of its table
+	place            int      // among the tickets that wait for the same headroom, from 1; 0 = there is room
 }
 
 func (s waiter) compare(ticket uint64) int { return cmp.Compare(s.ticket, ticket) }
@@ -81,27 +84,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 			}
 		}
 	}
-	for _, key := range s.live.Keys() {
-		if key.Queue == queueconfig.Private {
-			continue // a private table's ticket does not wait for other tickets
-		}
-		k := kind{key: key, settings: s.config.Matcher(key.ModeKey)}
-		for _, t := range s.live.Queue(key) {
-			if t.Away {
-				continue
-			}
-			one := waiter{ticket: t.ID, joinedMs: t.JoinedMs, kind: len(o.kinds)}
-			for _, id := range t.Players {
-				if p := s.players.Get(id); p != nil {
-					one.places = append(one.places, noticeTo(p))
-				}
-			}
-			k.waiting += len(t.Players)
-			o.waiters = append(o.waiters, one)
-		}
-		o.kinds, o.tickets = append(o.kinds, k), append(o.tickets, tickets.Present(s.live.Queue(key)))
-	}
-	slices.SortFunc(o.waiters, func(a, b waiter) int { return cmp.Compare(a.ticket, b.ticket) })
+	o.addWaiters(s)
 	presentMs := s.now + uint64(max(0, since).Milliseconds())
 	if o.kinds != nil { // while tickets wait, the leader advances log time and writes it into the next entry
 		o.nowMs = presentMs
@@ -111,6 +94,48 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	}
 	o.typical = s.waits.typical(presentMs) // waits age in an idle cluster too
 	return o
+}
+
+// addWaiters lists the live tickets whose players are connected. A private table's ticket does not wait for other tickets, so it is
+// listed only while it waits for headroom.
+func (o *Overview) addWaiters(s *State) {
+	if s.live.Waiting() == 0 {
+		return
+	}
+	placer := s.capacity.Placer(s.now)
+	var rooms []capacity.Room // indexed like kinds
+	for _, key := range s.live.Keys() {
+		room, private := placer.Room(s.gameOf(key)), key.Queue == queueconfig.Private
+		if private && room.Tables > 0 {
+			continue
+		}
+		k := kind{key: key, settings: s.config.Matcher(key.ModeKey)}
+		for _, t := range s.live.Queue(key) {
+			if t.Away {
+				continue
+			}
+			one := waiter{ticket: t.ID, joinedMs: t.JoinedMs, kind: len(o.kinds), people: len(t.Players), seats: k.settings.Seats}
+			if private {
+				one.seats = len(t.Players) + t.Bots()
+			}
+			for _, id := range t.Players {
+				if p := s.players.Get(id); p != nil {
+					one.places = append(one.places, noticeTo(p))
+				}
+			}
+			k.waiting += len(t.Players)
+			o.waiters = append(o.waiters, one)
+		}
+		o.kinds, o.tickets, rooms = append(o.kinds, k), append(o.tickets, tickets.Present(s.live.Queue(key))), append(rooms, room)
+	}
+	slices.SortFunc(o.waiters, func(a, b waiter) int { return cmp.Compare(a.ticket, b.ticket) })
+	lines := make(map[string]int) // by full budget: the tickets so far
+	for i, w := range o.waiters {
+		if room := rooms[w.kind]; room.Tables == 0 {
+			lines[room.Budget]++
+			o.waiters[i].place = lines[room.Budget]
+		}
+	}
 }
 
 // Queues returns the queues as shown to players. At level 1 the log does not contain the players' choices, so they

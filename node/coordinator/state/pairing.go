@@ -5,8 +5,10 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/binary"
+	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/capacity"
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/queueconfig"
@@ -21,32 +23,52 @@ import (
 // SeedLen is the length of the random seed that a leader puts into a command that creates tables.
 const SeedLen = 32
 
-// pair applies the command Match. It fills the free chairs of open tables, and then pairs the live tickets of all queues, as long as
-// shards accept their tables.
+// pair applies the command Match. It fills the free chairs of open tables, and pairs the live tickets of all queues, as long as
+// shards accept their tables. The table with the oldest ticket comes first; below level 16 the queues go by name.
 func (s *State) pair(seed []byte, e *Effects) game.Code {
 	if len(seed) != SeedLen {
 		return wirepb.Code_BAD_REQUEST
 	}
-	loads, free := s.capacity.LiveLoads(s.now), s.capacity.FreeTables()
-	for _, key := range s.live.Keys() {
+	placer, keys := s.capacity.Placer(s.now), s.live.Keys()
+	var planned []match.Table
+	for _, key := range keys {
 		if arrivals, _ := s.planArrivals(key, s.now); len(arrivals) > 0 {
 			for _, a := range arrivals {
 				s.sendArrival(a.Ticket, s.tables.Get(a.Table), e)
 			}
 			s.live.Sweep(key)
 		}
-		for _, table := range tickets.Plan(key, s.live.Queue(key), s.now, s.config.Matcher(key.ModeKey)).Tables {
-			shard := s.capacity.Place(table.Tickets[0], loads)
-			if shard == 0 || free == 0 {
-				break
-			}
-			free--
-			s.sendTable(shard, s.live.Planned(table), table.Bots, seed, e)
-			loads[shard-1] = s.capacity.LiveLoad(shard, s.now)
+		tables := s.planTables(key, placer, s.now).Tables
+		if s.env.Allows(versions.Balancing) {
+			planned = append(planned, tables...)
+		} else {
+			s.sendTables(tables, placer, seed, e)
 		}
+	}
+	slices.SortFunc(planned, func(a, b match.Table) int { return cmp.Compare(slices.Min(a.Tickets), slices.Min(b.Tickets)) })
+	s.sendTables(planned, placer, seed, e)
+	for _, key := range keys {
 		s.live.Sweep(key)
 	}
 	return wirepb.Code_OK
+}
+
+// sendTables starts the planned tables that a shard takes, in order.
+func (s *State) sendTables(planned []match.Table, placer *capacity.Placer, seed []byte, e *Effects) {
+	for _, table := range planned {
+		if s.capacity.FreeTables() == 0 {
+			return
+		}
+		paired := s.live.Planned(table)
+		name := s.gameOf(paired[0].Key)
+		shard := placer.Place(table.Tickets[0], name, slices.ContainsFunc(paired, wasMoved))
+		if shard == 0 {
+			continue
+		}
+		s.sendTable(shard, paired, table.Bots, seed, e)
+		placer.Added(shard)
+		s.capacity.Budgets.Served(name)
+	}
 }
 
 // MatchDue reports whether the command Match would pair live tickets or fill a chair at log time now. If not, next is the log time at
@@ -68,8 +90,9 @@ func (s *State) MatchDue(now uint64) (due bool, next uint64) {
 	if takes, at := s.capacity.TakesTable(now); !takes {
 		return false, env.Earlier(next, at)
 	}
+	placer := s.capacity.Placer(now)
 	due, at := s.live.Due(func(key queueconfig.Key) match.Plan {
-		plan := tickets.Plan(key, s.live.Queue(key), now, s.config.Matcher(key.ModeKey))
+		plan := s.planTables(key, placer, now)
 		if plan.NextMs <= now {
 			plan.NextMs = 0
 		}

@@ -28,6 +28,7 @@ type Teller struct {
 type reported struct {
 	at       time.Time
 	people   int
+	place    int
 	expected uint32
 }
 
@@ -45,10 +46,11 @@ func (t *Teller) Tell(o *Overview, now time.Time) (all []Push) {
 	for i := range o.waiters {
 		s := &o.waiters[(first+i)%len(o.waiters)]
 		before, ok := known[s.ticket]
-		news := reported{now, s.people, o.expectedOf(s)}
+		news := reported{now, s.people, s.place, o.expectedOf(s)}
+		unchanged := before.people == news.people && before.place == news.place && before.expected == news.expected
 		switch {
 		case !ok && o.waited(s, now) < firstProgress:
-		case ok && before.people == news.people && before.expected == news.expected && now.Sub(before.at) < repeatProgress:
+		case ok && unchanged && now.Sub(before.at) < repeatProgress:
 			t.reported[s.ticket] = before
 		case sent < maxProgress:
 			all = append(all, pushes(&wirepb.Notice{Body: &wirepb.Notice_Progress{Progress: o.progress(s, now)}}, s.places...)...)
@@ -75,7 +77,11 @@ func (o *Overview) Progress(ticket uint64, now time.Time) *wirepb.Progress {
 func (o *Overview) progress(s *waiter, now time.Time) *wirepb.Progress {
 	k := &o.kinds[s.kind]
 	waited := o.waited(s, now)
-	m := &wirepb.Progress{Ticket: s.ticket, WaitedMs: uint32(waited), People: uint32(s.people), Seats: uint32(k.settings.Seats)}
+	m := &wirepb.Progress{Ticket: s.ticket, WaitedMs: uint32(waited), People: uint32(s.people), Seats: uint32(s.seats)}
+	if s.place != 0 { // no timer ends this wait
+		m.Full, m.Place = true, uint32(s.place)
+		return m
+	}
 	if bots := uint64(k.settings.BotsAfterMs); bots > 0 || k.settings.Alone {
 		m.BotsInMs = uint32(max(1, bots-min(bots, waited)))
 	}

@@ -47,6 +47,7 @@ func (s *State) Snapshot() io.WriterTo {
 	}
 	s.topology.Save(out)
 	s.outboxes.Save(out)
+	s.capacity.Budgets.Save(out)
 	return &image{
 		rest: out, players: s.players.Freeze(out), tables: s.tables.Freeze(), matches: s.matches.Freeze(),
 		waiting: s.live.Freeze(), matchTickets: s.matchTickets.Freeze(), rooms: s.rooms.Freeze(),
@@ -107,6 +108,10 @@ func Restore(data []byte) (*State, error) {
 			return nil, err
 		}
 	}
+	if !s.validHeadroom(in.Headroom) {
+		return nil, errors.New("the headroom does not fit the shards")
+	}
+	s.capacity.Budgets.Load(in)
 	return s, nil
 }
 

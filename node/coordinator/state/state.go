@@ -195,6 +195,8 @@ func (s *State) command(c *coordpb.Command, r *Result, e *Effects) {
 		}
 	case *coordpb.Command_Stalled:
 		r.Code = s.setStalled(c.Stalled.GetShards(), e)
+	case *coordpb.Command_Headroom:
+		r.Code = s.setHeadroom(c.Headroom)
 
 	default: // unreachable: a replica halts at a command that Read does not know
 		r.Code = wirepb.Code_UNKNOWN_METHOD

@@ -23,6 +23,9 @@ func (s *State) confirmTable(item *outbox.Item, e *Effects) []notice {
 	if s.env.Allows(versions.Policies) {
 		t.Unwatched = s.config.Unwatched(&coordpb.RoomPlay{Game: create.Game, Unwatched: create.Unwatched, Timers: create.Timers})
 	}
+	if s.env.Allows(versions.Balancing) {
+		t.Game = create.Game
+	}
 	if r := receiptOf(item, s.now); r != nil {
 		t.Owner, t.Key = r.Owner, create.Key
 	}

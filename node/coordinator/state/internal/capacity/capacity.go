@@ -1,5 +1,5 @@
-// Package capacity decides which shard takes a new table or match, and which matches should move. It owns no state: it only reads
-// the topology, the outboxes and the counts of the other parts.
+// Package capacity decides which shard takes a new table or match, and which matches should move. It owns the budgets of live
+// tables, and reads the topology, the outboxes and the counts of the other parts.
 package capacity
 
 import (
@@ -29,16 +29,22 @@ type Planner struct {
 		Shard(game.GroupID) *topology.Shard
 		Stalled(game.GroupID) bool
 		Held() bool
+		Shares() []*coordpb.Share
 	}
 	Outboxes interface {
 		Of(game.GroupID) *outbox.Outbox
 		Live() int
 	}
-	Tables, Matches Counter
-	Transfers       interface {
+	Tables interface {
+		Counter
+		OfGame(shard game.GroupID, name string) int
+	}
+	Matches   Counter
+	Transfers interface {
 		Leveling() bool
 		Involves(game.GroupID) bool
 	}
+	Budgets Budgets
 }
 
 // Accepts reports whether a shard is open and responsive. New tables go to other shards while it is stalled, or its oldest outbox
@@ -62,17 +68,8 @@ func (p *Planner) LiveLoad(id game.GroupID, now uint64) ring.Load {
 	return ring.Load{Shard: uint32(id), Tables: uint32(p.Tables.OnShard(id) + pending), Refuses: refuses}
 }
 
-// LiveLoads returns the LiveLoad of shard i+1 at index i.
-func (p *Planner) LiveLoads(now uint64) []ring.Load {
-	loads := make([]ring.Load, len(p.Topology.Shards()))
-	for i, sh := range p.Topology.Shards() {
-		loads[i] = p.LiveLoad(sh.ID(), now)
-	}
-	return loads
-}
-
-// Place chooses a shard by a key and the loads; 0 = none takes a table.
-func (p *Planner) Place(key uint64, loads []ring.Load) game.GroupID {
+// place chooses a shard by a key and the loads; 0 = none takes a table.
+func (p *Planner) place(key uint64, loads []ring.Load) game.GroupID {
 	if id, ok := ring.Place(key, loads, p.Env.Settings().GetSlackPercent()); ok {
 		return game.GroupID(id)
 	}
@@ -160,7 +157,7 @@ func (p *Planner) placeMatch(key, now uint64, most int) game.GroupID {
 		crowded := 2*p.Outboxes.Of(id).Counts().Matches >= int(p.Env.Settings().GetMaxPending())
 		loads[i] = ring.Load{Shard: uint32(id), Tables: uint32(matches), Refuses: matches >= most || crowded || !p.acceptsMatches(id, now)}
 	}
-	return p.Place(key, loads)
+	return p.place(key, loads)
 }
 
 func (p *Planner) acceptsMatches(id game.GroupID, now uint64) bool {

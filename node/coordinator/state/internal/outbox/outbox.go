@@ -70,9 +70,10 @@ type Pauses struct {
 type Outbox struct {
 	env     *env.Env
 	shard   game.GroupID
-	lastSeq uint64  // last item number used; numbers only rise, so the shard can detect duplicates
-	items   []*Item // sorted by number
-	counts  Counts  // items by category; the sum is len(items)
+	lastSeq uint64         // last item number used; numbers only rise, so the shard can detect duplicates
+	items   []*Item        // sorted by number
+	counts  Counts         // items by category; the sum is len(items)
+	games   map[string]int // number of items that create a live table, by game; no entry is 0
 	pauses  Pauses
 }
 
@@ -80,6 +81,16 @@ type Outbox struct {
 func (o *Outbox) Items() []*Item { return o.items }
 func (o *Outbox) Counts() Counts { return o.counts }
 func (o *Outbox) Pauses() Pauses { return o.pauses }
+
+// OfGame counts the items that create a live table of a game.
+func (o *Outbox) OfGame(name string) int { return o.games[name] }
+
+func (o *Outbox) count(item *Item, n int) {
+	o.counts.add(item, n)
+	if item.kind == creation.Table && item.Match == 0 {
+		records.Count(o.games, item.Create.Game, n)
+	}
+}
 
 // Stuck reports whether the oldest item has had no answer for too long.
 func (o *Outbox) Stuck(now uint64) bool {
@@ -105,7 +116,7 @@ func (o *Outbox) insert(item *Item, sinceMs uint64) {
 	item.kind, item.sinceMs = creation.KindOf(item.Create), sinceMs
 	i, _ := o.search(item.ID())
 	o.items = slices.Insert(o.items, i, item)
-	o.counts.add(item, 1)
+	o.count(item, 1)
 }
 
 func (o *Outbox) search(id game.TableID) (int, bool) {
@@ -161,7 +172,7 @@ func NewSet(e *env.Env) *Set { return &Set{env: e} }
 // Grow adds the outboxes of new shards.
 func (s *Set) Grow(shards int) {
 	for len(s.boxes) < shards {
-		s.boxes = append(s.boxes, &Outbox{env: s.env, shard: game.GroupID(len(s.boxes) + 1)})
+		s.boxes = append(s.boxes, &Outbox{env: s.env, shard: game.GroupID(len(s.boxes) + 1), games: make(map[string]int)})
 	}
 }
 
@@ -209,7 +220,7 @@ func (s *Set) Take(id game.TableID) *Item {
 		o := s.Of(id.Shard())
 		i := slices.Index(o.items, item)
 		o.items = slices.Delete(o.items, i, i+1)
-		o.counts.add(item, -1)
+		o.count(item, -1)
 	}
 	return item
 }

@@ -23,6 +23,7 @@ type Table struct {
 	Mode       queueconfig.ModeKey // empty for a table that was confirmed at level 1
 	Owner, Key string              // from level 11 on: the backend that ordered the table, and its idempotency key
 	Unwatched  bool                // from level 11 on: the table admits no spectators
+	Game       string              // empty for a table that was confirmed below level 16
 
 	players []game.PlayerID // the players bound to the table, sorted
 	chairs  *chairs         // nil unless the table is open
@@ -52,6 +53,7 @@ type Directory struct {
 
 	all     records.Map[game.TableID, Table, *Table]
 	onShard map[game.GroupID]int        // number of tables by shard; no entry is 0
+	ofGame  map[shardGame]int           // the same by shard and game
 	seated  map[queueconfig.ModeKey]int // number of seated players by mode; no entry is 0
 
 	open     map[game.TableID]bool
@@ -61,11 +63,16 @@ type Directory struct {
 	changes  uint64                                       // rises whenever Departures may list more
 }
 
+type shardGame struct {
+	shard game.GroupID
+	game  string
+}
+
 // NewDirectory returns a directory without tables. play returns what a queue's new tables play, and closing reports whether an open
 // table has to end.
 func NewDirectory(play func(queueconfig.ModeKey) *coordpb.RoomPlay, closing func(*Table) bool) *Directory {
 	return &Directory{
-		play: play, closing: closing, onShard: make(map[game.GroupID]int), seated: make(map[queueconfig.ModeKey]int),
+		play: play, closing: closing, onShard: make(map[game.GroupID]int), ofGame: make(map[shardGame]int), seated: make(map[queueconfig.ModeKey]int),
 		open: make(map[game.TableID]bool), leaving: make(map[game.TableID]bool), stranded: make(map[game.TableID]bool),
 		vacant: make(map[queueconfig.Key]map[game.TableID]vacancy),
 	}
@@ -77,6 +84,11 @@ func (d *Directory) Len() int                    { return d.all.Len() }
 func (d *Directory) OnShard(id game.GroupID) int { return d.onShard[id] }
 func (d *Directory) Changes() uint64             { return d.changes }
 
+// OfGame counts a shard's tables of a game.
+func (d *Directory) OfGame(shard game.GroupID, name string) int {
+	return d.ofGame[shardGame{shard, name}]
+}
+
 // IDs yields the tables' ids in no particular order.
 func (d *Directory) IDs() iter.Seq[game.TableID] { return d.all.Keys() }
 
@@ -87,6 +99,7 @@ func (d *Directory) Seated() map[queueconfig.ModeKey]int { return maps.Clone(d.s
 func (d *Directory) Add(t *Table) {
 	d.all.Put(t.ID, t)
 	d.onShard[t.ID.Shard()]++
+	d.ofGame[shardGame{t.ID.Shard(), t.Game}]++
 }
 
 // Bind records players as seated at a table ("bound" to it).
@@ -116,6 +129,7 @@ func (d *Directory) Remove(t *Table) {
 	}
 	d.all.Delete(t.ID)
 	records.Count(d.onShard, t.ID.Shard(), -1)
+	records.Count(d.ofGame, shardGame{t.ID.Shard(), t.Game}, -1)
 }
 
 // Freeze takes a snapshot in constant time. It yields the tables by id, on any goroutine. Each message is valid until the next.
@@ -126,7 +140,7 @@ func (d *Directory) Freeze() iter.Seq[proto.Message] {
 		for _, t := range frozen.Sorted(func(t *Table) uint64 { return uint64(t.ID) }) {
 			m = coordpb.Table{
 				Id: uint64(t.ID), Queue: t.Mode.Queue, Mode: t.Mode.Mode, Players: m.Players[:0],
-				Owner: t.Owner, Key: t.Key, Unwatched: t.Unwatched, Chairs: t.chairs.message(),
+				Owner: t.Owner, Key: t.Key, Unwatched: t.Unwatched, Game: t.Game, Chairs: t.chairs.message(),
 			}
 			for _, p := range t.players {
 				m.Players = append(m.Players, uint64(p))
@@ -140,7 +154,7 @@ func (d *Directory) Freeze() iter.Seq[proto.Message] {
 
 // Load reads one table of a snapshot. arrives reports whether a ticket's arrival at it is in an outbox.
 func (d *Directory) Load(m *coordpb.Table, arrives func(ticket uint64) bool) error {
-	t := &Table{ID: game.TableID(m.Id), Mode: queueconfig.ModeKey{Queue: m.Queue, Mode: m.Mode}, Owner: m.Owner, Key: m.Key, Unwatched: m.Unwatched}
+	t := &Table{ID: game.TableID(m.Id), Mode: queueconfig.ModeKey{Queue: m.Queue, Mode: m.Mode}, Owner: m.Owner, Key: m.Key, Unwatched: m.Unwatched, Game: m.Game}
 	if d.Get(t.ID) != nil {
 		return fmt.Errorf("table %v is listed twice", t.ID)
 	}

@@ -36,6 +36,28 @@ func (t *Topology) Planned(settings *coordpb.Settings, load Load) placement.Clus
 	return p
 }
 
+// Shares divides the open shards by their preferred leaders, with the operator's weights. It returns nil if that makes all shards equal.
+func (t *Topology) Shares() (shares []*coordpb.Share) {
+	led := make(map[string][]uint32)
+	for _, sh := range t.shards {
+		if sh.state == coordpb.Shard_OPEN {
+			led[sh.replicas[0]] = append(led[sh.replicas[0]], uint32(sh.id))
+		}
+	}
+	for _, m := range t.members.GetMembers() {
+		if shards := led[m.Name]; shards != nil {
+			shares = append(shares, &coordpb.Share{Shards: shards, Weight: max(1, m.Weight)})
+		}
+	}
+	differs := func(s *coordpb.Share) bool {
+		return int(s.Weight)*len(shares[0].Shards) != int(shares[0].Weight)*len(s.Shards)
+	}
+	if !slices.ContainsFunc(shares, differs) {
+		return nil
+	}
+	return shares
+}
+
 // scales reports whether nodes may come and go: from level 4 on, once the leader has set the numbers of shards and replicas.
 func (t *Topology) scales(settings *coordpb.Settings) bool {
 	return t.allows(versions.Scaling) && settings.GetLedShards() > 0 && settings.GetReplicas() > 0
