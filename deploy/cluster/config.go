@@ -110,6 +110,8 @@ type Config struct {
 	// Echo lets the nodes answer bench.echo, for measurements.
 	Echo bool
 
+	// Overcommit starts new tables even if no node has headroom for them.
+	Overcommit bool
 	// TimeoutMultiplier is that of the nodes and the gateways.
 	TimeoutMultiplier peer.Multiplier
 	// GatewayFlags are extra command-line flags for the gateways, such as --max-conns=20000.

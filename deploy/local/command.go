@@ -47,7 +47,7 @@ func copyNodeFlags(cfg *cluster.Config, node host.Config) error {
 		cfg.Archive = "folder:" + dir
 	}
 	cfg.GiveUpAfter, cfg.TimeZone, cfg.Disable = node.GiveUpAfter, node.TimeZone, node.Disable
-	cfg.TimeoutMultiplier = node.TimeoutMultiplier
+	cfg.TimeoutMultiplier, cfg.Overcommit = node.TimeoutMultiplier, node.Overcommit
 	cfg.BotsAfter, cfg.BotStrength, cfg.BotPace = node.BotsAfter, node.BotStrength, node.BotPace
 	cfg.Holds, cfg.DesertedAfter, cfg.WatchDelay = node.Holds, node.DesertedAfter, node.WatchDelay
 	cfg.Echo, cfg.Pool, cfg.Keep, cfg.PasswordCost = node.Echo, node.Pool, node.Keep, node.PasswordCost

@@ -22,9 +22,14 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "No node hears {{ $labels.gateway }}, which has not shut down gracefully"}
+      - alert: ClusterFull
+        expr: teahouse_problems{problem="ClusterFull"} == 1
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "No node has headroom for new tables: add nodes"}
       # The problems that no other rule covers.
       - alert: ProcessProblem
-        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseSlow|DrainSuspended|DuplicateName|GameUnavailable|LinkUnsteady|ProcessPausing|TokenKeyMismatch"} == 1
+        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseSlow|DrainSuspended|DuplicateName|GameUnavailable|LinkUnsteady|NoSpareCapacity|ProcessPausing|TokenKeyMismatch"} == 1
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "{{ $labels.instance }} has the problem {{ $labels.problem }}: run admin health"}

@@ -114,7 +114,7 @@ var blindSpots = map[string]scenario{
 	// service discovery lists no target
 	"AllNodesDown AllGatewaysDown ProcessNotScraped GatewayLost": {func(c cluster) { clear(c) }, 2, "AllNodesDown AllGatewaysDown"},
 	// a node that runs is not among the targets
-	`ProcessDown ProcessProblem ProcessRestarting ReplicaHalted SnapshotDamaged SettlementConflict TableBroken GameIncompatible TableDiverged
+	`ProcessDown ProcessProblem ClusterFull ProcessRestarting ReplicaHalted SnapshotDamaged SettlementConflict TableBroken GameIncompatible TableDiverged
 	DatabaseBehind RedisDegraded DatabaseBusy DiskLow WebhooksDropped IdentityProviderDown ArchivesMissing ObjectsThin`: {
 		func(c cluster) { delete(c, "node-3"); c["node-1"][`replicas_serving{group="2"}`] = "1" }, 6, "ProcessNotScraped",
 	},
@@ -154,6 +154,7 @@ var scenarios = append(slices.Collect(maps.Values(blindSpots)), []scenario{
 		c["node-1"][`gateways_lost{gateway="gone"}`], c["node-3"][`gateways_lost{gateway="gone"}`] = "1", "1"
 	}, 2, "GatewayLost"},
 	{problem("gateway-1", "ClockSkew"), 2, "ProcessProblem@gateway-1"},
+	{problem("node-1", "ClusterFull"), 2, "ClusterFull@node-1"},
 	{set("node-1", `health_groups_degraded{group="1"}`, "1"), 4, ""}, // a restart or a repair
 	{set("node-1", `health_groups_degraded{group="1"}`, "1"), 6, "GroupDegraded"},
 	{set("node-1", `health_groups_degraded{group="1"}`, "1 1 0 1 1 0 1 1 0 1"), 10, "GroupDegraded"},

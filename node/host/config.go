@@ -101,6 +101,8 @@ type Config struct {
 	// MaxTables limits the cluster's tables while this node leads the coordinator; default 100,000. MaxShardTables limits those
 	// of each shard that it leads; default 8192 with one shard per node, otherwise 4096.
 	MaxTables, MaxShardTables int
+	// Overcommit starts new tables even if no node has headroom for them, while this node leads the coordinator.
+	Overcommit bool
 	// MatchLimits limit correspondence matches, which count against neither MaxTables nor MaxShardTables.
 	MatchLimits MatchLimits
 
@@ -168,7 +170,7 @@ type Config struct {
 	callShards func(any) outbox.OrderedCall
 }
 
-// Machine is a node's network and disk. A nil field selects the operating system's.
+// Machine is a node's network, disk and CPU. A nil field selects the operating system's.
 type Machine struct {
 	Listen  func(addr string) (net.Listener, error)
 	Connect func(ctx context.Context, addr string) (net.Conn, error)
@@ -176,6 +178,9 @@ type Machine struct {
 
 	Database func(driver.Connector) driver.Connector // see gormstore.Config.Driver
 	Worker   script.Worker                           // stands for the worker processes of one more scripted game
+
+	// CPU returns the node's CPU time and its wait for a CPU so far, and the cores that it may use.
+	CPU func() (used, waited time.Duration, cores float64)
 }
 
 // Check validates the values of the settings. It reads no files, and accepts that required settings are missing.

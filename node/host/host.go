@@ -31,6 +31,7 @@ import (
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/traffic"
+	"teahouse/node/internal/usage"
 	"teahouse/node/internal/watermark"
 	"teahouse/node/internal/wordlist"
 	"teahouse/node/internal/workers"
@@ -136,6 +137,7 @@ type node struct {
 	space     *diskspace.Monitor
 	watermark *watermark.Watermark
 	dbPath    *dbpath.Monitor
+	meter     *usage.Meter
 
 	settlements, scriptCalls workwatch.Watch
 
@@ -220,10 +222,12 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err := n.readOffer(); err != nil {
 		return errors.Join(err, disk.Close())
 	}
+	n.meter = n.newMeter()
 	n.member = membership.New(membership.Config{
 		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
 		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,
 		Waits: n.page.waits, Stores: n.stores, Traffic: func() *linkpb.Traffic { return n.traffic.Summary() }, Logger: n.log,
+		Usage: n.meter.Report, Overcommit: cfg.Overcommit,
 	})
 
 	// Bind the ports before their addresses are published.

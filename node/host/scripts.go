@@ -150,7 +150,7 @@ func (n *node) startScripts(ctx context.Context) error {
 		return cmp.Or(ctx.Err(), err)
 	}
 	if w := n.cfg.Machine.Worker; w != nil {
-		return n.addScript(watchedWorker{w, &n.scriptCalls})
+		return n.addScript(watchedWorker{w, n})
 	}
 	return nil
 }
@@ -161,7 +161,7 @@ func (n *node) startScript(ctx context.Context, cfg scriptpool.Config) error {
 		return err
 	}
 	n.scripts = append(n.scripts, pool)
-	return n.addScript(watchedPool{pool, &n.scriptCalls})
+	return n.addScript(watchedPool{pool, n})
 }
 
 func (n *node) addScript(w script.Worker) error {

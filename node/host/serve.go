@@ -67,6 +67,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Refuse:        n.space.Refuse,
 		Site:          n.member.Site,
 		Pacer:         n.raft.Pacer(),
+		Meter:         n.meter,
 		MaxTables:     n.shardTables(),
 		MaxMatchBytes: n.cfg.MatchLimits.ShardBytes,
 		Line:          n.line,

@@ -106,6 +106,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "interrupted stays", Off: n.birth.Log == 0, Run: n.endInterrupted},
 		{Name: "carryover", Run: n.saveCarryover},
 		{Name: "watermark", Run: n.watermark.Run, Status: func(s *Status) { s.DatabaseBehind = n.watermark.Behind() }},
+		{Name: "usage", Run: n.meter.Run, Status: func(s *Status) { s.Load = loadOf(n.meter.Report()) }},
 		{Name: "database path", Run: n.dbPath.Run},
 		{Name: "settlement watch", Run: n.settlements.Run},
 		{Name: "script watch", Run: n.scriptCalls.Run},

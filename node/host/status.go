@@ -71,6 +71,8 @@ type Status struct {
 
 	LeadershipTransfers map[string]uint64 `json:"leadership_transfers" metric:"label=reason" help:"Leaderships that this node has transferred, by reason. Elections do not count, and the transfers of a shutdown usually show only in the log."`
 
+	Load *Load `json:"load,omitempty"` // nil = not measured
+
 	Health    membership.Stats `json:"health"`
 	Queues    Queues           `json:"queues"`
 	Backend   backend.Stats    `json:"backend"`

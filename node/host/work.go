@@ -41,10 +41,10 @@ func (n *node) recordSettlement(r game.HandResult, err error) {
 	n.settlements.Record(task, cmp.Or(errors.Unwrap(err), err)) // without the hand's key
 }
 
-// watchedWorker tells a watch of the calls for tables.
+// watchedWorker tells the node's watch and meter of the calls for tables.
 type watchedWorker struct {
 	script.Worker
-	watch *workwatch.Watch
+	node *node
 }
 
 func (w watchedWorker) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
@@ -52,13 +52,16 @@ func (w watchedWorker) Call(ctx context.Context, r *script.Request) (*script.Rep
 	if r.Trial || r.Table == "" {
 		return reply, err
 	}
+	if id, invalid := game.ParseTableID(r.Table); invalid == nil && !errors.Is(err, script.ErrUnavailable) {
+		w.node.meter.Called(w.Describe().Name, id.Shard())
+	}
 	trial := *r
 	trial.Trial = true
 	repeat := func(ctx context.Context) error {
 		_, err := w.Worker.Call(ctx, &trial)
 		return workerFault(err)
 	}
-	w.watch.Record(workwatch.Task{Kind: w.Describe().Name + "." + string(r.Op), Table: r.Table, Repeat: repeat}, workerFault(err))
+	w.node.scriptCalls.Record(workwatch.Task{Kind: w.Describe().Name + "." + string(r.Op), Table: r.Table, Repeat: repeat}, workerFault(err))
 	return reply, err
 }
 
@@ -76,11 +79,11 @@ func workerFault(err error) error {
 // watchedPool is a watchedWorker that keeps the pool's optional methods.
 type watchedPool struct {
 	*scriptpool.Pool
-	watch *workwatch.Watch
+	node *node
 }
 
 func (p watchedPool) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {
-	return watchedWorker{p.Pool, p.watch}.Call(ctx, r)
+	return watchedWorker{p.Pool, p.node}.Call(ctx, r)
 }
 
 // gamesDown returns the games whose workers do not start.

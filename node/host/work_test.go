@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"teahouse/node/internal/workwatch"
+	"teahouse/node/internal/usage"
 	"teahouse/pkg/game/script"
 )
 
@@ -29,13 +29,13 @@ func TestWhichScriptFailuresCountAgainstTheNode(t *testing.T) {
 		"trials":                   {script.ErrFailed, two, true, false},
 		"a request outside tables": {script.ErrFailed, []string{""}, false, false},
 	} {
-		w := watchedWorker{failingWorker{c.err}, new(workwatch.Watch)}
+		w := watchedWorker{failingWorker{c.err}, &node{meter: usage.New(usage.Config{})}}
 		for _, table := range c.tables {
 			if _, err := w.Call(t.Context(), &script.Request{Op: script.Move, Table: table, Trial: c.trial}); err != c.err {
 				t.Errorf("%s: the caller gets %v", name, err)
 			}
 		}
-		if _, err := w.watch.Failure("quiz.move"); (err != nil) != c.counts {
+		if _, err := w.node.scriptCalls.Failure("quiz.move"); (err != nil) != c.counts {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

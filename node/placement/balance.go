@@ -57,6 +57,9 @@ func (p *planner) movable(from, to string) (best Shard, ok bool) {
 		if s.Moving || s.Retiring || !slices.Contains(s.Replicas, from) || slices.Contains(s.Replicas, to) || slices.Contains(s.Barred, to) {
 			continue
 		}
+		if s.Replicas[0] == from && len(s.Overloads) > 0 {
+			continue
+		}
 		if p.clashes(append(without(s.Replicas, from), to)) > p.clashes(s.Replicas) {
 			continue
 		}
@@ -94,7 +97,7 @@ func (p *planner) chain(from string) []Replicas {
 				continue
 			}
 			for _, name := range s.Replicas[1:] {
-				if _, seen := came[name]; seen || !p.fit(name) {
+				if _, seen := came[name]; seen || !p.fit(name) || slices.Contains(s.Overloads, name) {
 					continue
 				}
 				came[name] = hop{queue[0], s}

@@ -39,6 +39,8 @@ type Shard struct {
 	Broken     []string // replicas that have failed, although their nodes respond
 	Barred     []string // nodes whose replica was Broken recently: they get this shard only as a last resort
 	Problem    string   // why one of its replicas is not in sync; "" = all are
+
+	Overloads []string // the members that its leadership would make too busy; evening out the counts does not give it to them
 }
 
 // Cluster is what the planner needs to know.

@@ -11,12 +11,12 @@
 // progress counts as done. Every balancing step lowers a potential function (replicas of a shard that share a zone, then the sum
 // of squares of the nodes' replica counts, then that of their leadership counts), so the planner converges.
 //
-// New shards are empty, so a new node gets work at once without moving a table. Replicas go to the node that hosts the fewest
+// It counts replicas and leaderships; node/internal/headroom moves them by measured load. New shards are empty. Replicas go to the node that hosts the fewest
 // for its weight, not to successors on a hash ring, which would leave some nodes with twice the load of others.
 //
 // Health decides which members are fit (healthy and caught up), which have failed, which are on probation for their Record of
 // recent trouble, and which can be evicted. Progress describes the moves to the operator.
 //
 // The package is pure: no clock, no network, no randomness, and equal clusters give equal steps. It moves nothing
-// itself. Only node/coordinator with its state, node/internal/membership and simulations import it.
+// itself. Only node/coordinator with its state, node/internal/membership, node/internal/headroom and simulations import it.
 package placement

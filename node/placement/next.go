@@ -211,7 +211,8 @@ func (p *planner) busy(name string) bool { return p.filling[name] || p.copying >
 func (p *planner) set(s Shard, nodes []string, why string) Step {
 	if !slices.Contains(nodes, s.Replicas[0]) || !p.stays(s.Replicas[0]) {
 		old := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !slices.Contains(s.Replicas, n) || !p.stays(n) })
-		if first := cmp.Or(p.leader(old), p.leader(nodes)); first != "" { // prefer a node that already has the tables
+		able := slices.DeleteFunc(slices.Clone(old), func(n string) bool { return !p.fit(n) || slices.Contains(s.Overloads, n) })
+		if first := cmp.Or(p.leader(able), p.leader(old), p.leader(nodes)); first != "" { // prefer a node that already has the tables
 			nodes = led(nodes, first)
 		}
 	}

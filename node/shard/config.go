@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"teahouse/node/internal/usage"
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -97,6 +98,7 @@ type Config struct {
 	Name func(player game.PlayerID, then func(name string))
 	// Pacer is shared by the node's shards, and makes them batch moves under load. Default: every command is proposed at once.
 	Pacer  *raftgroup.Pacer
+	Meter  *usage.Meter // measures the node's load; optional
 	Pool   Pool
 	Tracer *tracing.Tracer  // default: no traces
 	Logger *slog.Logger     // default: discard

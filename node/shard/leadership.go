@@ -206,7 +206,11 @@ func (l *leadership) Next() *leader.Entry {
 	l.s.state.Declare(b)
 	l.s.mu.Unlock()
 	data, _ := proto.Marshal(b) // cannot fail: it has no strings
+	size, proposed := len(commands), l.Now()
 	return &leader.Entry{Data: data, Done: func(o leader.Outcome) {
+		if cfg := &l.s.cfg; cfg.Meter != nil {
+			cfg.Meter.Committed(cfg.Group, size, cfg.BatchItems, cfg.Now().Sub(proposed))
+		}
 		if o.Code != wirepb.Code_OK {
 			l.s.failBatch(number, o.Code)
 		} else if o.Reigns {

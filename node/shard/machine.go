@@ -22,6 +22,10 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if meter := s.cfg.Meter; meter != nil {
+		began := s.cfg.Now()
+		defer func() { meter.Applied(s.cfg.Group, s.cfg.Now().Sub(began)) }()
+	}
 	for i := range commands {
 		if c := commands[i].GetTransfer(); c != nil && s.state.Misses(c) {
 			return raftgroup.Halt{Reason: "the game of a correspondence match from another shard"}

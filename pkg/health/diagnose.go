@@ -48,7 +48,7 @@ func subjectOf(c *linkpb.Condition, reporter string) string {
 		return label(peer.RoleNode, c.About)
 	case DuplicateName:
 		return label(peer.RoleGateway, c.About)
-	case GroupDegraded:
+	case GroupDegraded, ClusterFull, NoSpareCapacity:
 		return wholeCluster
 	}
 	return reporter
@@ -130,9 +130,10 @@ func (d *diagnosis) addConditions(from source) {
 	blamed := make(map[string]bool)
 	for _, f := range all {
 		p := newProblem(f.Name, f.since, f.Text, labels(f.by)...)
+		subject := subjectOf(f.Condition, f.by[0].String())
 		switch service := kindOf(f.Name).service; {
-		case from == symptom:
-			p.Where = []string{subjectOf(f.Condition, f.by[0].String())}
+		case from == symptom, subject == wholeCluster:
+			p.Where = []string{subject}
 		case blamed[service]:
 			continue
 		case f.Name == DatabaseSlow && d.allUsersHave(f.Name):

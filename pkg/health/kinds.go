@@ -23,6 +23,7 @@ const (
 	CertificateNotLoaded      = "CertificateNotLoaded"
 	CertificateRejected       = "CertificateRejected"
 	ClockSkew                 = "ClockSkew"
+	ClusterFull               = "ClusterFull"
 	DatabaseBehind            = "DatabaseBehind"
 	DatabaseDegraded          = "DatabaseDegraded"
 	DatabaseSlow              = "DatabaseSlow"
@@ -41,6 +42,7 @@ const (
 	MatchesNotRestored        = "MatchesNotRestored"
 	MatchesPaused             = "MatchesPaused"
 	MatchesUnsaved            = "MatchesUnsaved"
+	NoSpareCapacity           = "NoSpareCapacity"
 	NodeOnProbation           = "NodeOnProbation"
 	NodeSlow                  = "NodeSlow"
 	NodeUnlinked              = "NodeUnlinked"
@@ -122,6 +124,7 @@ var kinds = []kind{
 	{name: PublicCertificateExpired, severity: page},
 	{name: PublicCertificateMissing, severity: page, after: 3 * settling},
 	{name: GatewayFull, severity: page, after: settling},
+	{name: ClusterFull, severity: page, after: 2 * settling},
 	{name: MatchesPaused, severity: page, after: 2 * settling},
 	{name: MatchesNotRestored, severity: page, after: 10 * time.Minute, causes: byDatabase},
 	{name: SettlementDelayed, severity: page, after: 3 * settling, causes: byDatabase},
@@ -138,6 +141,7 @@ var kinds = []kind{
 	{name: CertificateNotLoaded, severity: ticket, after: 2 * settling, causes: []string{PublicCertificateMissing}},
 	{name: PublicCertificateExpiring, severity: ticket},
 	{name: CertificateEnds, severity: ticket},
+	{name: NoSpareCapacity, severity: ticket, after: 4 * settling, causes: []string{ClusterFull}},
 	{name: NodeOnProbation, severity: ticket, source: symptom},
 	{name: NodeSlow, severity: ticket, after: 2 * settling, source: symptom},
 	{name: GroupDegraded, severity: ticket, after: time.Minute, source: symptom},

@@ -263,13 +263,16 @@ func (w *world) node(name string, p *process) func(context.Context) error {
 		Certs: w.keys.Certs(name), TokenKeyFile: cmp.Or(flaws.keys, w.keys).Token(), Expect: w.founders, Registry: w.registry(), Database: w.database(),
 		Data: filepath.Join(w.dir, name), Sync: true, MinFree: 1, Archive: "database", Logger: w.logger(name),
 		LinkListen: p.Addr(linkPort), Status: status.Config{Listen: p.Addr(statusPort), TokenFile: w.keys.Status()},
-		Machine: host.Machine{Listen: p.Listen, Connect: p.Dial, Logs: disk, Database: w.overNetwork(p, flaws), Worker: newCountdown(flaws)},
+		Machine: host.Machine{Listen: p.Listen, Connect: p.Dial, Logs: disk, Database: w.overNetwork(p, flaws), Worker: newCountdown(flaws), CPU: idleCPU},
 	}
 	if w.tune != nil {
 		w.tune(&cfg)
 	}
 	return func(ctx context.Context) error { return host.Run(ctx, cfg) }
 }
+
+// idleCPU replaces the process's CPU time, which has no relation to simulated time.
+func idleCPU() (used, waited time.Duration, cores float64) { return 0, 0, 1 }
 
 func (w *world) gateway(name string, p *process) func(context.Context) error {
 	if _, err := peer.Load(w.keys.Certs(name), w.logger(name)); err != nil { // with an expired certificate, the program exits

@@ -110,7 +110,8 @@ func (c *cluster) start(name string) {
 	m := c.machine(name)
 	disk := must(store.Open(m.dir, store.Config{Cluster: "test", Sync: true, FS: m.logs}))
 	m.Node = New(Config{
-		Name: name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter,
+		Usage: func() *linkpb.Usage { return nil },
+		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter,
 		Levels: versions.Levels(), NewShard: m.newShard, Logger: discard,
 		Versions: func() *linkpb.Versions {
 			return &linkpb.Versions{MinLevel: versions.Levels().Min, MaxLevel: versions.Levels().Max, Games: m.games}

@@ -9,7 +9,7 @@ import (
 	problem "teahouse/pkg/health" // this package has a type named health
 )
 
-// Observe adds what this node sees of its links, the groups' leaders, its disk and its clock.
+// Observe adds what this node sees of its links, the groups' leaders, the cluster's load, its disk and its clock.
 func (n *Node) Observe(c *problem.Conditions) {
 	v := n.View()
 	if v.Cluster == "" {
@@ -34,6 +34,7 @@ func (n *Node) Observe(c *problem.Conditions) {
 			checkLeader(s.ID, fmt.Sprint("shard ", s.ID))
 		}
 	}
+	n.load.observe(c)
 	if n.slow() {
 		c.Add(problem.DiskSlow, "", "writes to its disk keep stalling")
 	}

@@ -36,6 +36,7 @@ type Config struct {
 	Disk        *store.Disk
 	Expect      int           // number of nodes that bootstrap the cluster
 	GiveUpAfter time.Duration // how long a node may be unreachable before it is evicted
+	Overcommit  bool          // new tables do not wait for headroom
 	Levels      versions.Range
 	Versions    func() *linkpb.Versions
 
@@ -45,6 +46,7 @@ type Config struct {
 	Waits        func(what string)                           // reports what the start waits for
 	Stores       func() *linkpb.Stores
 	Traffic      func() *linkpb.Traffic
+	Usage        func() *linkpb.Usage
 	Logger       *slog.Logger
 }
 
@@ -108,6 +110,7 @@ type Node struct {
 	dialing    sync.Mutex // held while the directory changes and the links follow it
 	directory  *directory
 	health     health
+	load       load
 	applicants applicants
 	roll       roster.Roll
 	newLevel   chan uint32 // capacity 1: highest level in member lists from links

@@ -209,6 +209,7 @@ func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 			Moving: s.Moving, Retiring: s.Retiring, Tables: uint32(s.Tables),
 		})
 	}
+	n.load.describe(out)
 	n.reportTransfers(out, plan)
 	return out
 }

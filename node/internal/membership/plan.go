@@ -45,7 +45,15 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) {
 			cluster.Shards[i].Tables = 1
 		}
 	}
+	n.load.markOverloads(cluster)
 	step := placement.Next(cluster)
+	if step.Empty() { // a leadership may also move while the planner waits, as for a dead node
+		if move := n.load.move(cluster, step.Why == ""); move != nil {
+			n.health.planned(cluster, move.Step, number)
+			n.moveShard(ctx, move, number)
+			return
+		}
+	}
 	if n.cfg.KeepsObjects(ctx, step.Dismiss) {
 		step = placement.Step{Why: step.Dismiss + " is moving its objects to other nodes"}
 	}
@@ -67,6 +75,7 @@ func (n *Node) planned() (placement.Cluster, uint64) {
 	for i, m := range cluster.Members {
 		cluster.Members[i].Fit, cluster.Members[i].Probation = n.health.isFit(m.Name), n.health.records.probation(m.Name)
 	}
+	n.load.markOverloads(cluster)
 	return cluster, number
 }
 

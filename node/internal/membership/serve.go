@@ -103,6 +103,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		run(func(ctx context.Context) error { return n.follow(ctx, reg) })
 		run(n.roster.Run)
 		run(n.surveys)
+		run(n.shareTables)
 		run(n.declareStalls)
 		run(n.fenceWithdrawn)
 		run(n.watchContact)

@@ -39,6 +39,7 @@ func (n *Node) surveys(ctx context.Context) error {
 			replies := n.survey(ctx, v, v.Members.GetMembers())
 			n.health.reported(reportsOf(replies))
 			n.health.noteProblems(replies)
+			n.load.reported(replies)
 			n.gate.update(v, replies)
 		}
 		if !retry.Sleep(ctx, surveyEvery) {
@@ -118,7 +119,7 @@ func (n *Node) report(caller string) *linkpb.ReplicasReply {
 		Server: string(n.server), Members: v.Members.GetNumber(), Halted: n.hasHalted.Load(), InContact: n.contact.recent(),
 		Joining: n.gate.newDisk && n.gate.closed() != "", CopyingObjects: n.copies(v.Members.GetNumber()),
 		Slow: n.slow(), Run: n.transport.Run(), Graceful: n.disk.ClosedCleanly(), Rejoined: n.justRejoined(), NowUnixMs: time.Now().UnixMilli(),
-		DatabaseBehind: n.cfg.Stores().GetDatabaseBehind(), Impairment: leadership.Failure(n.described()),
+		DatabaseBehind: n.cfg.Stores().GetDatabaseBehind(), Impairment: leadership.Failure(n.described()), Usage: n.cfg.Usage(),
 	}
 	var groups []*raftgroup.Group
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {

@@ -9,6 +9,24 @@ import (
 	"teahouse/pkg/operator"
 )
 
+// printLoad shows how busy the nodes are, if any node reports that.
+func printLoad(w io.Writer, n operator.Nodes) {
+	if !slices.ContainsFunc(n.Nodes, func(m operator.Node) bool { return m.Load != nil }) {
+		return
+	}
+	fmt.Fprintln(w, "\nload\tbusy\tbusiest resource")
+	for _, m := range n.Nodes {
+		switch l := m.Load; {
+		case l == nil:
+			fmt.Fprintf(w, "of %s\t-\tnot reported\n", m.Name)
+		case l.Game != "":
+			fmt.Fprintf(w, "of %s\t%.0f%%\t%s of %s\n", m.Name, 100*l.Busy, inert(l.Resource), inert(l.Game))
+		default:
+			fmt.Fprintf(w, "of %s\t%.0f%%\t%s\n", m.Name, 100*l.Busy, inert(l.Resource))
+		}
+	}
+}
+
 // printCalls shows the nodes as the gateways see them, if any gateway reports that.
 func printCalls(w io.Writer, n operator.Nodes) {
 	if !slices.ContainsFunc(n.Nodes, func(m operator.Node) bool { return m.Calls != operator.Calls{} }) {

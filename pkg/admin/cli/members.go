@@ -24,7 +24,8 @@ func membersCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "members", Short: "List the nodes, their load and the next rebalancing step",
 		Long: `Lists the nodes known to the coordinator: how many shards each leads and hosts, and the tables on the shards it leads.
-A second table shows the gateways' calls to each node in the last 15 to 30 seconds: their latency, errors and number in flight.
+A second table shows how busy each node's busiest resource has been in the last seconds.
+A third table shows the gateways' calls to each node in the last 15 to 30 seconds: their latency, errors and number in flight.
 The last line shows the next rebalancing step, or what it is waiting for. During a restore of correspondence matches, its
 progress and failures come before that.`,
 	}
@@ -123,6 +124,7 @@ func printMembers(w io.Writer, n operator.Nodes, games *linkpb.ListGamesReply) {
 				mark{m.Behind && !m.Silent, "catching up"}, mark{m.Unheard && !m.Behind, "not seen yet"},
 				mark{m.Slow, "slow"}, mark{m.Calls.Outlier, "high latency"}, mark{m.Probation != "", "on probation"}, mark{m.Impairment != "", "impaired"}))
 	}
+	printLoad(w, n)
 	printCalls(w, n)
 	for _, m := range n.Nodes {
 		if m.LeadsCoordinator {
@@ -143,6 +145,9 @@ func printMembers(w io.Writer, n operator.Nodes, games *linkpb.ListGamesReply) {
 		if m.DatabaseBehind != "" {
 			fmt.Fprintf(w, "the database is behind %s: %s\n", m.Name, inert(m.DatabaseBehind))
 		}
+	}
+	for _, shortage := range n.Full {
+		fmt.Fprintln(w, inert(shortage))
 	}
 	printPaused(w, games)
 	printRestoring(w, n.Restoring)

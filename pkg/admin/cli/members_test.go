@@ -37,3 +37,13 @@ func TestOneLeaderOfAllShardsIsNotBalanced(t *testing.T) {
 		}
 	}
 }
+
+func TestMembersShowTheLoad(t *testing.T) {
+	var out strings.Builder
+	printMembers(&out, operator.Nodes{Full: []string{"the cluster is full"}, Nodes: []operator.Node{
+		{Name: "a", Load: &operator.Load{Busy: 0.856, Resource: "workers", Game: "quiz"}}, {Name: "b", Load: &operator.Load{Busy: 0.1, Resource: "CPU"}}, {Name: "c"},
+	}}, new(linkpb.ListGamesReply))
+	if want := "of a\t86%\tworkers of quiz\nof b\t10%\tCPU\nof c\t-\tnot reported\nthe cluster is full\n"; !strings.Contains(out.String(), want) {
+		t.Errorf("%q lacks %q", &out, want)
+	}
+}

@@ -1,0 +1,52 @@
+package host
+
+import (
+	"time"
+
+	"teahouse/node/internal/usage"
+	"teahouse/pkg/link/linkpb"
+)
+
+// Load says how busy a node is.
+type Load struct {
+	Utilization float64            `json:"utilization" help:"Use of the node's busiest resource, from 0 to 1: CPU, CPU wait, commit pipeline or a scripted game's workers. A node takes no new tables from about 0.85."`
+	Workers     map[string]float64 `json:"workers,omitempty" metric:"label=game" help:"Use of a scripted game's workers on this node, from 0 to 1."`
+}
+
+func loadOf(u *linkpb.Usage) *Load {
+	if u == nil {
+		return nil
+	}
+	l := &Load{Workers: make(map[string]float64)}
+	for _, r := range u.Resources {
+		l.Utilization = max(l.Utilization, r.Busy)
+		if r.Game != "" {
+			l.Workers[r.Game] = r.Busy
+		}
+	}
+	return l
+}
+
+func (n *node) newMeter() *usage.Meter {
+	cfg := usage.Config{
+		CPU: n.cfg.Machine.CPU, Scripts: make(map[string]usage.Workers),
+		Paused: func(within time.Duration) time.Duration { return n.transport.Pauses().Within(within) }, // the transport is made later
+	}
+	if cfg.CPU == nil {
+		cfg.CPU = usage.ProcessCPU(n.scripts.processes)
+	}
+	for _, pool := range n.scripts {
+		cfg.Scripts[pool.Describe().Name] = pool
+	}
+	if w, measured := n.cfg.Machine.Worker.(usage.Workers); measured {
+		cfg.Scripts[n.cfg.Machine.Worker.Describe().Name] = w
+	}
+	return usage.New(cfg)
+}
+
+func (all scripts) processes() (pids []int) {
+	for _, pool := range all {
+		pids = append(pids, pool.Processes()...)
+	}
+	return pids
+}
