@@ -72,20 +72,28 @@ func byDatabase(r, leader Replica) int {
 	return prefer(better, worse)
 }
 
-// byWork compares the kinds of script calls that both nodes have made.
+// byWork compares each kind of script call that a replica has made. A kind that the leader has not made does not fail there.
 func byWork(r, leader Replica) (sign int) {
 	for _, own := range r.Standing.Work {
-		for _, other := range leader.Standing.Work {
-			switch {
-			case own.Kind != other.Kind:
-			case own.FailingMs != 0 && other.FailingMs == 0:
-				return -1
-			case own.FailingMs == 0 && succeededSince(own.SucceededMs, other.FailingMs):
-				sign = 1
-			}
+		leaderFailingMS := leader.failingMS(own.Kind)
+		switch {
+		case own.FailingMs != 0 && leaderFailingMS == 0:
+			return -1
+		case own.FailingMs == 0 && succeededSince(own.SucceededMs, leaderFailingMS):
+			sign = 1
 		}
 	}
 	return sign
+}
+
+// failingMS returns for how long a kind of script call has been failing on a replica's node, or 0.
+func (r Replica) failingMS(kind string) uint64 {
+	for _, w := range r.Standing.Work {
+		if w.Kind == kind {
+			return w.FailingMs
+		}
+	}
+	return 0
 }
 
 // FailingWork returns a kind of script call that fails on a node, or "".

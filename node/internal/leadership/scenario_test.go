@@ -74,14 +74,18 @@ func parseReplica(t *testing.T, name string, words []string) Replica {
 	db, move := &linkpb.DatabasePath{WroteMs: 1, SlowestMs: 1}, &linkpb.Work{Kind: "quiz.move", SucceededMs: 1}
 	s := &linkpb.Standing{Work: []*linkpb.Work{move, {Kind: "quiz.setup", SucceededMs: 1}}}
 	r, key, behind := Replica{Name: name, Yield: &linkpb.Yield{Database: db, Standing: s}}, "right", false
+	noCalls := false
 	set(t, words, map[string]any{
 		"asks": &r.Asks, "preferred": &r.Preferred, "behind": &behind, "given": &r.Given, "matched": &r.Matched, "key": &key,
 		"db-failing": &db.FailingMs, "db-wrote": &db.WroteMs, "db-suspect": &db.Impaired, "db-slow": &db.SlowMs, "db-slowest": &db.SlowestMs,
-		"workers-down": &r.GamesDown, "moves-failing": &move.FailingMs, "moved": &move.SucceededMs,
+		"workers-down": &r.GamesDown, "moves-failing": &move.FailingMs, "moved": &move.SucceededMs, "no-calls": &noCalls,
 		"lacks-tables": &s.LacksTables, "lacks-paused": &s.LacksPaused, "incompatible": &s.Incompatible,
 		"cut-off": &s.CutOff, "slow-disk": &s.SlowDisk, "probation": &s.Probation, "unstable": &s.Unstable,
 	})
 	r.Ready, r.SigningKey, db.SlowestMs = !behind, []byte(key), max(db.SlowestMs, db.SlowMs)
+	if noCalls {
+		s.Work = nil
+	}
 	if db.FailingMs != 0 {
 		db.Impaired, db.WroteMs = true, 0
 	}
@@ -111,7 +115,7 @@ func TestNoLeadershipMovesInACircle(t *testing.T) {
 	some := func(words, separator string, oneIn int) string {
 		return strings.Join(slices.DeleteFunc(strings.Fields(words), func(string) bool { return r.IntN(oneIn) > 0 }), separator)
 	}
-	const faults = "db-failing=9 db-wrote=0 db-suspect db-slow=500 workers-down=quiz moves-failing=9 moved=99 lacks-tables=1 lacks-paused=1 cut-off slow-disk probation unstable"
+	const faults = "db-failing=9 db-wrote=0 db-suspect db-slow=500 workers-down=quiz moves-failing=9 moved=99 no-calls lacks-tables=1 lacks-paused=1 cut-off slow-disk probation unstable"
 	for range 3000 {
 		text := "b: preferred\n"
 		for i := range 1 + r.IntN(3) {
