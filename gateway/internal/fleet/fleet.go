@@ -27,6 +27,9 @@ const (
 const (
 	// answerLifetime is how long a node's answer counts. One comes about every second.
 	answerLifetime = 4 * time.Second
+	// unheardAfter is how long the coordinator's leader must have omitted a gateway before its entry no longer counts. A suspect gateway
+	// then accepts clients again, which a load balancer must notice before the omitted one diverts its own, after 5 s.
+	unheardAfter = 2500 * time.Millisecond
 	// goneAfter is how long the coordinator's leader must have omitted a gateway that the registry lacks too, before it is forgotten.
 	// It covers a restart.
 	goneAfter = 30 * time.Second
@@ -86,7 +89,7 @@ func (v *View) Complete(own map[string]string, listed []registry.Instance) (all 
 		}
 		relayed := o.load != nil && len(v.leader.GetSigningKey()) > 0 // release 0.7.0 passes no reports on
 		expected := o.listed == nil || relayed                        // an entry in the registry may outlive the gateway's links
-		unheard := expected && v.leader.at.Sub(o.heard) > answerLifetime
+		unheard := expected && v.leader.at.Sub(o.heard) > unheardAfter
 		if !unheard { // a gateway that the leader does not hear can log no client in
 			all = append(all, registry.Instance{Name: name, Meta: o.entry})
 		}

@@ -34,7 +34,7 @@ func TestNewestWordCounts(t *testing.T) {
 			{0, "a", "silent", "a"}, {time.Second, "a", "b", "b"}, {time.Second, "a", "silent", "b"}, {time.Second, "c", "silent", "c"},
 			{time.Second, "", "d", "d"},
 			{time.Hour, "", "silent", "d"}, // this gateway is cut off
-			{time.Second, "", "e", "e"}, {answerLifetime, "", "", "e"}, {time.Second, "", "", ""}, {goneAfter, "", "", ""},
+			{time.Second, "", "e", "e"}, {2 * time.Second, "", "", "e"}, {time.Second, "", "", ""}, {goneAfter, "", "", ""},
 		} {
 			time.Sleep(step.after)
 			switch step.relayed {
