@@ -32,8 +32,6 @@ const (
 )
 
 const (
-	// wakeUpCores is the CPU use below which a node's wait for the CPU counts only in part: it is mostly that of idle wake-ups.
-	wakeUpCores = 0.1
 	// A node has little work of its own if it uses less than littleCores, and less than littleShare of each resource.
 	littleCores, littleShare = 0.5, 0.4
 	// rulesShare is the part of the CPU time that the games' rules must take for the load to count as the tables'.
@@ -185,13 +183,14 @@ func (m *Meter) averageShards(p period) {
 }
 
 // shared returns the busiest of the resources that all games use. On a CPU that processes share, the part of its time that a runnable
-// thread waits is an estimate of that CPU's utilization.
+// thread waits is an estimate of that CPU's utilization. It counts only as far as some thread is waiting at all: a node that mostly
+// sleeps loses little by it.
 func (m *Meter) shared(cores float64) *linkpb.Resource {
 	cpu := &linkpb.Resource{Name: "CPU", Busy: m.used / cores}
 	pipeline := &linkpb.Resource{Name: "commit pipeline", Busy: m.pipeline}
 	wait := &linkpb.Resource{Name: "CPU wait"}
 	if m.used > 0 {
-		wait.Busy = m.waited / (m.waited + m.used) * min(1, m.used/wakeUpCores)
+		wait.Busy = min(m.waited/(m.waited+m.used), m.waited)
 		wait.Contended = m.used < littleCores && max(cpu.Busy, pipeline.Busy) < littleShare
 	}
 	busiest := slices.MaxFunc([]*linkpb.Resource{cpu, pipeline, wait}, func(a, b *linkpb.Resource) int { return cmp.Compare(a.Busy, b.Busy) })

@@ -66,6 +66,7 @@ func TestBusiestResource(t *testing.T) {
 		"a starved node":          {second{cores: 8, used: 1000 * ms, waited: 4000 * ms}, "CPU wait 80% incidental, workers 0%"},
 		"a throttled node":        {second{cores: 0.5, used: 250 * ms, waited: 1000 * ms}, "CPU wait 80% incidental, workers 0%"},
 		"little work, busy host":  {second{cores: 2, used: 200 * ms, waited: 1800 * ms}, "CPU wait 90% incidental contended, workers 0%"},
+		"brief throttling":        {second{cores: 0.2, used: 120 * ms, waited: 500 * ms}, "CPU 60% incidental, workers 0%"},
 		"only wake-ups":           {second{cores: 2, used: 10 * ms, waited: 90 * ms}, "CPU wait 9% incidental contended, workers 0%"},
 		"one shard's rules":       {second{cores: 8, used: 1000 * ms, applied: [2]time.Duration{200 * ms, 700 * ms}}, "commit pipeline 70%, workers 0%"},
 		"a slow disk":             {second{cores: 2, commands: 5}, "commit pipeline 5%, workers 0%"},
