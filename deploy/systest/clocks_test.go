@@ -17,7 +17,7 @@ var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 // calendars lists the files that may use Unix time, because their timestamps go to users, databases, tokens, certificates or other
 // processes.
 var calendars = []string{
-	"node/internal/traffic/lostfile.go", "node/internal/traffic/traffic.go", "pkg/gormstore/inventory.go", "pkg/health/monitor.go",
+	"node/internal/traffic/lostfile.go", "node/internal/traffic/rebalance.go", "node/internal/traffic/traffic.go", "pkg/gormstore/inventory.go", "pkg/health/monitor.go",
 	"node/coordinator/witness.go", "node/internal/matches/matches.go", "node/internal/membership/survey.go",
 	"node/internal/revocation/keeper.go", "node/internal/revocation/stored.go", "pkg/gormstore/guest.go",
 	"node/backend/admin.go", "node/internal/webhook/endpoint.go", "pkg/gormstore/webhook.go", "pkg/operator/backend.go",
