@@ -318,16 +318,19 @@ func TestSnapshotInstall(t *testing.T) {
 	late.start(2, nil)
 	late.machines[1].await(t, 50)
 
+	change := func(to Change) { // the transfer of a snapshot may have cost the leader its lease
+		t.Helper()
+		leader = c.leader(1)
+		if err := leader.group(1).applyChange(to, leader.group(1).Status().Config); err != nil {
+			t.Fatal(err)
+		}
+	}
 	fresh := c.add()
 	fresh.start(1, nil)
 	fresh.start(2, nil)
-	if err := leader.group(1).applyChange(Change{Kind: AddMember, Server: fresh.id}, leader.group(1).Status().Config); err != nil {
-		t.Fatal(err)
-	}
+	change(Change{Kind: AddMember, Server: fresh.id})
 	fresh.machines[1].await(t, 50)
-	if err := leader.group(1).applyChange(Change{Kind: PromoteMember, Server: fresh.id}, leader.group(1).Status().Config); err != nil {
-		t.Fatal(err)
-	}
+	change(Change{Kind: PromoteMember, Server: fresh.id})
 	c.propose(1, "more")
 	for _, nd := range []*node{late, fresh} {
 		nd.machines[1].await(t, 51)
@@ -335,9 +338,11 @@ func TestSnapshotInstall(t *testing.T) {
 			t.Errorf("%s differs from the leader", nd.id)
 		}
 	}
-	if err := leader.group(1).applyChange(Change{Kind: DropMember, Server: late.id}, leader.group(1).Status().Config); err != nil {
-		t.Fatal(err)
+	dropped := late
+	if c.leader(1) == late {
+		dropped = c.nodes[2]
 	}
+	change(Change{Kind: DropMember, Server: dropped.id})
 	if n := len(leader.group(1).Status().Members); n != 3 {
 		t.Errorf("group has %d members, want 3", n)
 	}
