@@ -81,9 +81,10 @@ func (p *Planner) Observe(now time.Time, f Facts) {
 	p.facts, p.at = f, now
 	demands := make(map[shardGame]*demand)
 	for _, game := range f.games() {
+		behind := p.behind(game)
 		for _, s := range f.Cluster.Shards {
 			key := shardGame{s.ID, game}
-			demands[key] = p.observeShard(key, weight)
+			demands[key] = p.observeShard(key, weight, behind[f.Leaders[s.ID]])
 		}
 	}
 	p.demands = demands
@@ -95,8 +96,25 @@ func (p *Planner) Observe(now time.Time, f Facts) {
 	p.noteHot(now)
 }
 
-// observeShard returns a shard's updated demand. Its averages stand still while its leader does not report.
-func (p *Planner) observeShard(key shardGame, weight float64) *demand {
+// behind returns the saturated nodes that serve less than their shards have asked for so far, as after another node's failure.
+func (p *Planner) behind(game string) map[string]bool {
+	asked := make(map[string]float64)
+	for _, s := range p.facts.Cluster.Shards {
+		if d := p.demands[shardGame{s.ID, game}]; d != nil {
+			asked[p.facts.Leaders[s.ID]] += d.rate
+		}
+	}
+	behind := make(map[string]bool)
+	for _, m := range p.facts.Cluster.Members {
+		r := resource(p.facts.Usage[m.Name], game)
+		behind[m.Name] = r.GetBusy() >= saturated && asked[m.Name] > (1+tolerance)*r.Rate
+	}
+	return behind
+}
+
+// observeShard returns a shard's updated demand. Its averages stand still while its leader does not report. If the leader is behind,
+// its tables keep their earlier pace, or they would seem cheap once the cluster has recovered.
+func (p *Planner) observeShard(key shardGame, weight float64, behind bool) *demand {
 	tables := p.facts.Tables(key.shard, key.game)
 	d := cmp.Or(p.demands[key], new(demand))
 	copy(d.counts[1:], d.counts[:])
@@ -109,6 +127,9 @@ func (p *Planner) observeShard(key shardGame, weight float64) *demand {
 		rate += resource(p.facts.Usage[m.Name], key.game).GetShards()[key.shard]
 	}
 	settled := slices.Min(d.counts[:min(p.observed, len(d.counts))])
+	if behind && d.tables >= 1 {
+		rate = float64(settled) * d.perTable()
+	}
 	d.rate += weight * (rate - d.rate)
 	d.tables += weight * (float64(settled) - d.tables)
 	return d

@@ -79,10 +79,7 @@ func TestShares(t *testing.T) {
 		if c.prepare != nil {
 			c.prepare(w)
 		}
-		for range 100 {
-			w.now = w.now.Add(time.Second)
-			w.Observe(w.now, w.gather())
-		}
+		w.watch(100 * time.Second)
 		if shares, lacking := w.shares(false), w.shortages(); shares != c.shares || lacking != c.lacking {
 			t.Errorf("%s: %q and %q, want %q and %q", name, shares, lacking, c.shares, c.lacking)
 		}
@@ -117,6 +114,61 @@ func TestNewPlannerWaitsForFigures(t *testing.T) {
 	w.run(time.Second)
 	if got := w.shares(false); !w.Ready() || got != before {
 		t.Errorf("ready: %t, with %s, want %s", w.Ready(), got, before)
+	}
+}
+
+func TestOverloadAfterAFailureDoesNotRaiseTheLimits(t *testing.T) {
+	w := newWorld("quiz", 2, 20, 20, 20)
+	w.seat(17, 17, 17)
+	w.run(time.Minute)
+	before := slices.Clone(w.cluster.Shards)
+	w.nodes["node-3"].silent = true
+	for i, s := range before {
+		if s.Replicas[0] == "node-3" {
+			w.cluster.Shards[i].Replicas = []string{fmt.Sprint("node-", 1+i%2)}
+		}
+	}
+	w.watch(time.Minute)
+	w.nodes["node-3"].silent, w.cluster.Shards = false, before
+	for range 20 {
+		w.watch(time.Second)
+		for _, s := range w.Headroom(false).Budgets[0].Shares {
+			if s.Limit > 19 {
+				t.Fatalf("after the node's return: %s", w.shares(false))
+			}
+		}
+	}
+}
+
+func TestFillingClusterIsNotCalledFull(t *testing.T) {
+	w := newWorld("quiz", 2, 20, 20, 20)
+	w.run(time.Minute)
+	w.seat(9, 9, 9)
+	for range 30 {
+		w.run(time.Second)
+		if got := w.shortages(); strings.HasPrefix(got, "true") {
+			t.Fatal(got)
+		}
+	}
+}
+
+// A saturated node's rate hides how much its tables ask for, so the other nodes' tables stand for them.
+func TestSaturatedNodeIsJudgedByItsPeersTables(t *testing.T) {
+	w := newWorld("quiz", 2, 20, 20, 20)
+	w.seat(40, 10, 10)
+	w.watch(time.Minute)
+	if got := w.pools[0].node("node-1").load; got < 1.9 {
+		t.Errorf("load %.2f, want 2", got)
+	}
+}
+
+func TestMoveCountsAtOnce(t *testing.T) {
+	w := newWorld("quiz", 2, 20, 20, 20)
+	w.seat(16, 0, 0)
+	w.watch(time.Minute)
+	w.plan()
+	if move := w.Move(w.now, w.snapshot(), true); len(w.steps) != 1 || move != nil {
+		t.Errorf("after %q: %+v", w.steps, move)
 	}
 }
 
@@ -223,10 +275,7 @@ func TestAddedNodesTakeOverLoadedShards(t *testing.T) {
 func TestNodeThatHasJustFilledGetsNoShard(t *testing.T) {
 	w := newWorld("quiz", 2, 20, 20, 20)
 	w.seat(17, 17, 0)
-	for range 30 {
-		w.now = w.now.Add(time.Second)
-		w.Observe(w.now, w.gather())
-	}
+	w.watch(30 * time.Second)
 	if w.Move(w.now, w.snapshot(), true) == nil {
 		t.Fatal("the empty node gets no shard")
 	}

@@ -21,6 +21,9 @@ const (
 	maxLimit = 1 << 24
 	// risesAfter is for how many observations a higher limit must hold. Tables that a moment's noise lets in may stay for an hour.
 	risesAfter = 4
+	// While a cluster fills, its limits are cautious. Below these mean loads that is no reason to tell an operator that it is full, or
+	// would be without a node.
+	lowestFull, lowestShortage = 0.7, 0.4
 	// nearlyFull is the part of its limits from which a pool counts as full, because tables keep ending.
 	nearlyFull = 0.95
 )
@@ -48,7 +51,7 @@ func (p *Planner) noteLimits() {
 	for _, pl := range p.balanced() {
 		for _, n := range pl.nodes {
 			key := nodeGame{n.name, pl.game}
-			all := append(p.limits[key], int(min(math.Round(pl.capacity(n, full)), maxLimit)))
+			all := append(p.limits[key], int(min(pl.capacity(n, full)+0.1, maxLimit)))
 			limits[key] = all[max(0, len(all)-risesAfter):]
 		}
 	}
@@ -103,14 +106,16 @@ func (p *Planner) Shortages() (all []Shortage) {
 	for _, pl := range p.balanced() {
 		nodes := pl.open()
 		var tables, limits, room, largest int
+		load := 0.0
 		for _, n := range nodes {
 			limit := p.limit(pl, n)
 			tables, limits, largest = tables+n.tables, limits+limit, max(largest, limit)
 			room += max(0, limit-n.tables)
+			load += n.load / float64(len(nodes))
 		}
 		switch {
-		case tables == 0:
-		case float64(room) <= (1-nearlyFull)*float64(limits):
+		case tables == 0, load < lowestShortage:
+		case load >= lowestFull && float64(room) <= (1-nearlyFull)*float64(limits):
 			all = append(all, Shortage{pl.game, true, "is full: no node has headroom in " + pl.resource()})
 		case len(nodes) > 1 && tables > limits-largest:
 			all = append(all, Shortage{pl.game, false, "would be full after losing a node, for lack of headroom in " + pl.resource()})

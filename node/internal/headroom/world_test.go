@@ -93,9 +93,16 @@ func (w *world) peak() (peak float64) {
 
 func (w *world) run(d time.Duration) {
 	for end := w.now.Add(d); w.now.Before(end); {
+		w.watch(time.Second)
+		w.plan()
+	}
+}
+
+// watch lets time pass without any step.
+func (w *world) watch(d time.Duration) {
+	for end := w.now.Add(d); w.now.Before(end); {
 		w.now = w.now.Add(time.Second)
 		w.Observe(w.now, w.gather())
-		w.plan()
 	}
 }
 
