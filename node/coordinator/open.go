@@ -88,7 +88,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 			code := c.order(ctx, play, purses)
 			created = created || code == wirepb.Code_OK
 			if code == wirepb.Code_QUEUE_FULL {
-				return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "no shard accepts a table of this game now; retry later")
+				return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "no shard accepts a table of this game now, as when the cluster is full; retry later")
 			}
 		case game.CodeOf(refusal, 0) != wirepb.Code_AT_TABLE || time.Since(began) > releaseWithin:
 			// Confirm the refusal through the log: a new leader may not have applied the entry that created this key's table yet.

@@ -60,7 +60,7 @@ export const en = {
   cluster: "Cluster",
   clusterSays: { one: "{n} node · {shards} + coordinator", other: "{n} nodes · {shards} + coordinator" },
   shards: { one: "{n} shard", other: "{n} shards" },
-  clusterFull: "Cluster full",
+  clusterFull: "Add a node:",
   held: "Rebalancing paused",
   next: "Next: {next}",
   clientsHere: { one: "{n} player", other: "{n} players" },

@@ -58,7 +58,7 @@ export const zh: Record<keyof typeof en, Text> = {
   cluster: "集群",
   clusterSays: "{n} 个节点 · {shards} + 协调组",
   shards: "{n} 个分片",
-  clusterFull: "集群已满",
+  clusterFull: "集群已满，请添加节点：",
   held: "已暂停自动均衡",
   next: "下一步：{next}",
   clientsHere: "{n} 名玩家",

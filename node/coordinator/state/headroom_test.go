@@ -137,6 +137,17 @@ func TestOtherGamesGoOn(t *testing.T) {
 	}
 }
 
+func TestListPromisesNoWaitWhileFull(t *testing.T) {
+	w, table := fullWorld(t, "")
+	w.queued(1, "standard")
+	for _, want := range []uint32{0, 10_000} {
+		if got := w.Overview(nil, time.Time{}, 0).Reply().Queues[0].Modes[0].Forming[0].WaitMs; got != want {
+			t.Errorf("a wait of %d ms, want %d", got, want)
+		}
+		w.endTable(table)
+	}
+}
+
 func TestChangedPlaceIsPushed(t *testing.T) {
 	w, _ := fullWorld(t, "")
 	line, tell, now := w.queued(2, "practice"), newListeners(w.world), time.Unix(1000, 0)

@@ -30,6 +30,7 @@ type Overview struct {
 	declared map[string]*coordpb.Declaration // by name of the game
 	queues   []*coordpb.Queue                // the offered queues
 	playable map[string]bool                 // by name of the game
+	full     map[string]bool                 // by name of the game: its new tables wait for headroom
 	playing  map[queueconfig.ModeKey]int     // seated players
 	kinds    []kind                          // table kinds with waiting tickets
 	waiters  []waiter                        // waiting tickets, sorted by id
@@ -62,12 +63,14 @@ func (s waiter) compare(ticket uint64) int { return cmp.Compare(s.ticket, ticket
 func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overview {
 	o := &Overview{
 		at: at, nowMs: s.now, queues: s.Queues(own), playable: make(map[string]bool), playing: s.tables.Seated(), declared: make(map[string]*coordpb.Declaration),
-		waiters: make([]waiter, 0, s.live.Waiting()),
+		waiters: make([]waiter, 0, s.live.Waiting()), full: make(map[string]bool),
 	}
+	placer := s.capacity.Placer(s.now)
 	for _, q := range o.queues {
 		for _, m := range q.GetModes() {
 			if _, known := o.playable[m.GetGame()]; !known {
 				o.playable[m.GetGame()] = s.topology.Playable(m.GetGame())
+				o.full[m.GetGame()] = placer.Room(m.GetGame()).Tables == 0
 				o.declared[m.GetGame()] = s.config.Declaration(m.GetGame())
 			}
 		}
@@ -84,7 +87,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 			}
 		}
 	}
-	o.addWaiters(s)
+	o.addWaiters(s, placer)
 	presentMs := s.now + uint64(max(0, since).Milliseconds())
 	if o.kinds != nil { // while tickets wait, the leader advances log time and writes it into the next entry
 		o.nowMs = presentMs
@@ -98,11 +101,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 
 // addWaiters lists the live tickets whose players are connected. A private table's ticket does not wait for other tickets, so it is
 // listed only while it waits for headroom.
-func (o *Overview) addWaiters(s *State) {
-	if s.live.Waiting() == 0 {
-		return
-	}
-	placer := s.capacity.Placer(s.now)
+func (o *Overview) addWaiters(s *State, placer *capacity.Placer) {
 	var rooms []capacity.Room // indexed like kinds
 	for _, key := range s.live.Keys() {
 		room, private := placer.Room(s.gameOf(key)), key.Queue == queueconfig.Private
@@ -217,7 +216,9 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				return cmp.Or(cmp.Compare(a.Stake, b.Stake), cmp.Compare(a.Hands, b.Hands))
 			})
 			for _, f := range lines {
-				f.WaitMs = o.expected(queueconfig.Key{ModeKey: key, Stake: f.Stake, Hands: f.Hands}, 1, info.BotsAfterMs)
+				if !o.full[mode.GetGame()] || q.GetTimers().GetCorrespondence() {
+					f.WaitMs = o.expected(queueconfig.Key{ModeKey: key, Stake: f.Stake, Hands: f.Hands}, 1, info.BotsAfterMs)
+				}
 			}
 			declared := o.declared[mode.GetGame()]
 			help := declared.GetHelp()

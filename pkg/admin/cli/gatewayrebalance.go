@@ -49,6 +49,9 @@ only come back. If it is interrupted, the current round of moves still ends by i
 				result = "the gateways are even"
 				state, err = followRebalance(cmd, cluster, state)
 			}
+			if errors.Is(err, context.Canceled) {
+				return errors.New("interrupted; the current round of moves ends by itself, and no other follows")
+			}
 			if err != nil {
 				return err
 			}

@@ -53,6 +53,7 @@ test("the wait is what is measured, else when bots come", () => {
   expect(wait(all[0]!, wish)).toEqual({ ms: 10_000, bots: true });
   const forming = [{ stake: 1, hands: 4, waiting: 1, people: 1, waitMs: 3000 }];
   expect(wait({ ...all[0]!, mode: { ...all[0]!.mode, forming } }, wish)).toEqual({ ms: 3000, bots: false });
+  expect(wait({ ...all[0]!, mode: { ...all[0]!.mode, forming: [{ ...forming[0]!, waitMs: 0 }] } }, wish)).toBeNull();
   expect(wait(all[2]!, wish)).toEqual({ ms: 0, bots: true });
   expect(wait({ ...all[0]!, queue: queue("x", { botsAfterMs: 0 }) }, wish)).toBeNull();
 });

@@ -108,7 +108,8 @@ export function wished(of: Offer, wish: Partial<Wish> | null): Wish {
 /** Wait is for how long who joins now will wait: ms, or for the bots, or nobody knows. */
 export function wait(of: Offer, wish: Wish): { ms: number; bots: boolean } | null {
   if (of.queue.alone) return { ms: 0, bots: true };
-  const ms = of.mode.forming.find((f) => f.stake === wish.stake && f.hands === wish.hands)?.waitMs ?? 0;
-  if (ms > 0) return { ms, bots: false };
+  const line = of.mode.forming.find((f) => f.stake === wish.stake && f.hands === wish.hands);
+  // The server's estimate includes the bots. It gives none while it is full.
+  if (line) return line.waitMs > 0 ? { ms: line.waitMs, bots: false } : null;
   return of.queue.botsAfterMs > 0 && !of.mode.noBots ? { ms: of.queue.botsAfterMs, bots: true } : null;
 }
