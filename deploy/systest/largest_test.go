@@ -204,12 +204,12 @@ func (s *largeSeat) does(format string, args ...any) {
 }
 
 // countPush adds a push to the cost of the last reload, unless it repeats a snapshot. The gateway attaches a second time if the
-// leader changes during an attach, and both answers bring the snapshot.
+// leader changes during an attach, and both answers bring a snapshot. Another seat's event may lie between them.
 func (s *largeSeat) countPush(e *wirepb.Envelope) {
 	push := e.GetPush()
 	if push.GetKind() == wirepb.Push_SNAPSHOT {
 		previous := s.snapshot.Swap(push.Number)
-		if previous == push.Number {
+		if previous != 0 {
 			return
 		}
 	}

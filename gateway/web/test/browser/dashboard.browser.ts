@@ -27,7 +27,7 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   await page.getByText(/All groups recovered: longest wait [\d.]+ m?s/).waitFor();
   await page.getByRole("region", { name: "Health" }).getByText(/runbook ProcessDown/).waitFor();
   await shoot(page, `dashboard-killed-${named(look)}`);
-  expect(await node.locator("dd").allInnerTexts(), "the figures of a dead node").toEqual(["–", "–", "–", "–"]);
+  expect(await node.locator("dd").allInnerTexts(), "the figures of a dead node").toEqual(["–", "–", "–", "–", "–"]);
   await node.getByRole("button", { name: "Start node-2" }).click();
   await page.getByText(/node-2 is back up \([\d.]+ m?s\)/).waitFor();
   await page.getByText("node-2 restarted").waitFor();

@@ -48,7 +48,9 @@ async function blitzPlayer(...login: Parameters<typeof guest>): Promise<Player> 
 async function seated(a: Player, b: Player): Promise<Player> {
   for (const p of [a, b]) await p.page.locator("[data-call=offerDraw]").waitFor();
   expect(await a.page.locator("[data-plate]").allInnerTexts()).not.toContainEqual(expect.stringMatching(/Bot|机器人/));
-  return (await a.page.locator(".board [aria-disabled=false]").count()) > 0 ? a : b;
+  const onTurn = async (p: Player) => (await p.page.locator(".board [aria-disabled=false]").count()) > 0;
+  await expect.poll(async () => (await onTurn(a)) || (await onTurn(b))).toBe(true); // a new prompt enables the board after a moment
+  return (await onTurn(a)) ? a : b;
 }
 
 async function draw(a: Player, b: Player): Promise<void> {
