@@ -252,7 +252,7 @@ func (c *ceiling) fill() {
 type counters struct {
 	at       time.Time
 	voters   []voterReport
-	standIns usage
+	standIns processUsage
 	ended    int64
 	database map[string]float64 // by the figure's name
 }

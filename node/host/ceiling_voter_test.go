@@ -64,31 +64,31 @@ type voterReport struct {
 	Group  raftgroup.Status
 	Server raftgroup.ServerID
 	Tables int
-	usage
+	processUsage
 
 	StateBytes int64  // after digestState
 	Digest     string // after digestState
 }
 
-// usage is what a process has used since its start.
-type usage struct {
+// processUsage is what a process has used since its start.
+type processUsage struct {
 	CPU                           time.Duration
 	Allocated, LiveHeap, PeakSize uint64 // bytes; PeakSize is resident memory
 }
 
-func ownUsage() (usage, error) {
+func ownUsage() (processUsage, error) {
 	var times syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &times); err != nil {
-		return usage{}, err
+		return processUsage{}, err
 	}
 	self, err := procfs.Self()
 	if err != nil {
-		return usage{}, err
+		return processUsage{}, err
 	}
 	status, err := self.NewStatus() // Rusage.Maxrss would include the parent's size at the fork
 	heap := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"}}
 	metrics.Read(heap)
-	return usage{
+	return processUsage{
 		CPU:       time.Duration(times.Utime.Nano() + times.Stime.Nano()),
 		Allocated: heap[0].Value.Uint64(), LiveHeap: heap[1].Value.Uint64(), PeakSize: status.VmHWM,
 	}, err
@@ -163,7 +163,7 @@ func callStandIn(t *testing.T, n *node, addr string) outbox.OrderedCall {
 
 // execute runs a command. The report has no Group until the node serves and runs its replica of the coordinator.
 func execute(n *node, command voterCommand) (r voterReport, err error) {
-	r.usage, err = ownUsage()
+	r.processUsage, err = ownUsage()
 	if err != nil || n == nil {
 		return r, err
 	}
