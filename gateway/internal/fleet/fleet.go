@@ -81,6 +81,7 @@ func (v *View) Complete(own map[string]string, listed []registry.Instance) (all 
 			o.entry = i.Meta
 		}
 	}
+	isolated := !slices.ContainsFunc(slices.Collect(maps.Values(v.nodes)), answer.recent)
 	for name, o := range v.others {
 		o.listed = entries[name]
 		if o.listed == nil && v.leader.at.Sub(o.heard) > goneAfter {
@@ -90,7 +91,8 @@ func (v *View) Complete(own map[string]string, listed []registry.Instance) (all 
 		relayed := o.load != nil && len(v.leader.GetSigningKey()) > 0 // release 0.7.0 passes no reports on
 		expected := o.listed == nil || relayed                        // an entry in the registry may outlive the gateway's links
 		unheard := expected && v.leader.at.Sub(o.heard) > unheardAfter
-		if !unheard { // a gateway that the leader does not hear can log no client in
+		mayBeBack := isolated && o.listed != nil // no node can report its return
+		if !unheard || mayBeBack {               // a gateway that the leader does not hear can log no client in
 			all = append(all, registry.Instance{Name: name, Meta: o.entry})
 		}
 	}

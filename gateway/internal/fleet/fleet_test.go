@@ -209,3 +209,27 @@ func TestListedGatewayThatTheLeaderNoLongerHearsIsNoAlternative(t *testing.T) {
 		}
 	})
 }
+
+// The other gateway may have recovered since the leader's last answer, so a gateway that hears no node must not disregard it for good.
+func TestCutOffGatewayForgetsTheLeadersOmission(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var v View
+		listed := []registry.Instance{{Name: "other", Meta: map[string]string{Accepting: "true"}}}
+		key := []byte("key")
+		v.Answered("leader", true, &linkpb.LoadReply{SigningKey: key, Others: []*linkpb.GatewayLoad{{Gateway: "other", Load: new(linkpb.Load)}}})
+		time.Sleep(unheardAfter + time.Second)
+		v.Answered("leader", true, &linkpb.LoadReply{SigningKey: key})
+		time.Sleep(answerLifetime + time.Second)
+		v.Answered("follower", false, new(linkpb.LoadReply))
+		if known := v.Complete(nil, listed); len(known) != 0 {
+			t.Errorf("while a node answers, the omitted gateway counts: %v", known)
+		}
+		time.Sleep(answerLifetime + time.Second)
+		if known := v.Complete(nil, listed); len(known) != 1 {
+			t.Errorf("while no node answers, the listed gateway does not count: %v", known)
+		}
+		if known := v.Complete(nil, nil); len(known) != 0 {
+			t.Errorf("a gateway that both sources lack counts: %v", known)
+		}
+	})
+}
