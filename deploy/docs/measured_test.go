@@ -37,7 +37,7 @@ const (
 | Time to confirm a move, with {steady.players} players | {steady.p50_ms} ms at the median, {steady.p99_ms} ms at the 99th percentile |
 | Pause after a node is killed | {small.pause_ms} ms with {small.players} players, {large.pause_ms} ms with {large.players} |
 | Throughput with 3, 6 and 12 nodes, in a simulation in which a move costs 50 ms | 60, 120 and 240 moves per second |
-| Overload in that simulation: 260 players on three nodes | The seated players' p90 is about 0.25 s, no turn is lost, and the others wait |
+| Overload in that simulation: 260 players on three nodes | The seated players' p90 is about 0.2 s, no turn is lost, and the others wait |
 | Players on the one coordinator, which handles logins and matchmaking | {coordinator_large.players}, with simulated gateways and tables. Its leader uses {coordinator_large.leader_cores} cores and peaks at {coordinator_large.leader_peak_mib} MiB. If nodes fail and catch up, the highest peak of any replica is {coordinator_large.voter_peak_mib} MiB |
 | Total CPU per message through the gateway, compared with HAProxy | {edge_saturated.cpu_ratio} times as much at full load, {edge_light.cpu_ratio} times at light load |
 
@@ -49,7 +49,7 @@ Real processes were measured at commit {commit} on {machine}.
 | 一次操作的确认时间（{steady.players} 名玩家） | 中位数 {steady.p50_ms} ms，P99 {steady.p99_ms} ms |
 | 杀掉一个节点后的停顿 | {small.players} 名玩家时 {small.pause_ms} ms，{large.players} 名时 {large.pause_ms} ms |
 | 3、6、12 个节点的吞吐量（模拟：每次操作耗时 50 ms） | 每秒 60、120、240 次操作 |
-| 同一模拟中的过载：三个节点、260 名玩家 | 已入座玩家的 P90 约 0.25 s，不丢回合，其余玩家排队 |
+| 同一模拟中的过载：三个节点、260 名玩家 | 已入座玩家的 P90 约 0.2 s，不丢回合，其余玩家排队 |
 | 单个协调器（负责登录和匹配）承载的玩家 | {coordinator_large.players} 名（网关和牌桌为模拟）。主节点占用 {coordinator_large.leader_cores} 核，内存峰值 {coordinator_large.leader_peak_mib} MiB；计入节点故障和追赶过程，各副本的最高峰值为 {coordinator_large.voter_peak_mib} MiB |
 | 每条消息经过网关的总 CPU，与 HAProxy 相比 | 满载时为其 {edge_saturated.cpu_ratio} 倍，轻载时为 {edge_light.cpu_ratio} 倍 |
 

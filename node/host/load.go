@@ -9,7 +9,7 @@ import (
 
 // Load says how busy a node is.
 type Load struct {
-	Utilization float64            `json:"utilization" help:"Use of the node's busiest resource, from 0 to 1: CPU, CPU wait, commit pipeline or a scripted game's workers. A node takes no new tables from about 0.85."`
+	Utilization float64            `json:"utilization" help:"Use of the node's busiest resource, from 0 to 1: CPU, CPU wait, commit pipeline or a scripted game's workers. A node takes no new tables from about 0.8."`
 	Workers     map[string]float64 `json:"workers,omitempty" metric:"label=game" help:"Use of a scripted game's workers on this node, from 0 to 1."`
 }
 

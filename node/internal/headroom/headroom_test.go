@@ -54,20 +54,20 @@ func TestShares(t *testing.T) {
 	}{
 		"idle":            {"quiz", equal, nil, nil, "", ""},
 		"a trivial load":  {"quiz", fast, []int{10, 10, 10}, nil, "", ""},
-		"half busy":       {"quiz", equal, []int{10, 10, 10}, nil, "333/17 333/17 333/17", ""},
-		"no spare node":   {"quiz", equal, []int{12, 12, 11}, nil, "333/17 333/17 333/17", noSpare},
-		"full":            {"quiz", equal, []int{17, 17, 16}, nil, "333/17 333/17 333/17", isFull},
-		"saturated":       {"quiz", equal, []int{40, 40, 40}, nil, "333/34 333/34 333/34", isFull},
-		"a single node":   {"quiz", equal[:1], []int{12}, nil, "1000/17", ""},
-		"a slow node":     {"quiz", []float64{5, 20, 20}, []int{2, 11, 11}, nil, "127/4 437/17 437/17", noSpare},
-		"a node is empty": {"quiz", equal, []int{0, 8, 8}, nil, "333/17 333/17 333/17", ""},
-		"a weight":        {"quiz", equal, []int{3, 2, 2}, func(w *world) { w.cluster.Members[0].Weight = 2 }, "500/17 250/17 250/17", ""},
-		"too much weight": {"quiz", equal, []int{9, 8, 7}, func(w *world) { w.cluster.Members[0].Weight = 9 }, "400/17 300/17 300/17", ""},
-		"no report":       {"quiz", equal, []int{8, 8, 8}, func(w *world) { w.nodes["node-1"].silent = true }, "333/17 333/17 333/17", ""},
+		"half busy":       {"quiz", equal, []int{10, 10, 10}, nil, "333/16 333/16 333/16", ""},
+		"no spare node":   {"quiz", equal, []int{12, 12, 11}, nil, "333/16 333/16 333/16", noSpare},
+		"full":            {"quiz", equal, []int{17, 17, 16}, nil, "333/16 333/16 333/16", isFull},
+		"saturated":       {"quiz", equal, []int{40, 40, 40}, nil, "333/32 333/32 333/32", isFull},
+		"a single node":   {"quiz", equal[:1], []int{12}, nil, "1000/16", ""},
+		"a slow node":     {"quiz", []float64{5, 20, 20}, []int{2, 11, 11}, nil, "127/4 437/16 437/16", noSpare},
+		"a node is empty": {"quiz", equal, []int{0, 8, 8}, nil, "333/16 333/16 333/16", ""},
+		"a weight":        {"quiz", equal, []int{3, 2, 2}, func(w *world) { w.cluster.Members[0].Weight = 2 }, "500/16 250/16 250/16", ""},
+		"too much weight": {"quiz", equal, []int{9, 8, 7}, func(w *world) { w.cluster.Members[0].Weight = 9 }, "400/16 300/16 300/16", ""},
+		"no report":       {"quiz", equal, []int{8, 8, 8}, func(w *world) { w.nodes["node-1"].silent = true }, "333/16 333/16 333/16", ""},
 		"no reports":      {"quiz", equal, []int{17, 17, 17}, each(func(m *machine) { m.silent = true }), "", ""},
 
 		"a light load on the CPU": {"", equal, []int{9, 9, 9}, nil, "", ""},
-		"full CPUs":               {"", equal, []int{17, 17, 17}, nil, "333/17 333/17 333/17", "true is full: no node has headroom in its CPU"},
+		"full CPUs":               {"", equal, []int{17, 17, 17}, nil, "333/16 333/16 333/16", "true is full: no node has headroom in its CPU"},
 		"other work of the node": {"", fast, []int{3, 3, 3}, each(func(m *machine) { m.background, m.report.Incidental = 0.95, true }),
 			"333/64 333/64 333/64", ""},
 		"a busy host": {"", fast, []int{99, 99, 99}, each(func(m *machine) { m.background, m.report.Contended = 0.85, true }),
@@ -96,7 +96,7 @@ func TestNewTablesCountBeforeTheirLoadShows(t *testing.T) {
 	w.seat(16)
 	w.pace[1] = 10.0 / 16
 	w.run(lag * time.Second)
-	if got := w.shares(false); got != "1000/17" {
+	if got := w.shares(false); got != "1000/16" {
 		t.Errorf("%s, want the same limit as before", got)
 	}
 }
@@ -178,11 +178,11 @@ func TestLimitRisesOnlyIfItHolds(t *testing.T) {
 	w.run(time.Minute)
 	w.pace[1] = 0
 	w.run((risesAfter - 1) * time.Second)
-	if got := w.shares(false); got != "1000/17" {
+	if got := w.shares(false); got != "1000/16" {
 		t.Errorf("after a short lull: %s", got)
 	}
 	w.run(time.Second)
-	if got := w.shares(false); got != "1000/19" {
+	if got := w.shares(false); got != "1000/18" {
 		t.Errorf("after a longer one: %s", got)
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 const (
 	// full is the load from which a node takes no new tables. Above it, waits grow quickly.
-	full = 0.85
+	full = 0.8
 	// Tables follow the operator's weights as long as that leaves every node below comfortable, or within tolerance of the load that all
 	// nodes would have if it were even.
 	comfortable, tolerance = 0.5, 0.1
