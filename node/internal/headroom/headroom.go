@@ -40,8 +40,8 @@ type Facts struct {
 	Cluster placement.Cluster
 	Leaders map[uint32]string        // by shard; "" = none
 	Usage   map[string]*linkpb.Usage // by member; nil = no current report
-	// Impaired has the members that leave leaderships to others by themselves.
-	Impaired map[string]string
+	// Failed has the members that leave leaderships to others by themselves.
+	Failed map[string]string
 	// Tables counts a shard's live tables of a game, or with "" all of them. The planner also calls it between observations.
 	Tables func(shard uint32, game string) int
 }

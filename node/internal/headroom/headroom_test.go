@@ -210,6 +210,27 @@ func TestShardCountsForItsPreferredLeaderForAWhile(t *testing.T) {
 	}
 }
 
+// Making a busy node the preferred leader of a shard that it leads already would relieve nothing.
+func TestShardOfAFailedNodeMovesOnFromItsBusyLeader(t *testing.T) {
+	w := newWorld("quiz", 1, 20, 20, 20)
+	w.seat(7, 7, 0)
+	for range 60 {
+		w.now = w.now.Add(time.Second)
+		w.cluster.Shards[1].Replicas = []string{"node-1", "node-2", "node-3"}
+		f := w.gather()
+		w.cluster.Shards[1].Replicas = []string{"node-2", "node-1", "node-3"}
+		f.Cluster, f.Failed["node-2"] = w.snapshot(), "database"
+		w.Observe(w.now, f)
+	}
+	if m := w.Move(w.now, w.snapshot(), true); m == nil || m.Step.Replicas[0].Nodes[0] != "node-3" {
+		t.Errorf("with an idle node: %+v", m)
+	}
+	w.cluster.Members[2].Fit = false
+	if m := w.Move(w.now, w.snapshot(), true); m != nil {
+		t.Errorf("without a healthy node to take it: %s", m.Step.Why)
+	}
+}
+
 func TestMoves(t *testing.T) {
 	second := func(change func(*placement.Member, *machine)) func(*world) {
 		return func(w *world) { change(&w.cluster.Members[1], w.nodes["node-2"]) }
@@ -228,7 +249,7 @@ func TestMoves(t *testing.T) {
 		"a shard without load": {[]int{16, 2, 2}, func(w *world) { w.pace[1], w.pace[4] = 2, 0 }, "80 10 10"},
 		"few quick tables":     {[]int{8, 0, 0}, func(w *world) { w.pace[1], w.pace[4] = 2, 2 }, "80 0 0"},
 		"to a silent node":     {[]int{16, 2, 14}, second(func(_ *placement.Member, m *machine) { m.silent = true }), "80 10 70"},
-		"to an impaired node":  {[]int{16, 2, 14}, second(func(_ *placement.Member, m *machine) { m.impairment = "database" }), "80 10 70"},
+		"to a failed node":     {[]int{16, 2, 14}, second(func(_ *placement.Member, m *machine) { m.failure = "database" }), "80 10 70"},
 		"to an unfit node":     {[]int{16, 2, 14}, second(func(m *placement.Member, _ *machine) { m.Fit = false }), "80 10 70"},
 		"to a probationer":     {[]int{16, 2, 14}, second(func(m *placement.Member, _ *machine) { m.Probation = "flapping" }), "80 10 70"},
 		"to a slow node":       {[]int{16, 1, 14}, second(func(_ *placement.Member, m *machine) { m.speed = 5 }), "80 20 70"},
@@ -253,6 +274,26 @@ func TestShortBurstMovesNothing(t *testing.T) {
 	w.pace[1], w.pace[4] = 1.6, 1.6
 	w.run(2 * time.Second)
 	clear(w.pace)
+	w.run(time.Minute)
+	if w.steps != nil {
+		t.Errorf("steps %q", w.steps)
+	}
+}
+
+// A restarted node is busy with catching up, and its average shows that for a while after its shards have returned.
+func TestRestartedNodeKeepsItsShards(t *testing.T) {
+	w := newWorld("", 2, 200, 200, 200)
+	w.seat(60, 60, 60)
+	w.run(time.Minute)
+	w.nodes["node-1"].background = 0.7
+	for range 12 {
+		w.now = w.now.Add(time.Second)
+		f := w.gather()
+		f.Leaders[1], f.Leaders[4] = "node-2", "node-2"
+		w.Observe(w.now, f)
+		w.plan()
+	}
+	w.nodes["node-1"].background = 0
 	w.run(time.Minute)
 	if w.steps != nil {
 		t.Errorf("steps %q", w.steps)

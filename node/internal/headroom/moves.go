@@ -69,7 +69,7 @@ func (p *Planner) noteAstray(now time.Time) {
 }
 
 func (p *Planner) couldLead(name string) bool {
-	return p.facts.Usage[name] != nil && p.facts.Impaired[name] == ""
+	return p.facts.Usage[name] != nil && p.facts.Failed[name] == ""
 }
 
 // owner returns the node that a shard counts for: its preferred leader, unless that cannot or does not take it over.
@@ -81,11 +81,19 @@ func (p *Planner) owner(now time.Time, s placement.Shard) string {
 	return cmp.Or(p.facts.Leaders[s.ID], preferred)
 }
 
+// noteHot records since when each node's load has been high. A node that awaits a shard is catching up, as after a restart, so its
+// load counts only once the average has forgotten that work.
 func (p *Planner) noteHot(now time.Time) {
 	since := make(map[nodeGame]time.Time)
 	for _, pl := range p.pools {
 		for _, n := range pl.nodes {
-			if key := (nodeGame{n.name, pl.game}); n.load >= hot {
+			key := nodeGame{n.name, pl.game}
+			awaits := func(shard uint32) bool { return !p.astray[shard].IsZero() && p.facts.Leaders[shard] != n.name }
+			switch {
+			case n.load < hot:
+			case slices.ContainsFunc(n.shards, awaits):
+				since[key] = now.Add(memory)
+			default:
 				since[key] = cmp.Or(p.hotSince[key], now)
 			}
 		}

@@ -26,7 +26,7 @@ type machine struct {
 	speed      float64 // operations per second
 	background float64 // load that no shard causes
 	silent     bool
-	impairment string
+	failure    string
 	report     linkpb.Resource
 }
 
@@ -108,7 +108,7 @@ func (w *world) watch(d time.Duration) {
 
 func (w *world) gather() Facts {
 	f := Facts{
-		Cluster: w.snapshot(), Leaders: make(map[uint32]string), Usage: make(map[string]*linkpb.Usage), Impaired: make(map[string]string),
+		Cluster: w.snapshot(), Leaders: make(map[uint32]string), Usage: make(map[string]*linkpb.Usage), Failed: make(map[string]string),
 		Tables: func(shard uint32, _ string) int { return w.tables[shard] },
 	}
 	weight := 1 - math.Exp(-1/memory.Seconds())
@@ -124,7 +124,7 @@ func (w *world) gather() Facts {
 		}
 		m.report.Busy += weight * (min(1, load) - m.report.Busy)
 		m.report.Rate += weight * (rate - m.report.Rate)
-		f.Impaired[name] = m.impairment
+		f.Failed[name] = m.failure
 		if !m.silent {
 			f.Usage[name] = &linkpb.Usage{Resources: []*linkpb.Resource{&m.report}}
 		}

@@ -101,7 +101,7 @@ func (n *Node) updateHeadroom(ctx context.Context) error {
 		Tables:  func(shard uint32, name string) int { return n.coord.LiveTables(game.GroupID(shard), name) },
 	}
 	facts.Cluster, _ = n.coord.Planned()
-	_, facts.Impaired = n.health.problems()
+	_, facts.Failed = n.health.problems()
 	for _, s := range facts.Cluster.Shards {
 		facts.Leaders[s.ID] = n.peers.Leader(game.GroupID(s.ID))
 	}
