@@ -1,4 +1,5 @@
-// Package leadership decides which replica should lead a Raft group. Every planned transfer goes through Decide:
+// Package leadership decides which replica should lead a Raft group. Every planned transfer goes through Decide, also one that a
+// follower requests (Asks):
 //
 //	if d := leadership.Decide(group); d.Target != "" {
 //		transfer(d.Target, d.Reason)

@@ -53,7 +53,7 @@ func parse(t *testing.T, text string) Group {
 	g := Group{Voters: [][]string{{"a", "b", "c"}}}
 	set(t, facts["group"], map[string]any{"exit": (*string)(&g.Exit), "signs": &g.Signs})
 	for _, name := range g.Voters[0] {
-		r := parseReplica(t, name, facts[name])
+		r, own := parseReplica(t, name, facts[name])
 		for _, gateway := range []string{"g1", "g2", "g3"} {
 			words, exists := facts[gateway]
 			load, key := new(linkpb.Load), "right"
@@ -63,24 +63,50 @@ func parse(t *testing.T, text string) Group {
 				r.Gateways, r.Reports = append(r.Gateways, gateway), append(r.Reports, &linkpb.GatewayLoad{Gateway: gateway, Load: load})
 			}
 		}
+		if own.considers {
+			r.Asks = Asks(r, own.links(g.Voters[0], r.Gateways), own.gateway)
+		}
 		g.Others = append(g.Others, r)
 	}
 	g.Leader, g.Others = g.Others[0], g.Others[1:]
 	return g
 }
 
+// ownView is what only a replica knows. One that considers a request asks as Asks decides.
+type ownView struct {
+	considers, late          bool
+	gateway                  string
+	down, suspects, unproven []string
+}
+
+func (v ownView) links(voters, gateways []string) Links {
+	to := func(name string) Link {
+		return Link{Up: !slices.Contains(v.down, name), Suspect: slices.Contains(v.suspects, name), Proven: !slices.Contains(v.unproven, name)}
+	}
+	links := Links{Timely: !v.late, Gateways: make(map[string]Link)}
+	for _, name := range voters {
+		links.Voters = append(links.Voters, to(name))
+	}
+	for _, name := range gateways {
+		links.Gateways[name] = to(name)
+	}
+	return links
+}
+
 // parseReplica reads times in milliseconds.
-func parseReplica(t *testing.T, name string, words []string) Replica {
+func parseReplica(t *testing.T, name string, words []string) (Replica, ownView) {
+	var own ownView
 	db, move := &linkpb.DatabasePath{WroteMs: 1, SlowestMs: 1}, &linkpb.Work{Kind: "quiz.move", SucceededMs: 1}
 	s := &linkpb.Standing{Work: []*linkpb.Work{move, {Kind: "quiz.setup", SucceededMs: 1}}}
 	r, key, behind := Replica{Name: name, Yield: &linkpb.Yield{Database: db, Standing: s}}, "right", false
 	noCalls := false
 	set(t, words, map[string]any{
 		"asks": &r.Asks, "preferred": &r.Preferred, "behind": &behind, "given": &r.Given, "matched": &r.Matched, "key": &key,
+		"considers": &own.considers, "for": &own.gateway, "late": &own.late, "down": &own.down, "suspects": &own.suspects, "unproven": &own.unproven,
 		"db-failing": &db.FailingMs, "db-wrote": &db.WroteMs, "db-suspect": &db.Impaired, "db-slow": &db.SlowMs, "db-slowest": &db.SlowestMs,
 		"workers-down": &r.GamesDown, "moves-failing": &move.FailingMs, "moved": &move.SucceededMs, "no-calls": &noCalls,
 		"lacks-tables": &s.LacksTables, "lacks-paused": &s.LacksPaused, "incompatible": &s.Incompatible,
-		"cut-off": &s.CutOff, "slow-disk": &s.SlowDisk, "probation": &s.Probation, "unstable": &s.Unstable,
+		"cut-off": &s.CutOff, "slow-disk": &s.SlowDisk, "probation": &s.Probation, "keeps-losing": &s.KeepsLosing,
 	})
 	r.Ready, r.SigningKey, db.SlowestMs = !behind, []byte(key), max(db.SlowestMs, db.SlowMs)
 	if noCalls {
@@ -89,7 +115,7 @@ func parseReplica(t *testing.T, name string, words []string) Replica {
 	if db.FailingMs != 0 {
 		db.Impaired, db.WroteMs = true, 0
 	}
-	return r
+	return r, own
 }
 
 func set(t *testing.T, words []string, fields map[string]any) {
@@ -115,7 +141,7 @@ func TestNoLeadershipMovesInACircle(t *testing.T) {
 	some := func(words, separator string, oneIn int) string {
 		return strings.Join(slices.DeleteFunc(strings.Fields(words), func(string) bool { return r.IntN(oneIn) > 0 }), separator)
 	}
-	const faults = "db-failing=9 db-wrote=0 db-suspect db-slow=500 workers-down=quiz moves-failing=9 moved=99 no-calls lacks-tables=1 lacks-paused=1 cut-off slow-disk probation unstable"
+	const faults = "db-failing=9 db-wrote=0 db-suspect db-slow=500 workers-down=quiz moves-failing=9 moved=99 no-calls lacks-tables=1 lacks-paused=1 cut-off slow-disk probation keeps-losing"
 	for range 3000 {
 		text := "b: preferred\n"
 		for i := range 1 + r.IntN(3) {

@@ -11,7 +11,7 @@ type suspicion int
 const (
 	healthy suspicion = iota
 	recentDatabaseFault
-	unstable
+	lostLeaderships
 	slowDisk
 	slowDatabase
 	onProbation
@@ -48,8 +48,8 @@ func (r Replica) shows(s suspicion, all []Replica) bool {
 		return r.Standing.Probation
 	case slowDatabase:
 		return 2*count(all, r.muchSlowerThan) >= len(all)
-	case unstable:
-		return r.Standing.Unstable
+	case lostLeaderships:
+		return r.Standing.KeepsLosing
 	}
 	return r.Database.GetImpaired()
 }

@@ -44,26 +44,22 @@ func (n *Node) standings() (all []standing, starting bool) {
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {
 		all = append(all, standing{Status: group.Status()})
 	}
-	able := !n.incompatible() && !n.leaving.Load() && !n.contact.cutOff.Load() && !n.slow()
 	for _, r := range n.Replicas() {
-		id, st, steady := game.GroupID(r.Group.ID()), r.Group.Status(), r.Group.Steady()
+		id, st := game.GroupID(r.Group.ID()), r.Group.Status()
 		preferred := n.Preferred(id) == n.name
 		if preferred {
-			n.tenures.observe(id, st.Leading, steady)
+			n.tenures.observe(id, st.Leading, r.Group.Steady())
 		} else {
 			n.tenures.forget(id)
 		}
-		wanted := preferred && able && !r.Shard.LacksScript() && steady
-		if wanted && !st.Leading {
-			wanted = !n.quorumNeeds(st, n.flaps)
-		}
+		wanted := preferred && !st.Leading && n.asks(r.Group, "")
 		all = append(all, standing{st, wanted})
 	}
 	starting = slices.ContainsFunc(n.View().Shards, func(s coordinator.Shard) bool { return s.KeptBy(n.name, false) && n.shard(s.ID) == nil })
 	return all, starting
 }
 
-// incompatible reports whether this node's build has failed to continue a table of any shard. Such a node asks for no leadership.
+// incompatible reports whether this node's build has failed to continue a table of any shard.
 func (n *Node) incompatible() bool {
 	return slices.ContainsFunc(n.Replicas(), func(r *Replica) bool { return r.Shard.Incompatible() > 0 })
 }

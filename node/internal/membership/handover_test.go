@@ -26,16 +26,16 @@ func TestLeaderThatKeepsLosingStaysAwayUntilItIsSteady(t *testing.T) {
 				time.Sleep(time.Second)
 				all.observe(1, leading, steady)
 			}
-			return all.unstable()
+			return all.keepsLosing()
 		}
 		for loss := 1; loss <= 3; loss++ {
 			observe(true, true, 1)
-			if unstable := observe(false, false, 5); unstable != (loss == 3) {
-				t.Errorf("after %d losses: unstable = %v", loss, unstable)
+			if suspect := observe(false, false, 5); suspect != (loss == 3) {
+				t.Errorf("after %d losses: suspect = %v", loss, suspect)
 			}
 		}
 		if !observe(false, false, 60) || !observe(false, true, 19) || observe(false, true, 1) {
-			t.Error("it should be unstable until it has been steady for 20 s")
+			t.Error("it should be suspect until it has been steady for 20 s")
 		}
 	})
 }

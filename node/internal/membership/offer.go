@@ -40,7 +40,7 @@ func (n *Node) describe(group game.GroupID) *linkpb.Yield {
 	own := n.described()
 	own.Gateways = n.gateways(group)
 	s := &linkpb.Standing{
-		CutOff: n.contact.cutOff.Load(), SlowDisk: n.slow(), Probation: n.onProbation(n.name), Unstable: n.tenures.unstable(),
+		CutOff: n.contact.cutOff.Load(), SlowDisk: n.slow(), Probation: n.onProbation(n.name), KeepsLosing: n.tenures.keepsLosing(),
 		Work: own.Standing.GetWork(),
 	}
 	if sh := n.shard(group); sh != nil {
@@ -48,7 +48,7 @@ func (n *Node) describe(group game.GroupID) *linkpb.Yield {
 		s.LacksTables, s.LacksPaused, s.Incompatible = uint32(running), uint32(paused), n.incompatible()
 	}
 	own.Standing = s
-	own.Troubled = s.CutOff || s.SlowDisk || s.Probation || s.Unstable || leadership.FailingWork(own) != ""
+	own.Troubled = s.CutOff || s.SlowDisk || s.Probation || s.KeepsLosing || leadership.FailingWork(own) != ""
 	return own
 }
 

@@ -20,7 +20,7 @@ type tenure struct {
 	losses  retry.Damper
 }
 
-// observe records a check of a shard whose preferred leader is this node. An unstable node stays so while its links are not steady.
+// observe records a check of a shard whose preferred leader is this node. A suspect node stays so while its links are not steady.
 func (t *tenures) observe(group game.GroupID, leading, steady bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -32,8 +32,8 @@ func (t *tenures) observe(group game.GroupID, leading, steady bool) {
 	}
 	g, now := t.groups[group], time.Now()
 	lost := g.leading && !leading
-	stillUnstable := !steady && g.losses.Holds(now)
-	if lost || stillUnstable {
+	stillSuspect := !steady && g.losses.Holds(now)
+	if lost || stillSuspect {
 		g.losses.Fault(now)
 	}
 	g.leading = leading
@@ -46,8 +46,8 @@ func (t *tenures) forget(group game.GroupID) {
 	delete(t.groups, group)
 }
 
-// unstable reports whether this node keeps losing the leadership of any shard.
-func (t *tenures) unstable() bool {
+// keepsLosing reports whether this node keeps losing the leadership of any shard.
+func (t *tenures) keepsLosing() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, g := range t.groups {

@@ -1657,7 +1657,7 @@ type Standing struct {
 	CutOff        bool                   `protobuf:"varint,1,opt,name=cut_off,json=cutOff,proto3" json:"cut_off,omitempty"` // it has no contact with the coordinator's leader, and a peer has
 	SlowDisk      bool                   `protobuf:"varint,2,opt,name=slow_disk,json=slowDisk,proto3" json:"slow_disk,omitempty"`
 	Probation     bool                   `protobuf:"varint,3,opt,name=probation,proto3" json:"probation,omitempty"`
-	Unstable      bool                   `protobuf:"varint,4,opt,name=unstable,proto3" json:"unstable,omitempty"`                          // it keeps losing leaderships
+	KeepsLosing   bool                   `protobuf:"varint,4,opt,name=keeps_losing,json=keepsLosing,proto3" json:"keeps_losing,omitempty"` // it has lost a leadership several times lately
 	Incompatible  bool                   `protobuf:"varint,5,opt,name=incompatible,proto3" json:"incompatible,omitempty"`                  // its build of a game has failed to continue a table of any shard
 	LacksTables   uint32                 `protobuf:"varint,6,opt,name=lacks_tables,json=lacksTables,proto3" json:"lacks_tables,omitempty"` // the group's running tables that it cannot play
 	LacksPaused   uint32                 `protobuf:"varint,7,opt,name=lacks_paused,json=lacksPaused,proto3" json:"lacks_paused,omitempty"` // the group's paused matches that it cannot play
@@ -1717,9 +1717,9 @@ func (x *Standing) GetProbation() bool {
 	return false
 }
 
-func (x *Standing) GetUnstable() bool {
+func (x *Standing) GetKeepsLosing() bool {
 	if x != nil {
-		return x.Unstable
+		return x.KeepsLosing
 	}
 	return false
 }
@@ -7505,12 +7505,12 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\bdatabase\x18\x06 \x01(\v2\x1e.teahouse.link.v1.DatabasePathR\bdatabase\x12\x1d\n" +
 	"\n" +
 	"games_down\x18\a \x03(\tR\tgamesDown\x126\n" +
-	"\bstanding\x18\b \x01(\v2\x1a.teahouse.link.v1.StandingR\bstanding\"\x90\x02\n" +
+	"\bstanding\x18\b \x01(\v2\x1a.teahouse.link.v1.StandingR\bstanding\"\x97\x02\n" +
 	"\bStanding\x12\x17\n" +
 	"\acut_off\x18\x01 \x01(\bR\x06cutOff\x12\x1b\n" +
 	"\tslow_disk\x18\x02 \x01(\bR\bslowDisk\x12\x1c\n" +
-	"\tprobation\x18\x03 \x01(\bR\tprobation\x12\x1a\n" +
-	"\bunstable\x18\x04 \x01(\bR\bunstable\x12\"\n" +
+	"\tprobation\x18\x03 \x01(\bR\tprobation\x12!\n" +
+	"\fkeeps_losing\x18\x04 \x01(\bR\vkeepsLosing\x12\"\n" +
 	"\fincompatible\x18\x05 \x01(\bR\fincompatible\x12!\n" +
 	"\flacks_tables\x18\x06 \x01(\rR\vlacksTables\x12!\n" +
 	"\flacks_paused\x18\a \x01(\rR\vlacksPaused\x12*\n" +
