@@ -86,6 +86,9 @@ func (p plan) drawHistory(r *rand.Rand) (history []fault) {
 		history = append(history, p.sharedStalls(between(r, 10*time.Second, 30*time.Second)))
 	case 1:
 		history = append(history, p.slowerDatabase(pick(r, 80*time.Millisecond, 160*time.Millisecond)))
+		history = append(history, restarted(pick(r, numbered("node", p.nodes)...)).after(between(r, time.Second, 5*time.Second)))
+	case 2:
+		return p.suspectLastGateway(r)
 	}
 	f := p.drawFault(r)
 	if f.endsSessions || f.permanent || f.scripted {
@@ -95,6 +98,15 @@ func (p plan) drawHistory(r *rand.Rand) (history []fault) {
 		history = append(history, repaired(f, between(r, 5*time.Second, 20*time.Second)).after(i*22*time.Second))
 	}
 	return history
+}
+
+// suspectLastGateway makes a gateway suspect, and then cuts off another one for good.
+func (p plan) suspectLastGateway(r *rand.Rand) []fault {
+	gateways, nodes := numbered("gateway", p.gateways), numbered("node", p.nodes)
+	r.Shuffle(len(gateways), func(i, j int) { gateways[i], gateways[j] = gateways[j], gateways[i] })
+	stutter := flapping(rejecting, between(r, 500*time.Millisecond, 2*time.Second), time.Second)
+	stutters := repaired(cut(gateways[:1], both, nodes, stutter), between(r, 6*time.Second, 12*time.Second))
+	return []fault{stutters, stutters.after(22 * time.Second), cut(gateways[1:2], both, append(nodes, "registry"), silent)}
 }
 
 func (f fault) harmsGateway() bool {

@@ -32,10 +32,13 @@ func (p plan) slowerDatabase(by time.Duration) fault {
 	return fault{text: fmt.Sprintf("the database answers %v later", by), lingers: true, begin: f.begin}
 }
 
+// restarted must precede the lasting faults. The node must get its shards back.
 func restarted(name string) fault {
 	return fault{text: name + ": restarts", passes: true, begin: func(w *world) func() {
 		w.term(name)
 		w.start(name)
+		time.Sleep(returnWithin)
+		w.staysSpread(returnWithin + 2*time.Second)
 		return func() {}
 	}}
 }
