@@ -56,6 +56,7 @@ type Edge struct {
 	cfg       Config
 	name      string // the gateway's name in its cluster certificate
 	hub       *session.Hub
+	sink      *sink
 	loop      *engine.Loops // nil = each client has a goroutine
 	api       *httpapi.Server
 	door      *front.Door
@@ -257,7 +258,8 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	if e.loop != nil {
 		nodes.Filled, nodes.Drained = e.loop.Hold, e.loop.Flush
 	}
-	if e.up, err = upstream.New(nodes, e.hub); err != nil {
+	e.sink = newSink(e.hub)
+	if e.up, err = upstream.New(nodes, e.sink); err != nil {
 		return nil, err
 	}
 	late.Upstream = e.up

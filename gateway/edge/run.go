@@ -93,6 +93,7 @@ func (r *run) start(ctx context.Context) error {
 		}
 	})
 	r.background.Go(func() { r.hub.Run(r.serving) })
+	r.background.Go(func() { r.sink.run(r.serving) })
 	if r.loop != nil {
 		r.background.Go(func() { r.loop.Run(r.serving) })
 	}
