@@ -333,7 +333,8 @@ func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 		}
 	case *wirepb.TableEvent_Opened, *wirepb.TableEvent_AutoPlay, *wirepb.TableEvent_HandSettled,
 		*wirepb.TableEvent_RoundEnded, *wirepb.TableEvent_Released, *wirepb.TableEvent_Committed, *wirepb.TableEvent_Delayed,
-		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready, *wirepb.TableEvent_Resigned, *wirepb.TableEvent_SeatStatus:
+		*wirepb.TableEvent_SeatChanged, *wirepb.TableEvent_Ready, *wirepb.TableEvent_Resigned, *wirepb.TableEvent_SeatStatus,
+		*wirepb.TableEvent_EndDelayed:
 		return
 	}
 	c.EventsWrong++

@@ -179,6 +179,7 @@ const (
 	fieldSeatChanged = 12
 	fieldReady       = 13
 	fieldResigned    = 16
+	fieldEndDelayed  = 22
 )
 
 // fieldAnswered is the field of mahjongpb.Event that is sent only to the answering seat.
@@ -196,7 +197,7 @@ func (t *Table) classify(payload []byte, ours func(game.PlayerID) bool) (s step,
 		return private, 0
 	}
 	switch field {
-	case fieldHandEnded, fieldHandSettled, fieldRoundEnded, fieldReleased, fieldCommitted, fieldDelayed, fieldSeatChanged, fieldReady, fieldResigned:
+	case fieldHandEnded, fieldHandSettled, fieldRoundEnded, fieldReleased, fieldCommitted, fieldDelayed, fieldSeatChanged, fieldReady, fieldResigned, fieldEndDelayed:
 		return common, 0
 	case fieldGame:
 		return t.classifyGame(body), 0

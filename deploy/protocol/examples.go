@@ -388,6 +388,7 @@ func eventExamples() []told {
 		}}}, game: summary},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: 1}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_Delayed{Delayed: &wirepb.Delayed{Code: wirepb.Code_SETTLEMENT_DELAYED}}}},
+		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_EndDelayed{EndDelayed: &wirepb.EndDelayed{}}}},
 		{event: &wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
 			Totals: []int64{6, -2, -2, -2}, Revealed: []*wirepb.Revealed{{Hand: 1, Seed: make([]byte, 32), Nonces: [][]byte{{}, {1, 2}, {}, {}}, Dealer: 1}},
 		}}}},

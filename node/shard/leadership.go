@@ -53,6 +53,7 @@ type leadership struct {
 	detachAt uint64                                  // log time of the latest detach timer
 	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
 	jobs     jobs
+	ending   map[game.TableID]bool // tables for which watchEnd has a timer or a command pending
 	saver    saver
 	shows    map[game.TableID]*show
 
@@ -73,7 +74,7 @@ type leadership struct {
 func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	l := &leadership{
 		Reign: r, s: s, ctx: ctx,
-		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), shows: make(map[game.TableID]*show),
+		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), shows: make(map[game.TableID]*show), ending: make(map[game.TableID]bool),
 		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
 		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane)},
 	}
@@ -307,6 +308,7 @@ func (l *leadership) findWork() {
 			_ = l.s.inspectLocked(t, func() error {
 				l.queueSave(t)
 				l.findJobs(t)
+				l.watchEnd(t)
 				if t.Waiting() {
 					l.scripts.poke(id)
 				}

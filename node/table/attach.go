@@ -181,7 +181,7 @@ func (t *Table) view(i int, s *seat) *wirepb.TableView {
 		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED,
 		Voided: t.voided, Reason: t.reason, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Committed: t.commitment(), Resigned: t.resignedSeats(),
 	}
-	v.RestoredUnixMs = t.saving.restoredAt(i)
+	v.RestoredUnixMs, v.EndDelayed = t.saving.restoredAt(i), t.endDelayed
 	v.Paused, v.Seating, v.Statuses = t.showsPause(), t.seating(i), t.statuses()
 	t.offers.show(v)
 	if v.Released {

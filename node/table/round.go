@@ -54,6 +54,7 @@ type round struct {
 	mixes     []*wirepb.Revealed // nonces and dealers of the last MaxHands hands, without seeds
 	delayed   bool               // the seats were told that the next hand is late
 
+	endDelayed    bool   // the seats were told that the round's end is late; only while phase is SETTLING
 	inventoryWait uint64 // the time since which the next deal lacks an inventory; 0 = it does not
 
 	// play is the current hand. It is kept after its end until the next deal, so that a player who

@@ -102,12 +102,24 @@ func (t *Table) settled(c *tablepb.Settled) {
 	t.endRound()
 }
 
+// EndsUnannounced reports whether the round's end waits for settlements, and the players have not been told that it is late.
+func (t *Table) EndsUnannounced() bool { return t.phase == tablepb.Phase_SETTLING && !t.endDelayed }
+
+// delayEnd applies a DelayEnd command.
+func (t *Table) delayEnd() {
+	if !t.EndsUnannounced() {
+		return
+	}
+	t.endDelayed = true
+	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_EndDelayed{EndDelayed: &wirepb.EndDelayed{}}})
+}
+
 // endRound ends the round once every hand is settled.
 func (t *Table) endRound() {
 	if t.phase != tablepb.Phase_SETTLING || len(t.pending) > 0 {
 		return
 	}
-	t.phase = tablepb.Phase_ENDED
+	t.phase, t.endDelayed = tablepb.Phase_ENDED, false
 	t.closeStays()
 	ending, view, _ := t.Conclusion()
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{

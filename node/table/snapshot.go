@@ -36,7 +36,7 @@ func (t *Table) withoutEntries() *tablepb.Table {
 	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.ending, t.finalView, t.unrated
 	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
 	m.Carried, m.Roster = t.memory.carried, t.roster.message()
-	m.Places, m.Answered, m.InventoryWaitMs = t.fixedPlaces, t.answered, t.inventoryWait
+	m.Places, m.Answered, m.InventoryWaitMs, m.EndDelayed = t.fixedPlaces, t.answered, t.inventoryWait, t.endDelayed
 	if t.policy.Endings { // an older table never keeps a hand's end cause between commands, and its replicas may not know the fields
 		m.EndReason, m.EndSeats = string(t.cause.Reason), convert[uint32](t.cause.Seats)
 	}
@@ -200,7 +200,7 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 			roster: loadRoster(m.GetRoster()), memory: memory{m.GetCarried(), m.GetIdleHands(), m.GetResignedIn()},
 			offers: offers{m.GetDraw(), m.GetDrawn(), m.GetAborted(), game.PlayerID(m.GetAbortedBy())},
 			cause:  ending.Cause{Reason: game.EndReason(m.GetEndReason()), Seats: convert[int](m.GetEndSeats())}, fixedPlaces: m.GetPlaces(),
-			answered: m.GetAnswered(), inventoryWait: m.GetInventoryWaitMs(),
+			answered: m.GetAnswered(), inventoryWait: m.GetInventoryWaitMs(), endDelayed: m.GetEndDelayed(),
 		},
 		supervision: loadSupervision(m),
 		saving:      saving{proto.CloneOf(m.GetCorrespondence())},

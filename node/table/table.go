@@ -402,6 +402,8 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.restart()
 	case *tablepb.Command_Settled:
 		t.settled(b.Settled)
+	case *tablepb.Command_DelayEnd:
+		t.delayEnd()
 	case *tablepb.Command_Freed:
 		if b.Freed.GetPlayer() != 0 {
 			t.releasePlayer(b.Freed)

@@ -95,6 +95,8 @@ const (
 	// Balancing is every replicated format that release 0.8.0 cannot read. New tables are placed by the nodes' weights and headroom,
 	// and wait while the cluster is full.
 	Balancing Feature = 16
+	// DelayedEnds tells the players when the end of their round waits for the database.
+	DelayedEnds Feature = Balancing
 )
 
 const (

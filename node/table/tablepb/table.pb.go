@@ -284,6 +284,7 @@ type Command struct {
 	//	*Command_Resign
 	//	*Command_Inventories
 	//	*Command_Displace
+	//	*Command_DelayEnd
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
 	unknownFields protoimpl.UnknownFields
@@ -604,6 +605,15 @@ func (x *Command) GetDisplace() *Displace {
 	return nil
 }
 
+func (x *Command) GetDelayEnd() *DelayEnd {
+	if x != nil {
+		if x, ok := x.Body.(*Command_DelayEnd); ok {
+			return x.DelayEnd
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetOutcome() *Outcome {
 	if x != nil {
 		return x.Outcome
@@ -735,6 +745,10 @@ type Command_Displace struct {
 	Displace *Displace `protobuf:"bytes,201,opt,name=displace,proto3,oneof"` // level 15
 }
 
+type Command_DelayEnd struct {
+	DelayEnd *DelayEnd `protobuf:"bytes,210,opt,name=delay_end,json=delayEnd,proto3,oneof"` // level 16
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -794,6 +808,8 @@ func (*Command_Resign) isCommand_Body() {}
 func (*Command_Inventories) isCommand_Body() {}
 
 func (*Command_Displace) isCommand_Body() {}
+
+func (*Command_DelayEnd) isCommand_Body() {}
 
 // Saved says that the database has a correspondence match's checkpoint and turns up to this number of changes.
 type Saved struct {
@@ -3071,6 +3087,43 @@ func (x *Settled) GetRatings() []*wirepb.RatingChange {
 	return nil
 }
 
+// DelayEnd tells the players that the end of their round waits for the database. It has no effect unless that is so, and news to them.
+type DelayEnd struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DelayEnd) Reset() {
+	*x = DelayEnd{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DelayEnd) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DelayEnd) ProtoMessage() {}
+
+func (x *DelayEnd) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DelayEnd.ProtoReflect.Descriptor instead.
+func (*DelayEnd) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
+}
+
 // Freed says that the coordinator no longer binds the players to this table, so they may queue again.
 type Freed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3082,7 +3135,7 @@ type Freed struct {
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3094,7 +3147,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3107,7 +3160,7 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Freed) GetPlayer() uint64 {
@@ -3141,7 +3194,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3153,7 +3206,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3166,7 +3219,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -3228,7 +3281,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3240,7 +3293,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3253,7 +3306,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Void) GetTable() *Table {
@@ -3277,7 +3330,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3289,7 +3342,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3302,7 +3355,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -3345,7 +3398,7 @@ type Kept struct {
 
 func (x *Kept) Reset() {
 	*x = Kept{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3357,7 +3410,7 @@ func (x *Kept) String() string {
 func (*Kept) ProtoMessage() {}
 
 func (x *Kept) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3370,7 +3423,7 @@ func (x *Kept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kept.ProtoReflect.Descriptor instead.
 func (*Kept) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Kept) GetTable() []byte {
@@ -3401,7 +3454,7 @@ type Applied struct {
 
 func (x *Applied) Reset() {
 	*x = Applied{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3413,7 +3466,7 @@ func (x *Applied) String() string {
 func (*Applied) ProtoMessage() {}
 
 func (x *Applied) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3426,7 +3479,7 @@ func (x *Applied) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applied.ProtoReflect.Descriptor instead.
 func (*Applied) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Applied) GetNowMs() uint64 {
@@ -3473,7 +3526,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3485,7 +3538,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3498,7 +3551,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -3522,7 +3575,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3534,7 +3587,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3547,7 +3600,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -3653,7 +3706,7 @@ type Sleeper struct {
 
 func (x *Sleeper) Reset() {
 	*x = Sleeper{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3665,7 +3718,7 @@ func (x *Sleeper) String() string {
 func (*Sleeper) ProtoMessage() {}
 
 func (x *Sleeper) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3678,7 +3731,7 @@ func (x *Sleeper) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sleeper.ProtoReflect.Descriptor instead.
 func (*Sleeper) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Sleeper) GetTable() []byte {
@@ -3822,13 +3875,14 @@ type Table struct {
 	Places          []uint32 `protobuf:"varint,172,rep,packed,name=places,proto3" json:"places,omitempty"`                                     // by seat, for the round; absent = they follow from the totals and the resignations
 	Answered        bool     `protobuf:"varint,190,opt,name=answered,proto3" json:"answered,omitempty"`                                        // level 14: a player has answered a prompt in this round
 	InventoryWaitMs uint64   `protobuf:"varint,200,opt,name=inventory_wait_ms,json=inventoryWaitMs,proto3" json:"inventory_wait_ms,omitempty"` // level 15: the time since which the next deal lacks an inventory; 0 = it does not
+	EndDelayed      bool     `protobuf:"varint,210,opt,name=end_delayed,json=endDelayed,proto3" json:"end_delayed,omitempty"`                  // level 16: as in teahouse.v1.TableView
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3840,7 +3894,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3853,7 +3907,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Table) GetId() uint64 {
@@ -4304,6 +4358,13 @@ func (x *Table) GetInventoryWaitMs() uint64 {
 	return 0
 }
 
+func (x *Table) GetEndDelayed() bool {
+	if x != nil {
+		return x.EndDelayed
+	}
+	return false
+}
+
 // Roster is the state that an open table has in addition to its seats. An archive keeps only Roster.shown.
 type Roster struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
@@ -4335,7 +4396,7 @@ type Roster struct {
 
 func (x *Roster) Reset() {
 	*x = Roster{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4347,7 +4408,7 @@ func (x *Roster) String() string {
 func (*Roster) ProtoMessage() {}
 
 func (x *Roster) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4360,7 +4421,7 @@ func (x *Roster) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roster.ProtoReflect.Descriptor instead.
 func (*Roster) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Roster) GetBystanders() []*Seat {
@@ -4527,7 +4588,7 @@ type Stay struct {
 
 func (x *Stay) Reset() {
 	*x = Stay{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4539,7 +4600,7 @@ func (x *Stay) String() string {
 func (*Stay) ProtoMessage() {}
 
 func (x *Stay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4552,7 +4613,7 @@ func (x *Stay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stay.ProtoReflect.Descriptor instead.
 func (*Stay) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Stay) GetNumber() uint64 {
@@ -4666,7 +4727,7 @@ type StayNews struct {
 
 func (x *StayNews) Reset() {
 	*x = StayNews{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4678,7 +4739,7 @@ func (x *StayNews) String() string {
 func (*StayNews) ProtoMessage() {}
 
 func (x *StayNews) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4691,7 +4752,7 @@ func (x *StayNews) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StayNews.ProtoReflect.Descriptor instead.
 func (*StayNews) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *StayNews) GetPlayer() uint64 {
@@ -4733,7 +4794,7 @@ type Lineup struct {
 
 func (x *Lineup) Reset() {
 	*x = Lineup{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4745,7 +4806,7 @@ func (x *Lineup) String() string {
 func (*Lineup) ProtoMessage() {}
 
 func (x *Lineup) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4758,7 +4819,7 @@ func (x *Lineup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lineup.ProtoReflect.Descriptor instead.
 func (*Lineup) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Lineup) GetHand() uint32 {
@@ -4786,7 +4847,7 @@ type Arrive struct {
 
 func (x *Arrive) Reset() {
 	*x = Arrive{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4798,7 +4859,7 @@ func (x *Arrive) String() string {
 func (*Arrive) ProtoMessage() {}
 
 func (x *Arrive) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4811,7 +4872,7 @@ func (x *Arrive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrive.ProtoReflect.Descriptor instead.
 func (*Arrive) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Arrive) GetArrival() *linkpb.Arrival {
@@ -4839,7 +4900,7 @@ type Reported struct {
 
 func (x *Reported) Reset() {
 	*x = Reported{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4851,7 +4912,7 @@ func (x *Reported) String() string {
 func (*Reported) ProtoMessage() {}
 
 func (x *Reported) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4864,7 +4925,7 @@ func (x *Reported) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reported.ProtoReflect.Descriptor instead.
 func (*Reported) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Reported) GetNews() uint64 {
@@ -4891,7 +4952,7 @@ type Bystanders struct {
 
 func (x *Bystanders) Reset() {
 	*x = Bystanders{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4903,7 +4964,7 @@ func (x *Bystanders) String() string {
 func (*Bystanders) ProtoMessage() {}
 
 func (x *Bystanders) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4916,7 +4977,7 @@ func (x *Bystanders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bystanders.ProtoReflect.Descriptor instead.
 func (*Bystanders) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Bystanders) GetShown() []*wirepb.Bystander {
@@ -4937,7 +4998,7 @@ type EarlierPrompt struct {
 
 func (x *EarlierPrompt) Reset() {
 	*x = EarlierPrompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4949,7 +5010,7 @@ func (x *EarlierPrompt) String() string {
 func (*EarlierPrompt) ProtoMessage() {}
 
 func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4962,7 +5023,7 @@ func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EarlierPrompt.ProtoReflect.Descriptor instead.
 func (*EarlierPrompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *EarlierPrompt) GetNumber() uint64 {
@@ -5006,7 +5067,7 @@ type Correspondence struct {
 
 func (x *Correspondence) Reset() {
 	*x = Correspondence{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5018,7 +5079,7 @@ func (x *Correspondence) String() string {
 func (*Correspondence) ProtoMessage() {}
 
 func (x *Correspondence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5031,7 +5092,7 @@ func (x *Correspondence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
 func (*Correspondence) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Correspondence) GetMatch() uint64 {
@@ -5154,7 +5215,7 @@ type TurnStart struct {
 
 func (x *TurnStart) Reset() {
 	*x = TurnStart{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5166,7 +5227,7 @@ func (x *TurnStart) String() string {
 func (*TurnStart) ProtoMessage() {}
 
 func (x *TurnStart) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5179,7 +5240,7 @@ func (x *TurnStart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
 func (*TurnStart) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *TurnStart) GetChanges() uint64 {
@@ -5236,7 +5297,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5248,7 +5309,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5261,7 +5322,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -5298,7 +5359,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5310,7 +5371,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5323,7 +5384,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -5370,7 +5431,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5382,7 +5443,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5395,7 +5456,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -5505,7 +5566,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5517,7 +5578,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5530,7 +5591,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{57}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -5906,7 +5967,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5918,7 +5979,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5931,7 +5992,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{58}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -6036,7 +6097,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6048,7 +6109,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6061,7 +6122,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Transcript) GetHand() *wirepb.HandInfo {
@@ -6094,7 +6155,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6106,7 +6167,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6119,7 +6180,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -6177,7 +6238,7 @@ type Clocks struct {
 
 func (x *Clocks) Reset() {
 	*x = Clocks{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6189,7 +6250,7 @@ func (x *Clocks) String() string {
 func (*Clocks) ProtoMessage() {}
 
 func (x *Clocks) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6202,7 +6263,7 @@ func (x *Clocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clocks.ProtoReflect.Descriptor instead.
 func (*Clocks) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{61}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Clocks) GetOrders() *linkpb.MatchClocks {
@@ -6235,7 +6296,7 @@ type Transfer_Tables struct {
 
 func (x *Transfer_Tables) Reset() {
 	*x = Transfer_Tables{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6247,7 +6308,7 @@ func (x *Transfer_Tables) String() string {
 func (*Transfer_Tables) ProtoMessage() {}
 
 func (x *Transfer_Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6281,7 +6342,7 @@ type Inventories_Entry struct {
 
 func (x *Inventories_Entry) Reset() {
 	*x = Inventories_Entry{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6293,7 +6354,7 @@ func (x *Inventories_Entry) String() string {
 func (*Inventories_Entry) ProtoMessage() {}
 
 func (x *Inventories_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6347,7 +6408,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\x12\x1f\n" +
 	"\n" +
 	"executable\x18\xb4\x01 \x01(\x06R\n" +
-	"executable\"\x9a\r\n" +
+	"executable\"\xd7\r\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -6382,7 +6443,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"bystanders\x124\n" +
 	"\x06resign\x18\xb4\x01 \x01(\v2\x19.teahouse.table.v1.ResignH\x00R\x06resign\x12C\n" +
 	"\vinventories\x18\xc8\x01 \x01(\v2\x1e.teahouse.table.v1.InventoriesH\x00R\vinventories\x12:\n" +
-	"\bdisplace\x18\xc9\x01 \x01(\v2\x1b.teahouse.table.v1.DisplaceH\x00R\bdisplace\x124\n" +
+	"\bdisplace\x18\xc9\x01 \x01(\v2\x1b.teahouse.table.v1.DisplaceH\x00R\bdisplace\x12;\n" +
+	"\tdelay_end\x18\xd2\x01 \x01(\v2\x1b.teahouse.table.v1.DelayEndH\x00R\bdelayEnd\x124\n" +
 	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
 	"\x04body\"!\n" +
 	"\x05Saved\x12\x18\n" +
@@ -6584,7 +6646,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04move\x18\x03 \x01(\fR\x04move\"R\n" +
 	"\aSettled\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x123\n" +
-	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\"7\n" +
+	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\"\n" +
+	"\n" +
+	"\bDelayEnd\"7\n" +
 	"\x05Freed\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\xd3\x01\n" +
@@ -6641,7 +6705,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
 	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
 	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
-	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\xb2\x10\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\xd4\x10\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -6717,7 +6781,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tend_seats\x18\xab\x01 \x03(\rR\bendSeats\x12\x17\n" +
 	"\x06places\x18\xac\x01 \x03(\rR\x06places\x12\x1b\n" +
 	"\banswered\x18\xbe\x01 \x01(\bR\banswered\x12+\n" +
-	"\x11inventory_wait_ms\x18\xc8\x01 \x01(\x04R\x0finventoryWaitMs\"\xab\x06\n" +
+	"\x11inventory_wait_ms\x18\xc8\x01 \x01(\x04R\x0finventoryWaitMs\x12 \n" +
+	"\vend_delayed\x18\xd2\x01 \x01(\bR\n" +
+	"endDelayed\"\xab\x06\n" +
 	"\x06Roster\x127\n" +
 	"\n" +
 	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
@@ -6941,7 +7007,7 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 64)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 65)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(Clock_Late)(0),             // 1: teahouse.table.v1.Clock.Late
@@ -6979,53 +7045,54 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*Deadline)(nil),            // 33: teahouse.table.v1.Deadline
 	(*Bot)(nil),                 // 34: teahouse.table.v1.Bot
 	(*Settled)(nil),             // 35: teahouse.table.v1.Settled
-	(*Freed)(nil),               // 36: teahouse.table.v1.Freed
-	(*Check)(nil),               // 37: teahouse.table.v1.Check
-	(*Void)(nil),                // 38: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 39: teahouse.table.v1.Quarantine
-	(*Kept)(nil),                // 40: teahouse.table.v1.Kept
-	(*Applied)(nil),             // 41: teahouse.table.v1.Applied
-	(*Deal)(nil),                // 42: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 43: teahouse.table.v1.Shard
-	(*Sleeper)(nil),             // 44: teahouse.table.v1.Sleeper
-	(*Table)(nil),               // 45: teahouse.table.v1.Table
-	(*Roster)(nil),              // 46: teahouse.table.v1.Roster
-	(*Stay)(nil),                // 47: teahouse.table.v1.Stay
-	(*StayNews)(nil),            // 48: teahouse.table.v1.StayNews
-	(*Lineup)(nil),              // 49: teahouse.table.v1.Lineup
-	(*Arrive)(nil),              // 50: teahouse.table.v1.Arrive
-	(*Reported)(nil),            // 51: teahouse.table.v1.Reported
-	(*Bystanders)(nil),          // 52: teahouse.table.v1.Bystanders
-	(*EarlierPrompt)(nil),       // 53: teahouse.table.v1.EarlierPrompt
-	(*Correspondence)(nil),      // 54: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 55: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 56: teahouse.table.v1.Period
-	(*Timer)(nil),               // 57: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 58: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 59: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 60: teahouse.table.v1.Prompt
-	(*Transcript)(nil),          // 61: teahouse.table.v1.Transcript
-	(*Pending)(nil),             // 62: teahouse.table.v1.Pending
-	(*Clocks)(nil),              // 63: teahouse.table.v1.Clocks
-	(*Transfer_Tables)(nil),     // 64: teahouse.table.v1.Transfer.Tables
-	(*Inventories_Entry)(nil),   // 65: teahouse.table.v1.Inventories.Entry
-	(*linkpb.Forfeit)(nil),      // 66: teahouse.link.v1.Forfeit
-	(*linkpb.Cargo)(nil),        // 67: teahouse.link.v1.Cargo
-	(*linkpb.CreateTable)(nil),  // 68: teahouse.link.v1.CreateTable
-	(*linkpb.OpenSeats)(nil),    // 69: teahouse.link.v1.OpenSeats
-	(wirepb.AutoPlay)(0),        // 70: teahouse.v1.AutoPlay
-	(wirepb.TableAction)(0),     // 71: teahouse.v1.TableAction
-	(*wirepb.RatingChange)(nil), // 72: teahouse.v1.RatingChange
-	(*linkpb.MatchClocks)(nil),  // 73: teahouse.link.v1.MatchClocks
-	(*wirepb.ArchiveEntry)(nil), // 74: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 75: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 76: teahouse.v1.Ending
-	(*wirepb.Bystander)(nil),    // 77: teahouse.v1.Bystander
-	(*linkpb.Attendance)(nil),   // 78: teahouse.link.v1.Attendance
-	(*linkpb.Arrival)(nil),      // 79: teahouse.link.v1.Arrival
-	(*wirepb.PreviousHand)(nil), // 80: teahouse.v1.PreviousHand
-	(*wirepb.SeatResult)(nil),   // 81: teahouse.v1.SeatResult
-	(*wirepb.HandInfo)(nil),     // 82: teahouse.v1.HandInfo
+	(*DelayEnd)(nil),            // 36: teahouse.table.v1.DelayEnd
+	(*Freed)(nil),               // 37: teahouse.table.v1.Freed
+	(*Check)(nil),               // 38: teahouse.table.v1.Check
+	(*Void)(nil),                // 39: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 40: teahouse.table.v1.Quarantine
+	(*Kept)(nil),                // 41: teahouse.table.v1.Kept
+	(*Applied)(nil),             // 42: teahouse.table.v1.Applied
+	(*Deal)(nil),                // 43: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 44: teahouse.table.v1.Shard
+	(*Sleeper)(nil),             // 45: teahouse.table.v1.Sleeper
+	(*Table)(nil),               // 46: teahouse.table.v1.Table
+	(*Roster)(nil),              // 47: teahouse.table.v1.Roster
+	(*Stay)(nil),                // 48: teahouse.table.v1.Stay
+	(*StayNews)(nil),            // 49: teahouse.table.v1.StayNews
+	(*Lineup)(nil),              // 50: teahouse.table.v1.Lineup
+	(*Arrive)(nil),              // 51: teahouse.table.v1.Arrive
+	(*Reported)(nil),            // 52: teahouse.table.v1.Reported
+	(*Bystanders)(nil),          // 53: teahouse.table.v1.Bystanders
+	(*EarlierPrompt)(nil),       // 54: teahouse.table.v1.EarlierPrompt
+	(*Correspondence)(nil),      // 55: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 56: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 57: teahouse.table.v1.Period
+	(*Timer)(nil),               // 58: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 59: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 60: teahouse.table.v1.Seat
+	(*Prompt)(nil),              // 61: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 62: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 63: teahouse.table.v1.Pending
+	(*Clocks)(nil),              // 64: teahouse.table.v1.Clocks
+	(*Transfer_Tables)(nil),     // 65: teahouse.table.v1.Transfer.Tables
+	(*Inventories_Entry)(nil),   // 66: teahouse.table.v1.Inventories.Entry
+	(*linkpb.Forfeit)(nil),      // 67: teahouse.link.v1.Forfeit
+	(*linkpb.Cargo)(nil),        // 68: teahouse.link.v1.Cargo
+	(*linkpb.CreateTable)(nil),  // 69: teahouse.link.v1.CreateTable
+	(*linkpb.OpenSeats)(nil),    // 70: teahouse.link.v1.OpenSeats
+	(wirepb.AutoPlay)(0),        // 71: teahouse.v1.AutoPlay
+	(wirepb.TableAction)(0),     // 72: teahouse.v1.TableAction
+	(*wirepb.RatingChange)(nil), // 73: teahouse.v1.RatingChange
+	(*linkpb.MatchClocks)(nil),  // 74: teahouse.link.v1.MatchClocks
+	(*wirepb.ArchiveEntry)(nil), // 75: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 76: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 77: teahouse.v1.Ending
+	(*wirepb.Bystander)(nil),    // 78: teahouse.v1.Bystander
+	(*linkpb.Attendance)(nil),   // 79: teahouse.link.v1.Attendance
+	(*linkpb.Arrival)(nil),      // 80: teahouse.link.v1.Arrival
+	(*wirepb.PreviousHand)(nil), // 81: teahouse.v1.PreviousHand
+	(*wirepb.SeatResult)(nil),   // 82: teahouse.v1.SeatResult
+	(*wirepb.HandInfo)(nil),     // 83: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	20, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
@@ -7037,95 +7104,96 @@ var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	33, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
 	34, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
 	35, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	36, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	42, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	37, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	38, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	37, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	43, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	38, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	39, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
 	18, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
 	13, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
 	17, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
 	12, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
 	4,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	66, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	67, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
 	5,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
 	6,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
 	7,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
 	8,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
-	63, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
-	50, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
-	51, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
-	52, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
+	64, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
+	51, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
+	52, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
+	53, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
 	14, // 27: teahouse.table.v1.Command.resign:type_name -> teahouse.table.v1.Resign
 	15, // 28: teahouse.table.v1.Command.inventories:type_name -> teahouse.table.v1.Inventories
 	29, // 29: teahouse.table.v1.Command.displace:type_name -> teahouse.table.v1.Displace
-	19, // 30: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	64, // 31: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
-	67, // 32: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	64, // 33: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
-	45, // 34: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
-	11, // 35: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
-	31, // 36: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
-	34, // 37: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
-	65, // 38: teahouse.table.v1.Inventories.entries:type_name -> teahouse.table.v1.Inventories.Entry
-	68, // 39: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	21, // 40: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	25, // 41: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	24, // 42: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	23, // 43: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	22, // 44: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
-	69, // 45: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
-	16, // 46: teahouse.table.v1.Rounds.inventories:type_name -> teahouse.table.v1.InventoryTerms
-	1,  // 47: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
-	30, // 48: teahouse.table.v1.Displace.span:type_name -> teahouse.table.v1.CreditSpan
-	70, // 49: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	71, // 50: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
-	72, // 51: teahouse.table.v1.Settled.ratings:type_name -> teahouse.v1.RatingChange
-	45, // 52: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	45, // 53: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	41, // 54: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
-	10, // 55: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
-	73, // 56: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
-	21, // 57: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	59, // 58: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 59: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	74, // 60: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	62, // 61: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	75, // 62: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	58, // 63: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	39, // 64: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	40, // 65: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
-	56, // 66: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	76, // 67: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	54, // 68: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	46, // 69: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
-	59, // 70: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
-	59, // 71: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
-	77, // 72: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
-	48, // 73: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
-	49, // 74: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
-	78, // 75: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
-	47, // 76: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
-	79, // 77: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
-	77, // 78: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
-	55, // 79: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	13, // 80: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	73, // 81: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	80, // 82: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	57, // 83: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	57, // 84: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	60, // 85: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	53, // 86: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
-	47, // 87: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
-	81, // 88: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
-	30, // 89: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
-	82, // 90: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	59, // 91: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
-	73, // 92: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	93, // [93:93] is the sub-list for method output_type
-	93, // [93:93] is the sub-list for method input_type
-	93, // [93:93] is the sub-list for extension type_name
-	93, // [93:93] is the sub-list for extension extendee
-	0,  // [0:93] is the sub-list for field type_name
+	36, // 30: teahouse.table.v1.Command.delay_end:type_name -> teahouse.table.v1.DelayEnd
+	19, // 31: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	65, // 32: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
+	68, // 33: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	65, // 34: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
+	46, // 35: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
+	11, // 36: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
+	31, // 37: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
+	34, // 38: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
+	66, // 39: teahouse.table.v1.Inventories.entries:type_name -> teahouse.table.v1.Inventories.Entry
+	69, // 40: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	21, // 41: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	25, // 42: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	24, // 43: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	23, // 44: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	22, // 45: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
+	70, // 46: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
+	16, // 47: teahouse.table.v1.Rounds.inventories:type_name -> teahouse.table.v1.InventoryTerms
+	1,  // 48: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
+	30, // 49: teahouse.table.v1.Displace.span:type_name -> teahouse.table.v1.CreditSpan
+	71, // 50: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	72, // 51: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
+	73, // 52: teahouse.table.v1.Settled.ratings:type_name -> teahouse.v1.RatingChange
+	46, // 53: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	46, // 54: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	42, // 55: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
+	10, // 56: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
+	74, // 57: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
+	21, // 58: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	60, // 59: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 60: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	75, // 61: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	63, // 62: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	76, // 63: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	59, // 64: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	40, // 65: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	41, // 66: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
+	57, // 67: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	77, // 68: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	55, // 69: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	47, // 70: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
+	60, // 71: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
+	60, // 72: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
+	78, // 73: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
+	49, // 74: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
+	50, // 75: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
+	79, // 76: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
+	48, // 77: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	80, // 78: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	78, // 79: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	56, // 80: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	13, // 81: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	74, // 82: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	81, // 83: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	58, // 84: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	58, // 85: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	61, // 86: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	54, // 87: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	48, // 88: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	82, // 89: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
+	30, // 90: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
+	83, // 91: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	60, // 92: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	74, // 93: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	94, // [94:94] is the sub-list for method output_type
+	94, // [94:94] is the sub-list for method input_type
+	94, // [94:94] is the sub-list for extension type_name
+	94, // [94:94] is the sub-list for extension extendee
+	0,  // [0:94] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -7164,6 +7232,7 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Resign)(nil),
 		(*Command_Inventories)(nil),
 		(*Command_Displace)(nil),
+		(*Command_DelayEnd)(nil),
 	}
 	file_node_table_tablepb_table_proto_msgTypes[5].OneofWrappers = []any{
 		(*Transfer_Freeze)(nil),
@@ -7176,7 +7245,7 @@ func file_node_table_tablepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   64,
+			NumMessages:   65,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -298,7 +298,7 @@ func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlayChanged_Reason.Descriptor instead.
 func (AutoPlayChanged_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38, 0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39, 0}
 }
 
 // Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -1939,6 +1939,7 @@ type TableEvent struct {
 	//	*TableEvent_Seating
 	//	*TableEvent_SeatStatus
 	//	*TableEvent_DrawOffer
+	//	*TableEvent_EndDelayed
 	Body          isTableEvent_Body `protobuf_oneof:"body"`
 	Turn          *Turn             `protobuf:"bytes,15,opt,name=turn,proto3" json:"turn,omitempty"` // what the table now waits for; set on the last event of a step, whose body may be absent
 	unknownFields protoimpl.UnknownFields
@@ -2162,6 +2163,15 @@ func (x *TableEvent) GetDrawOffer() *DrawOffer {
 	return nil
 }
 
+func (x *TableEvent) GetEndDelayed() *EndDelayed {
+	if x != nil {
+		if x, ok := x.Body.(*TableEvent_EndDelayed); ok {
+			return x.EndDelayed
+		}
+	}
+	return nil
+}
+
 func (x *TableEvent) GetTurn() *Turn {
 	if x != nil {
 		return x.Turn
@@ -2253,6 +2263,10 @@ type TableEvent_DrawOffer struct {
 	DrawOffer *DrawOffer `protobuf:"bytes,21,opt,name=draw_offer,json=drawOffer,proto3,oneof"`
 }
 
+type TableEvent_EndDelayed struct {
+	EndDelayed *EndDelayed `protobuf:"bytes,22,opt,name=end_delayed,json=endDelayed,proto3,oneof"`
+}
+
 func (*TableEvent_Opened) isTableEvent_Body() {}
 
 func (*TableEvent_HandStarted) isTableEvent_Body() {}
@@ -2292,6 +2306,8 @@ func (*TableEvent_Seating) isTableEvent_Body() {}
 func (*TableEvent_SeatStatus) isTableEvent_Body() {}
 
 func (*TableEvent_DrawOffer) isTableEvent_Body() {}
+
+func (*TableEvent_EndDelayed) isTableEvent_Body() {}
 
 // Opened is the first event of every stream.
 type Opened struct {
@@ -3472,6 +3488,44 @@ func (x *Delayed) GetCode() Code {
 	return Code_OK
 }
 
+// EndDelayed means that play is over, but that the results have waited 2 s for the database. They are not lost: RoundEnded follows
+// once they are stored. It needs cluster level 16.
+type EndDelayed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EndDelayed) Reset() {
+	*x = EndDelayed{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EndDelayed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EndDelayed) ProtoMessage() {}
+
+func (x *EndDelayed) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EndDelayed.ProtoReflect.Descriptor instead.
+func (*EndDelayed) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
+}
+
 type HandStarted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"` // from 1
@@ -3482,7 +3536,7 @@ type HandStarted struct {
 
 func (x *HandStarted) Reset() {
 	*x = HandStarted{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3494,7 +3548,7 @@ func (x *HandStarted) String() string {
 func (*HandStarted) ProtoMessage() {}
 
 func (x *HandStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3507,7 +3561,7 @@ func (x *HandStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandStarted.ProtoReflect.Descriptor instead.
 func (*HandStarted) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *HandStarted) GetHand() uint32 {
@@ -3537,7 +3591,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3549,7 +3603,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3562,7 +3616,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Prompt) GetLimitMs() uint32 {
@@ -3604,7 +3658,7 @@ type AutoPlayChanged struct {
 
 func (x *AutoPlayChanged) Reset() {
 	*x = AutoPlayChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3616,7 +3670,7 @@ func (x *AutoPlayChanged) String() string {
 func (*AutoPlayChanged) ProtoMessage() {}
 
 func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3629,7 +3683,7 @@ func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AutoPlayChanged.ProtoReflect.Descriptor instead.
 func (*AutoPlayChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AutoPlayChanged) GetSeat() uint32 {
@@ -3667,7 +3721,7 @@ type HandEnded struct {
 
 func (x *HandEnded) Reset() {
 	*x = HandEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3679,7 +3733,7 @@ func (x *HandEnded) String() string {
 func (*HandEnded) ProtoMessage() {}
 
 func (x *HandEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3692,7 +3746,7 @@ func (x *HandEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandEnded.ProtoReflect.Descriptor instead.
 func (*HandEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *HandEnded) GetHand() uint32 {
@@ -3747,7 +3801,7 @@ type HandSettled struct {
 
 func (x *HandSettled) Reset() {
 	*x = HandSettled{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3759,7 +3813,7 @@ func (x *HandSettled) String() string {
 func (*HandSettled) ProtoMessage() {}
 
 func (x *HandSettled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3772,7 +3826,7 @@ func (x *HandSettled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandSettled.ProtoReflect.Descriptor instead.
 func (*HandSettled) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *HandSettled) GetHand() uint32 {
@@ -3808,7 +3862,7 @@ type RoundEnded struct {
 
 func (x *RoundEnded) Reset() {
 	*x = RoundEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3820,7 +3874,7 @@ func (x *RoundEnded) String() string {
 func (*RoundEnded) ProtoMessage() {}
 
 func (x *RoundEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3833,7 +3887,7 @@ func (x *RoundEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoundEnded.ProtoReflect.Descriptor instead.
 func (*RoundEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *RoundEnded) GetTotals() []int64 {
@@ -3943,7 +3997,7 @@ type SeatResult struct {
 
 func (x *SeatResult) Reset() {
 	*x = SeatResult{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3955,7 +4009,7 @@ func (x *SeatResult) String() string {
 func (*SeatResult) ProtoMessage() {}
 
 func (x *SeatResult) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3968,7 +4022,7 @@ func (x *SeatResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatResult.ProtoReflect.Descriptor instead.
 func (*SeatResult) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *SeatResult) GetResigned() bool {
@@ -4017,7 +4071,7 @@ type RatingChange struct {
 
 func (x *RatingChange) Reset() {
 	*x = RatingChange{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4029,7 +4083,7 @@ func (x *RatingChange) String() string {
 func (*RatingChange) ProtoMessage() {}
 
 func (x *RatingChange) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4042,7 +4096,7 @@ func (x *RatingChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingChange.ProtoReflect.Descriptor instead.
 func (*RatingChange) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *RatingChange) GetBefore() int64 {
@@ -4072,7 +4126,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4084,7 +4138,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4097,7 +4151,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Revealed) GetHand() uint32 {
@@ -4140,7 +4194,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4152,7 +4206,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4165,7 +4219,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Released) GetReason() string {
@@ -4193,7 +4247,7 @@ type Unseated struct {
 
 func (x *Unseated) Reset() {
 	*x = Unseated{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4205,7 +4259,7 @@ func (x *Unseated) String() string {
 func (*Unseated) ProtoMessage() {}
 
 func (x *Unseated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4218,7 +4272,7 @@ func (x *Unseated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unseated.ProtoReflect.Descriptor instead.
 func (*Unseated) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Unseated) GetTable() uint64 {
@@ -4277,13 +4331,14 @@ type TableView struct {
 	LostOnTime     []uint32      `protobuf:"varint,35,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`
 	Finished       *FinishedHand `protobuf:"bytes,36,opt,name=finished,proto3" json:"finished,omitempty"`                          // absent = the hand is being played or was voided, or the table is from below cluster level 14
 	SeatResults    []*SeatResult `protobuf:"bytes,37,rep,name=seat_results,json=seatResults,proto3" json:"seat_results,omitempty"` // as in RoundEnded
+	EndDelayed     bool          `protobuf:"varint,38,opt,name=end_delayed,json=endDelayed,proto3" json:"end_delayed,omitempty"`   // EndDelayed has been sent, and RoundEnded has not
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4295,7 +4350,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4308,7 +4363,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -4570,6 +4625,13 @@ func (x *TableView) GetSeatResults() []*SeatResult {
 	return nil
 }
 
+func (x *TableView) GetEndDelayed() bool {
+	if x != nil {
+		return x.EndDelayed
+	}
+	return false
+}
+
 // FinishedHand says that the hand of a TableView has been played to its end.
 type FinishedHand struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4581,7 +4643,7 @@ type FinishedHand struct {
 
 func (x *FinishedHand) Reset() {
 	*x = FinishedHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4593,7 +4655,7 @@ func (x *FinishedHand) String() string {
 func (*FinishedHand) ProtoMessage() {}
 
 func (x *FinishedHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4606,7 +4668,7 @@ func (x *FinishedHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishedHand.ProtoReflect.Descriptor instead.
 func (*FinishedHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{48}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *FinishedHand) GetEnded() *HandEnded {
@@ -4633,7 +4695,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4645,7 +4707,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4658,7 +4720,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{49}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -4686,7 +4748,7 @@ type PreviousHand struct {
 
 func (x *PreviousHand) Reset() {
 	*x = PreviousHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4698,7 +4760,7 @@ func (x *PreviousHand) String() string {
 func (*PreviousHand) ProtoMessage() {}
 
 func (x *PreviousHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4711,7 +4773,7 @@ func (x *PreviousHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousHand.ProtoReflect.Descriptor instead.
 func (*PreviousHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{50}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *PreviousHand) GetEnded() *HandEnded {
@@ -4855,7 +4917,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"G\n" +
 	"\bDetached\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12%\n" +
-	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\xdb\b\n" +
+	"\x04code\x18\x02 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\x97\t\n" +
 	"\n" +
 	"TableEvent\x12-\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedH\x00R\x06opened\x12=\n" +
@@ -4882,7 +4944,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\vseat_status\x18\x14 \x01(\v2\x17.teahouse.v1.SeatStatusH\x00R\n" +
 	"seatStatus\x127\n" +
 	"\n" +
-	"draw_offer\x18\x15 \x01(\v2\x16.teahouse.v1.DrawOfferH\x00R\tdrawOffer\x12%\n" +
+	"draw_offer\x18\x15 \x01(\v2\x16.teahouse.v1.DrawOfferH\x00R\tdrawOffer\x12:\n" +
+	"\vend_delayed\x18\x16 \x01(\v2\x17.teahouse.v1.EndDelayedH\x00R\n" +
+	"endDelayed\x12%\n" +
 	"\x04turn\x18\x0f \x01(\v2\x11.teahouse.v1.TurnR\x04turnB\x06\n" +
 	"\x04body\"\xf6\x03\n" +
 	"\x06Opened\x12\x12\n" +
@@ -4983,7 +5047,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"commitment\x12\x17\n" +
 	"\await_ms\x18\x03 \x01(\rR\x06waitMs\"0\n" +
 	"\aDelayed\x12%\n" +
-	"\x04code\x18\x01 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"9\n" +
+	"\x04code\x18\x01 \x01(\x0e2\x11.teahouse.v1.CodeR\x04code\"\f\n" +
+	"\n" +
+	"EndDelayed\"9\n" +
 	"\vHandStarted\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x16\n" +
 	"\x06dealer\x18\x02 \x01(\rR\x06dealer\"r\n" +
@@ -5050,7 +5116,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"8\n" +
 	"\bUnseated\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xb6\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xd7\n" +
 	"\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
@@ -5095,7 +5161,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\flost_on_time\x18# \x03(\rR\n" +
 	"lostOnTime\x125\n" +
 	"\bfinished\x18$ \x01(\v2\x19.teahouse.v1.FinishedHandR\bfinished\x12:\n" +
-	"\fseat_results\x18% \x03(\v2\x17.teahouse.v1.SeatResultR\vseatResults\"V\n" +
+	"\fseat_results\x18% \x03(\v2\x17.teahouse.v1.SeatResultR\vseatResults\x12\x1f\n" +
+	"\vend_delayed\x18& \x01(\bR\n" +
+	"endDelayed\"V\n" +
 	"\fFinishedHand\x12,\n" +
 	"\x05ended\x18\x01 \x01(\v2\x16.teahouse.v1.HandEndedR\x05ended\x12\x18\n" +
 	"\asettled\x18\x02 \x01(\bR\asettled\"Q\n" +
@@ -5131,7 +5199,7 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 51)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Out)(0),                    // 0: teahouse.v1.Out
 	(Ending)(0),                 // 1: teahouse.v1.Ending
@@ -5174,32 +5242,33 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(*Prolonged)(nil),           // 38: teahouse.v1.Prolonged
 	(*Committed)(nil),           // 39: teahouse.v1.Committed
 	(*Delayed)(nil),             // 40: teahouse.v1.Delayed
-	(*HandStarted)(nil),         // 41: teahouse.v1.HandStarted
-	(*Prompt)(nil),              // 42: teahouse.v1.Prompt
-	(*AutoPlayChanged)(nil),     // 43: teahouse.v1.AutoPlayChanged
-	(*HandEnded)(nil),           // 44: teahouse.v1.HandEnded
-	(*HandSettled)(nil),         // 45: teahouse.v1.HandSettled
-	(*RoundEnded)(nil),          // 46: teahouse.v1.RoundEnded
-	(*SeatResult)(nil),          // 47: teahouse.v1.SeatResult
-	(*RatingChange)(nil),        // 48: teahouse.v1.RatingChange
-	(*Revealed)(nil),            // 49: teahouse.v1.Revealed
-	(*Released)(nil),            // 50: teahouse.v1.Released
-	(*Unseated)(nil),            // 51: teahouse.v1.Unseated
-	(*TableView)(nil),           // 52: teahouse.v1.TableView
-	(*FinishedHand)(nil),        // 53: teahouse.v1.FinishedHand
-	(*OpenPrompt)(nil),          // 54: teahouse.v1.OpenPrompt
-	(*PreviousHand)(nil),        // 55: teahouse.v1.PreviousHand
-	(*Said)(nil),                // 56: teahouse.v1.Said
-	(*Room)(nil),                // 57: teahouse.v1.Room
-	(*Friend)(nil),              // 58: teahouse.v1.Friend
-	(*Invited)(nil),             // 59: teahouse.v1.Invited
-	(*News)(nil),                // 60: teahouse.v1.News
-	(*Screen)(nil),              // 61: teahouse.v1.Screen
-	(*Removed)(nil),             // 62: teahouse.v1.Removed
-	(*Moderated)(nil),           // 63: teahouse.v1.Moderated
-	(Code)(0),                   // 64: teahouse.v1.Code
-	(*ChatLine)(nil),            // 65: teahouse.v1.ChatLine
-	(*Person)(nil),              // 66: teahouse.v1.Person
+	(*EndDelayed)(nil),          // 41: teahouse.v1.EndDelayed
+	(*HandStarted)(nil),         // 42: teahouse.v1.HandStarted
+	(*Prompt)(nil),              // 43: teahouse.v1.Prompt
+	(*AutoPlayChanged)(nil),     // 44: teahouse.v1.AutoPlayChanged
+	(*HandEnded)(nil),           // 45: teahouse.v1.HandEnded
+	(*HandSettled)(nil),         // 46: teahouse.v1.HandSettled
+	(*RoundEnded)(nil),          // 47: teahouse.v1.RoundEnded
+	(*SeatResult)(nil),          // 48: teahouse.v1.SeatResult
+	(*RatingChange)(nil),        // 49: teahouse.v1.RatingChange
+	(*Revealed)(nil),            // 50: teahouse.v1.Revealed
+	(*Released)(nil),            // 51: teahouse.v1.Released
+	(*Unseated)(nil),            // 52: teahouse.v1.Unseated
+	(*TableView)(nil),           // 53: teahouse.v1.TableView
+	(*FinishedHand)(nil),        // 54: teahouse.v1.FinishedHand
+	(*OpenPrompt)(nil),          // 55: teahouse.v1.OpenPrompt
+	(*PreviousHand)(nil),        // 56: teahouse.v1.PreviousHand
+	(*Said)(nil),                // 57: teahouse.v1.Said
+	(*Room)(nil),                // 58: teahouse.v1.Room
+	(*Friend)(nil),              // 59: teahouse.v1.Friend
+	(*Invited)(nil),             // 60: teahouse.v1.Invited
+	(*News)(nil),                // 61: teahouse.v1.News
+	(*Screen)(nil),              // 62: teahouse.v1.Screen
+	(*Removed)(nil),             // 63: teahouse.v1.Removed
+	(*Moderated)(nil),           // 64: teahouse.v1.Moderated
+	(Code)(0),                   // 65: teahouse.v1.Code
+	(*ChatLine)(nil),            // 66: teahouse.v1.ChatLine
+	(*Person)(nil),              // 67: teahouse.v1.Person
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	20, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
@@ -5209,17 +5278,17 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	18, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
 	19, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
 	16, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	56, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	57, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
 	14, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	57, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	58, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	59, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	60, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	58, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	59, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	60, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	61, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
 	15, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
 	12, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	61, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	62, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	63, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	62, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	63, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	64, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
 	6,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
 	9,  // 19: teahouse.v1.Notice.round_result:type_name -> teahouse.v1.RoundResult
 	10, // 20: teahouse.v1.Notice.rematch_offered:type_name -> teahouse.v1.RematchOffered
@@ -5227,28 +5296,28 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	7,  // 22: teahouse.v1.Notice.match_news:type_name -> teahouse.v1.MatchNews
 	11, // 23: teahouse.v1.Notice.rematch_declined:type_name -> teahouse.v1.RematchDeclined
 	2,  // 24: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
-	64, // 25: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
-	65, // 26: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
+	65, // 25: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	66, // 26: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
 	0,  // 27: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
 	3,  // 28: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
-	66, // 29: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
+	67, // 29: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
 	26, // 30: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
-	47, // 31: teahouse.v1.RoundResult.seat_results:type_name -> teahouse.v1.SeatResult
-	66, // 32: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
+	48, // 31: teahouse.v1.RoundResult.seat_results:type_name -> teahouse.v1.SeatResult
+	67, // 32: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
 	13, // 33: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	65, // 34: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	52, // 35: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	66, // 34: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	53, // 35: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
 	23, // 36: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	64, // 37: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	64, // 38: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	65, // 37: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	65, // 38: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
 	24, // 39: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	41, // 40: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	42, // 41: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	43, // 42: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	44, // 43: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	45, // 44: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	46, // 45: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	50, // 46: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	42, // 40: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	43, // 41: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	44, // 42: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	45, // 43: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	46, // 44: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	47, // 45: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	51, // 46: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
 	39, // 47: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
 	40, // 48: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
 	27, // 49: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
@@ -5260,41 +5329,42 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	28, // 55: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
 	30, // 56: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
 	31, // 57: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
-	36, // 58: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	26, // 59: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	25, // 60: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	26, // 61: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
-	29, // 62: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
-	26, // 63: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
-	37, // 64: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	64, // 65: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	4,  // 66: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	49, // 67: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	1,  // 68: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
-	47, // 69: teahouse.v1.RoundEnded.seat_results:type_name -> teahouse.v1.SeatResult
-	48, // 70: teahouse.v1.SeatResult.rating:type_name -> teahouse.v1.RatingChange
-	24, // 71: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	54, // 72: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	39, // 73: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	49, // 74: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	40, // 75: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	36, // 76: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	1,  // 77: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
-	28, // 78: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
-	30, // 79: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
-	31, // 80: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
-	55, // 81: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
-	50, // 82: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
-	53, // 83: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
-	47, // 84: teahouse.v1.TableView.seat_results:type_name -> teahouse.v1.SeatResult
-	44, // 85: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
-	42, // 86: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	44, // 87: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
-	88, // [88:88] is the sub-list for method output_type
-	88, // [88:88] is the sub-list for method input_type
-	88, // [88:88] is the sub-list for extension type_name
-	88, // [88:88] is the sub-list for extension extendee
-	0,  // [0:88] is the sub-list for field type_name
+	41, // 58: teahouse.v1.TableEvent.end_delayed:type_name -> teahouse.v1.EndDelayed
+	36, // 59: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	26, // 60: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	25, // 61: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	26, // 62: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
+	29, // 63: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
+	26, // 64: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
+	37, // 65: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
+	65, // 66: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	4,  // 67: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	50, // 68: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	1,  // 69: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
+	48, // 70: teahouse.v1.RoundEnded.seat_results:type_name -> teahouse.v1.SeatResult
+	49, // 71: teahouse.v1.SeatResult.rating:type_name -> teahouse.v1.RatingChange
+	24, // 72: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	55, // 73: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	39, // 74: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	50, // 75: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	40, // 76: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	36, // 77: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	1,  // 78: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
+	28, // 79: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
+	30, // 80: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
+	31, // 81: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
+	56, // 82: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	51, // 83: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
+	54, // 84: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
+	48, // 85: teahouse.v1.TableView.seat_results:type_name -> teahouse.v1.SeatResult
+	45, // 86: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
+	43, // 87: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	45, // 88: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	89, // [89:89] is the sub-list for method output_type
+	89, // [89:89] is the sub-list for method input_type
+	89, // [89:89] is the sub-list for extension type_name
+	89, // [89:89] is the sub-list for extension extendee
+	0,  // [0:89] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -5362,6 +5432,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*TableEvent_Seating)(nil),
 		(*TableEvent_SeatStatus)(nil),
 		(*TableEvent_DrawOffer)(nil),
+		(*TableEvent_EndDelayed)(nil),
 	}
 	file_pkg_wire_wirepb_table_proto_msgTypes[23].OneofWrappers = []any{}
 	file_pkg_wire_wirepb_table_proto_msgTypes[26].OneofWrappers = []any{}
@@ -5371,7 +5442,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   51,
+			NumMessages:   52,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,6 +1,6 @@
 import { create, type MessageInitShape } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
-import { Ending, TableEventSchema, TableViewSchema } from "../proto/wire";
+import { Code, Ending, TableEventSchema, TableViewSchema } from "../proto/wire";
 import { placeOf } from "./standings";
 import type { TableState } from "./state";
 import { heard, shown, sitDown } from "./table";
@@ -65,5 +65,15 @@ test("the end of a team round is the same after a reload", () => {
     expect([t.title, t.ending, t.finalView]).toEqual(["Wolves", "timeout", { wolf: 1 }]);
     expect([t.unratedReason, t.lostOnTime]).toEqual(["bots", [1]]);
     expect(t.seats.map((s) => [s.team, placeOf(t, s.seat)])).toEqual([[1, 1], [2, 2], [1, 1]]);
+  }
+});
+
+test("a late end shows, by event or snapshot, until the round ends", () => {
+  const byEvent = tell(tell(sitDown(7n, 0), 1n, { case: "opened", value: opened }), 2n, { case: "endDelayed", value: {} });
+  const bySnapshot = shown(sitDown(7n, 0), create(TableViewSchema, { opened, hand: 1, endDelayed: true }), when);
+  for (const t of [byEvent, bySnapshot]) {
+    expect([t.delayed, t.endDelayed, t.ended]).toEqual([Code.SETTLEMENT_DELAYED, true, false]);
+    const ended = [tell(t, 3n, { case: "roundEnded", value: {} }), shown(t, create(TableViewSchema, { opened, roundEnded: true }), when)];
+    for (const { delayed, endDelayed } of ended) expect([delayed, endDelayed]).toEqual([undefined, undefined]);
   }
 });

@@ -58,7 +58,8 @@ export interface TableState {
   deals: DealRecord[]; // what this seat was told of the latest deals, to be checked against revealed
   revealed: Revealed[]; // of the last 16 hands, once the round is over
 
-  delayed?: Code; // the next hand is due and not dealt: SETTLEMENT_DELAYED
+  delayed?: Code; // the table waits for the database: SETTLEMENT_DELAYED, or UNAVAILABLE for inventories
+  endDelayed?: boolean; // with delayed: play is over, and the round ends once its results are stored. Otherwise the next hand is late
   waiting: boolean; // nobody runs the table at the moment; what was sent is answered later
   moving: boolean; // the table passes to another node: some milliseconds
   paused?: boolean; // the match waits for its game's script to work again, and no clock runs

@@ -10,7 +10,7 @@ import { fromBinary } from "@bufbuild/protobuf";
 import * as five from "../proto/gomoku";
 import * as mj from "../proto/mahjong";
 import {
-  AutoPlayChanged_Reason, Push_Kind, TableEventSchema, TableViewSchema,
+  AutoPlayChanged_Reason, Code, Push_Kind, TableEventSchema, TableViewSchema,
   type DrawOffer, type HandEnded, type Opened, type PreviousHand as PreviousMessage, type Prompt, type Push, type Released, type RoundEnded, type SeatInfo,
   type Seating, type SeatStatus, type TableEvent, type TableView, type Turn as TurnMessage,
 } from "../proto/wire";
@@ -28,6 +28,8 @@ export interface When {
 
 const logLines = 400;
 const keptHands = 16; // a table reveals no more seeds than that
+
+const lateEnd = { delayed: Code.SETTLEMENT_DELAYED, endDelayed: true };
 
 /** The seat of who only watches. */
 export const nowhere = -1;
@@ -219,6 +221,8 @@ export function happened(t: TableState, e: TableEvent, number: bigint, when: Whe
     }
     case "delayed":
       return logged({ ...t, delayed: b.value.code }, when, { kind: "delayed", code: b.value.code });
+    case "endDelayed":
+      return { ...t, ...lateEnd };
     case "seatChanged": {
       const { seat, here } = b.value;
       t = seated(here ? t : creditEnded(t, seat), seat, { here });
@@ -297,7 +301,7 @@ function roundEnded(t: TableState, r: RoundEnded, when: When): TableState {
   const totals = r.totals.map(Number);
   t = {
     ...t, ended: true, voided: r.voided, ...(r.reason && { reason: r.reason }), between: true, revealed: r.revealed, question: undefined, turn: undefined, delayed: undefined,
-    drawOffer: undefined, drawn: undefined, previous: undefined, ...outcome(t, r, r.view), ...(r.voided && !t.between && { unfinished: true }),
+    endDelayed: undefined, drawOffer: undefined, drawn: undefined, previous: undefined, ...outcome(t, r, r.view), ...(r.voided && !t.between && { unfinished: true }),
     seats: t.seats.map((s, i) => ({ ...s, total: totals[i] ?? s.total, score: 0 })),
   };
   return logged(t, when, { kind: "ended", totals, voided: r.voided });
@@ -412,6 +416,7 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
     drawOffer: agreed(v.drawOffer), previous: v.previous && previousOf(t, v.previous), ...(old.places && { places: old.places }), ...outcome(t, v, v.finalView),
     deals: old.deals.map((d) => (d.events ? { ...d, gap: true } : d)),
     ended: v.roundEnded, voided: v.voided, ...(v.reason && { reason: v.reason }), released: v.released, ...unseated(v.release), revealed: v.revealed, delayed: v.delayed?.code,
+    ...(v.endDelayed && lateEnd),
     seats: t.seats.map((s, i) => ({
       ...s, total: Number(v.totals[i] ?? s.total), autoPlay: v.autoPlay[i] ?? false, here: v.here[i] ?? true, ready: v.ready[i] ?? false,
       ...(v.resigned[i] && { resigned: true }),

@@ -217,6 +217,18 @@ test("a table names the other players that are reconnecting, for as long as they
   await page.context().close();
 });
 
+test.for([
+  ["gomoku-auto", "en", "Saving the result is taking longer"], ["cards-auto", "zh", "保存结果比平时慢"], ["delayed", "en", "Saving the result is taking longer"],
+] as const)("%s says in %s that the round's end is late", async ([state, language, text], { expect }) => {
+  const { page } = await open(browser, { size: "360x640", theme: "night", language });
+  await page.goto(`${base}?state=${state}`);
+  await page.locator(".game").waitFor();
+  await page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, question: undefined, between: true, delayed: 74, endDelayed: true } }))`);
+  await page.getByText(text).first().waitFor();
+  expect(await page.getByText(text).first().isVisible()).toBe(true);
+  await page.context().close();
+});
+
 test.for(["gomoku-auto", "cards-auto"])("%s offers to stop auto-play", async (state, { expect }) => {
   const { page } = await open(browser, { size: "360x640", theme: "night", language: "en" });
   await page.goto(`${base}?state=${state}`);

@@ -284,3 +284,17 @@ test("the page of a new project shares its session, cancels a join and stops aut
   await status(late, "The server is under maintenance.");
   expect(errors).toEqual([expect.stringContaining("MAINTENANCE")]); // for the author
 });
+
+test("the page of a new project says what a wait for the database delays", async () => {
+  const { page } = await open(on.browser, laptop);
+  const client = "{ on: (name, listener) => name === 'table' && (globalThis.report = listener), listRooms: async () => undefined }";
+  await page.route("**/teahouse.js", (route) => route.fulfill({ contentType: "text/javascript", body: `export const Code = {}, connect = () => (${client});` }));
+  await page.goto(projectURL);
+  await shows(page, "#again");
+  for (const [table, text] of [["{ delayed: 74 }", "Play will continue"], ["{ delayed: 74, endDelayed: true }", "Saving the result"]]) {
+    await page.evaluate(`report(${table})`);
+    await page.locator("#delayed", { hasText: text }).waitFor();
+  }
+  await page.evaluate("report({ ended: true })");
+  expect(await page.isVisible("#delayed")).toBe(false);
+});

@@ -122,6 +122,19 @@ namespace Teahouse.Tests
             Equal(0, rig.Client.Table.Turn.Reconnecting.Count);
         }
 
+        public static void LateEndShowsUntilTheRoundEnds()
+        {
+            using var rig = Seated();
+            rig.Events("{'endDelayed':{}}");
+            Equal((true, false, Code.Ok), (rig.Client.Table.IsEndDelayed, rig.Client.Table.IsOver, rig.Client.Table.Delay));
+            rig.Events("{'roundEnded':{}}");
+            Equal((false, true), (rig.Client.Table.IsEndDelayed, rig.Client.Table.IsOver));
+
+            using var returning = Seated();
+            returning.Push(9, 20, "{'opened':{'game':'quiz','json':true,'seats':[{'player':'7'},{}]},'hand':1,'endDelayed':true}", "SNAPSHOT");
+            Equal(true, returning.Client.Table.IsEndDelayed);
+        }
+
         public static void JoinWaitsForTheReleaseAndTheClientLeaves()
         {
             using var rig = Seated();

@@ -4,7 +4,7 @@
   import type { Client, ClientState } from "../../net/client";
   import { Code } from "../../proto/wire";
   import Offers from "../seats/Offers.svelte";
-  import { creditStatus, drawStatus } from "../seats/status";
+  import { creditStatus, delayStatus, drawStatus } from "../seats/status";
   import { t as seats } from "../seats/words";
   import Clock from "../table/Clock.svelte";
   import { confirms } from "../table/confirm";
@@ -44,10 +44,10 @@
 
   const status = $derived.by(() => {
     if (table.ended) return common("roundOver");
-    if (own?.resigned) return t("youResigned");
+    if (own?.resigned && !table.endDelayed) return t("youResigned");
     if (table.paused) return common("paused");
     if (table.waiting || table.moving) return common("noLeader");
-    if (table.delayed) return t("delayed");
+    if (table.delayed) return delayStatus(table);
     if (table.hand === 0) return common("sitting");
     if (table.between) return table.drawn ? seats("drawn") : t("handOver");
     if (question) return t(question.optional ? "mayMove" : "yourTurn");

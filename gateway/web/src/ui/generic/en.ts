@@ -13,7 +13,6 @@ export const en = {
   waitingFor: "Waiting for {names}",
   waiting: "Waiting for the other players",
   handOver: "End of hand",
-  delayed: "Waiting for the server. Play will continue automatically.",
   youResigned: "You resigned",
   moveAsJson: "Your move, as JSON or text",
   otherMove: "Type a move",

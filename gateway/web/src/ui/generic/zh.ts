@@ -13,7 +13,6 @@ export const zh = {
   waitingFor: "等待 {names}",
   waiting: "等待其他玩家",
   handOver: "本局结束",
-  delayed: "正在等待服务器，稍后自动继续。",
   youResigned: "你已认输",
   moveAsJson: "你的操作（JSON 或文本）",
   otherMove: "手动输入操作",

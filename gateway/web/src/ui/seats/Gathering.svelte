@@ -5,6 +5,7 @@
   import Header from "../table/Header.svelte";
   import { t as common } from "../table/words";
   import Roster from "./Roster.svelte";
+  import { delayStatus } from "./status";
   import { t } from "./words";
 
   let { client, table, mute, talk }: { client: Client; table: TableState; mute: () => void; talk: () => void } = $props();
@@ -16,6 +17,7 @@
     <section class="card">
       <h2>{table.ended ? common("roundOver") : t("playersTitle")}</h2>
       {#if table.reason}<p><bdi>{table.reason}</bdi></p>{/if}
+      {#if table.delayed}<p role="status">{delayStatus(table)}</p>{/if}
       <Roster {client} {table} />
     </section>
   </main>

@@ -39,6 +39,8 @@ export const en = {
     one: "{names} is reconnecting after a server problem and gets extra time",
     other: "{names} are reconnecting after a server problem and get extra time",
   },
+  delayed: "Waiting for the server. Play will continue automatically.",
+  endDelayed: "Saving the result is taking longer than usual. It is safe, and the round will end automatically.",
   listed: ", ",
   moveOffered: "Other players are waiting",
   changeTable: "Change table",

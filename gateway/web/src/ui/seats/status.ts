@@ -24,6 +24,12 @@ export function creditStatus(table: TableState): string {
   return names.length > 0 ? t("reconnecting", { names: names.join(t("listed")), n: names.length }) : "";
 }
 
+/** What the table's wait for the database delays; "" = it does not wait. */
+export function delayStatus(table: TableState): string {
+  if (table.endDelayed) return t("endDelayed");
+  return table.delayed ? t("delayed") : "";
+}
+
 /** The open draw offer, or its refusal if nothing has happened since; "" = neither. */
 export function drawStatus(table: TableState): string {
   const nameOf = (seat: number | undefined): string => playerName(table.seats[seat ?? -1]?.name);

@@ -30,6 +30,8 @@ export const zh = {
   youMove: "正在为你换到有玩家等待的另一桌",
   youReturned: "你离开期间，轮到你时由托管代打。现在已交还给你",
   reconnecting: "{names} 因服务器故障正在重连，时限已顺延",
+  delayed: "正在等待服务器，稍后自动继续。",
+  endDelayed: "保存结果比平时慢。结果不会丢失，保存后自动结束。",
   listed: "、",
   moveOffered: "别处有玩家在等待",
   changeTable: "换桌",

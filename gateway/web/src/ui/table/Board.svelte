@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import type { Client, ClientState } from "../../net/client";
   import Offers from "../seats/Offers.svelte";
-  import { creditStatus, drawStatus } from "../seats/status";
+  import { creditStatus, delayStatus, drawStatus } from "../seats/status";
   import { t as seats } from "../seats/words";
   import { t as common } from "../texts";
   import Ask from "./Ask.svelte";
@@ -147,6 +147,8 @@
           <Ask title={table.aborted ? seats("aborted") : result || t("roundOver")} now={clock.now} calm>
             <button class="button accent" onclick={() => (final = true)}>{t("toResult")}</button>
           </Ask>
+        {:else if table.delayed}
+          <Ask title={result || delayStatus(table)} says={result && delayStatus(table)} now={clock.now} calm />
         {:else if table.seats[own]?.resigned}
           <Ask title={t("hasResigned")} now={clock.now} calm />
         {:else if table.seats[own]?.autoPlay}

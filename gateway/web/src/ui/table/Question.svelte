@@ -2,8 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { Prompt_Kind, View_Phase } from "../../proto/mahjong";
-  import { Code } from "../../proto/wire";
-  import { creditStatus } from "../seats/status";
+  import { creditStatus, delayStatus } from "../seats/status";
   import Ask from "./Ask.svelte";
   import Call from "./Call.svelte";
   import type { Play } from "./play.svelte";
@@ -41,7 +40,7 @@
     const mine = view?.seats[table.seat];
     if (play.state.sending?.unsure) return { title: t("unknown") };
     if (table.waiting || table.moving) return { title: t("noLeader") };
-    if (table.delayed === Code.SETTLEMENT_DELAYED) return { title: t("delayed") };
+    if (table.delayed) return { title: delayStatus(table) };
     if (table.ended) return undefined;
     if (table.between || !view) {
       if (table.seats[table.seat]?.ready) return { title: t("readyDone") };
@@ -57,7 +56,7 @@
   });
 </script>
 
-{#if play.autoPlay && !table.between && !table.seats[table.seat]?.resigned}
+{#if play.autoPlay && !table.between && !table.delayed && !table.seats[table.seat]?.resigned}
   <Ask title={t("autoOn")} says={creditStatus(table) || t("autoOnSays")} {now}>
     <button class="big" data-call="back" onclick={() => play.toggleAutoPlay()}>{t("back")}</button>
   </Ask>

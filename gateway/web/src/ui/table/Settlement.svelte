@@ -3,6 +3,7 @@
   import type { Snippet } from "svelte";
   import type { TableState } from "../../model/state";
   import Avatar from "../Avatar.svelte";
+  import { delayStatus } from "../seats/status";
   import { count } from "../texts";
   import Sign from "../tiles/Sign.svelte";
   import Tile from "../tiles/Tile.svelte";
@@ -77,7 +78,7 @@
     {/each}
   </ol>
   {#snippet foot()}
-    <span class="saved" role="status" style:visibility={table.seat < 0 || saved === undefined ? "hidden" : undefined}><i class:yes={saved}></i>{t(saved ? "saved" : "saving")}</span>
+    <span class="saved" role="status" style:visibility={table.seat < 0 || saved === undefined ? "hidden" : undefined}><i class:yes={saved}></i>{table.endDelayed ? delayStatus(table) : t(saved ? "saved" : "saving")}</span>
     {@render buttons()}
   {/snippet}
 </Sheet>

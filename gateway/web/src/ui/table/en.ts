@@ -105,7 +105,6 @@ export const en = {
   sitting: "Waiting for players to join",
   othersChoose: "Waiting for other players",
   noLeader: "Switching servers…",
-  delayed: "Saving results. Play will resume automatically.",
   unknown: "Not confirmed yet. Retrying…",
 
   // questions

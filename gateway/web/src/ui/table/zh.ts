@@ -101,7 +101,6 @@ export const zh: Translation<typeof en> = {
   sitting: "等待其他玩家入座",
   othersChoose: "等待其他玩家选择",
   noLeader: "正在切换服务器…",
-  delayed: "正在结算，完成后自动继续。",
   unknown: "尚未确认，正在重试…",
 
   swapThree: "换三张：选同一花色",

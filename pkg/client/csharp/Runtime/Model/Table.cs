@@ -92,6 +92,9 @@ namespace Teahouse
         /// <summary>Why the next hand is late: <see cref="Code.Unavailable"/> or <see cref="Code.SettlementDelayed"/>, which both wait for the database. Otherwise <see cref="Code.Ok"/>.</summary>
         public Code Delay { get; private set; }
 
+        /// <summary>Play is over, but the results wait for the database. They are not lost, and <see cref="IsOver"/> follows once they are stored.</summary>
+        public bool IsEndDelayed { get; private set; }
+
         /// <summary>The time to which the match was restored, losing any later moves; null if it was not, or the player had moved again before opening it.</summary>
         public DateTimeOffset? RestoredAt { get; private set; }
 
@@ -156,7 +159,7 @@ namespace Teahouse
         {
             Open(view["opened"]);
             (Seat, Hand, Committed) = (view["seat"].AsInt32(), view["hand"].AsInt32(), view["committed"]["hand"].AsInt32());
-            Delay = view["delayed"]["code"].Code();
+            (Delay, IsEndDelayed) = (view["delayed"]["code"].Code(), view["endDelayed"].AsBool());
             (IsPaused, RestoredAt) = (view["paused"].AsBool(), view["restoredUnixMs"].Time());
             if (view["seating"] is { IsNull: false } seating) ReadSeating(seating);
             foreach (var status in view["statuses"].Items) ReadStatus(status);
@@ -221,6 +224,9 @@ namespace Teahouse
                 case "delayed":
                     Delay = body["code"].Code();
                     break;
+                case "endDelayed":
+                    IsEndDelayed = true;
+                    break;
                 case "paused":
                     IsPaused = !body["over"].AsBool();
                     (Prompt, Turn) = (Prompt?.With(Prompt.Time?.Pause(IsPaused, at)), Turn?.Pause(IsPaused, at));
@@ -284,7 +290,7 @@ namespace Teahouse
 
         private void End(JsonValue result, JsonValue view)
         {
-            (IsOver, Prompt, Turn, Previous, Delay) = (true, null, null, null, Code.Ok);
+            (IsOver, Prompt, Turn, Previous, Delay, IsEndDelayed) = (true, null, null, null, Code.Ok, false);
             (IsDrawn, IsAborted, DrawOffer) = (result["drawn"].AsBool(), result["aborted"].AsBool(), Array.Empty<int>());
             (LostOnTime, IsUnrated) = (result["lostOnTime"].Ints(), result["unrated"].AsBool());
             SeatResults = result["seatResults"].Items.Select(seat => new SeatResult(seat)).ToArray();

@@ -96,7 +96,13 @@ client.on("turn", (turn) => {
   byId("credit").hidden = !turn?.reconnecting?.some((seat) => seat !== client.table?.seat);
 });
 
-client.on("table", showButtons);
+client.on("table", (table) => {
+  byId("delayed").hidden = !table?.delayed; // the cluster waits for its database
+  byId("delayed").textContent = table?.endDelayed
+    ? "Saving the result is taking longer than usual. It is safe, and will appear here."
+    : "Waiting for the server. Play will continue automatically.";
+  showButtons();
+});
 
 function isPlaying() {
   const { table } = client;

@@ -46,6 +46,7 @@ export interface TableState {
     deals: DealRecord[];
     revealed: Revealed[];
     delayed?: Code;
+    endDelayed?: boolean;
     waiting: boolean;
     moving: boolean;
     paused?: boolean;

@@ -922,6 +922,12 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
         value: DrawOffer;
         case: "drawOffer";
     } | {
+        /**
+         * @generated from field: teahouse.v1.EndDelayed end_delayed = 22;
+         */
+        value: EndDelayed;
+        case: "endDelayed";
+    } | {
         case: undefined;
         value?: undefined;
     };
@@ -1514,6 +1520,18 @@ export type Delayed = Message<"teahouse.v1.Delayed"> & {
  * Use `create(DelayedSchema)` to create a new message.
  */
 export declare const DelayedSchema: GenMessage<Delayed>;
+/**
+ * EndDelayed means that play is over, but that the results have waited 2 s for the database. They are not lost: RoundEnded follows
+ * once they are stored. It needs cluster level 16.
+ *
+ * @generated from message teahouse.v1.EndDelayed
+ */
+export type EndDelayed = Message<"teahouse.v1.EndDelayed"> & {};
+/**
+ * Describes the message teahouse.v1.EndDelayed.
+ * Use `create(EndDelayedSchema)` to create a new message.
+ */
+export declare const EndDelayedSchema: GenMessage<EndDelayed>;
 /**
  * @generated from message teahouse.v1.HandStarted
  */
@@ -2125,6 +2143,12 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      * @generated from field: repeated teahouse.v1.SeatResult seat_results = 37;
      */
     seatResults: SeatResult[];
+    /**
+     * EndDelayed has been sent, and RoundEnded has not
+     *
+     * @generated from field: bool end_delayed = 38;
+     */
+    endDelayed: boolean;
 };
 /**
  * Describes the message teahouse.v1.TableView.

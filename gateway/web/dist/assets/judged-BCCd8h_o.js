@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-me8fiEZ2.js";
