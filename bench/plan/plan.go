@@ -150,6 +150,7 @@ func (p Plan) Rows() [][3]string {
 		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " cores in use on each"},
 		{"memory per gateway", n(p.GateMB) + " MB", "TLS clients, including those of one failed gateway"},
 		{"database", fmt.Sprintf("%s cores, %s MB or more", n(p.DataCores), n(p.DataMB)), fmt.Sprintf("%s hands and %s queries per second", n(p.HandsPerS), n(p.QueriesS))},
+		p.databaseSizeRow(),
 		{"hand archives", n(p.ArchiveGB) + " GB per day", "at this load all day"},
 		{"total gateway network", n(p.ClientMbit) + " Mbit/s", "in and out, to clients and nodes"},
 		{"network between nodes", n(p.RaftMbit) + " Mbit/s", "in the shards' Raft logs"},
