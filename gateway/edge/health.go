@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"teahouse/gateway/certs"
 	"teahouse/gateway/front"
@@ -15,7 +16,12 @@ import (
 )
 
 func (e *Edge) newMonitor() *health.Monitor {
-	return health.NewMonitor(health.Config{Transport: e.cfg.Transport, Observe: e.observe, Certificates: e.certificates, Files: e.cfg.TLS.AuthorityFiles})
+	var losses lossWatch
+	observe := func(c *health.Conditions) {
+		e.observe(c)
+		losses.observe(c, e.access.Stats().LogLinesLost, time.Now())
+	}
+	return health.NewMonitor(health.Config{Transport: e.cfg.Transport, Observe: observe, Certificates: e.certificates, Files: e.cfg.TLS.AuthorityFiles})
 }
 
 // observe implements health.Config.Observe.
@@ -38,6 +44,22 @@ func (e *Edge) observe(c *health.Conditions) {
 	observeDoor(c, e.door.Availability(), e.door.Stats())
 	if e.cfg.TLS != nil {
 		observeTLS(c, e.cfg.TLS.Status())
+	}
+}
+
+// lossWatch notices that the access log keeps losing lines.
+type lossWatch struct {
+	lost uint64
+	grew time.Time
+}
+
+func (w *lossWatch) observe(c *health.Conditions, lost uint64, now time.Time) {
+	const recent = 50 * time.Second // less than JobFailing must last, so one loss is no problem
+	if lost > w.lost {
+		w.lost, w.grew = lost, now
+	}
+	if now.Sub(w.grew) < recent {
+		c.Add(health.JobFailing, "access log", `its background job "access log" keeps losing lines`)
 	}
 }
 

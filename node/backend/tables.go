@@ -183,7 +183,7 @@ func seatOf(info *wirepb.SeatInfo, total int64) webhook.Seat {
 // expireResults trims the webhook outbox until ctx ends. It is for clusters without a webhook sender, which would otherwise do that.
 func (s *Service) expireResults(ctx context.Context) {
 	duty.Poll{
-		Every: expireEvery, Leads: s.node.Leads,
+		Job: duty.WebhookExpiry, Every: expireEvery, Leads: s.node.Leads,
 		Step:   func(ctx context.Context) error { return webhook.Expire(ctx, s.node.Store, s.cfg.WebhookBacklog) },
 		Failed: func(err error) { s.node.Logger.Warn("cannot trim the webhook outbox", "error", err) },
 	}.Run(ctx)

@@ -23,7 +23,7 @@ func (s *Server) Run(ctx context.Context) error {
 		return leading
 	}
 	return duty.Poll{
-		Every: sweepEvery, Leads: leads, Step: s.Sweep,
+		Job: duty.ObjectExpiry, Every: sweepEvery, Leads: leads, Step: s.Sweep,
 		Failed: func(err error) {
 			s.cfg.Logger.Warn("cannot reclaim the space of deleted objects; retrying", "error", err)
 		},

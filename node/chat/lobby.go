@@ -12,6 +12,7 @@ import (
 	"golang.org/x/time/rate"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/topic"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -192,6 +193,7 @@ func (l *lobby) lost(err error) {
 func (l *lobby) watch(ctx context.Context) {
 	for {
 		muted, err := l.mutes(ctx)
+		duty.Mutes.End(ctx, err)
 		pause := mutesEvery
 		switch {
 		case ctx.Err() != nil:

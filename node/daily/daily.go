@@ -24,6 +24,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/node/internal/duty"
 	"teahouse/node/table"
 	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
@@ -107,6 +108,7 @@ func (s *Service) Run(ctx context.Context) error {
 		asking, done := context.WithTimeout(ctx, time.Minute)
 		_, err := s.deal(asking, day+1)
 		done()
+		duty.DailyHand.End(ctx, err)
 		if err != nil && ctx.Err() == nil && s.cfg.Logger != nil {
 			s.cfg.Logger.Warn("cannot prepare tomorrow's daily hand", "err", err)
 		}

@@ -19,7 +19,7 @@ import (
 func (n *node) saveCarryover(ctx context.Context) error {
 	saver := carryoverSaver{write: n.store.SaveCarryover}
 	return duty.Poll{
-		Every: storeEvery, Leads: n.member.ServesCoordinator,
+		Job: duty.Carryover, Every: storeEvery, Leads: n.member.ServesCoordinator,
 		Idle: func() { saver.saved = gormstore.Carryover{} }, // another leader may overwrite the saved record
 		Step: func(ctx context.Context) error {
 			return saver.save(ctx, carryoverOf(n.coord.View()), n.watermark.Behind())

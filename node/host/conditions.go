@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/health"
 	"teahouse/pkg/latency"
 	"teahouse/pkg/link/linkpb"
@@ -32,6 +33,7 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	disk.observe(c, s.Raft.Synced)
 	observeStatus(c, s)
 	c.AddDatabasePath(n.dbPath.State())
+	observeJobs(c, &n.jobs)
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
 	down := n.gamesDown()
 	c.When(len(down) > 0, health.GameUnavailable, "cannot start a worker of %s", strings.Join(down, ", "))
@@ -76,6 +78,20 @@ func observeStatus(c *health.Conditions, s Status) {
 		if g.Degraded {
 			c.Add(health.GroupDegraded, fmt.Sprint(g.Group), "group %d lacks a replica that is in sync", g.Group)
 		}
+	}
+}
+
+// observeJobs adds the background jobs in trouble, unless a condition in c explains them.
+func observeJobs(c *health.Conditions, jobs *duty.Ledger) {
+	if c.Has(health.DatabaseDegraded) {
+		jobs.Excuse()
+	}
+	for _, t := range jobs.Troubles() {
+		if t.Job == duty.Leaderboards && c.Has(health.RedisDegraded) {
+			continue
+		}
+		c.Add(health.JobFailing, t.Job.Name, "its background job %q %s", t.Job.Name, t.What)
+		(*c)[len(*c)-1].AgeMs = uint64(time.Since(t.Since).Milliseconds())
 	}
 }
 

@@ -69,7 +69,7 @@ func (n *node) openWatermark(ctx context.Context) (err error) {
 func (n *node) endInterrupted(ctx context.Context) error {
 	ended := false
 	return duty.Poll{
-		Every: storeEvery,
+		Job: duty.Interrupted, Every: storeEvery,
 		Leads: func() bool { return !ended && n.member.ServesCoordinator() },
 		Step: func(ctx context.Context) error {
 			err := n.store.EndInterrupted(ctx, n.birth.Cluster)

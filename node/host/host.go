@@ -25,6 +25,7 @@ import (
 	"teahouse/node/internal/catalog"
 	"teahouse/node/internal/dbpath"
 	"teahouse/node/internal/diskspace"
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/inventory"
 	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
@@ -142,6 +143,7 @@ type node struct {
 	settlements, scriptCalls workwatch.Watch
 
 	monitor   *health.Monitor
+	jobs      duty.Ledger
 	carryover []*coordpb.Command // commands that a restored cluster applies at its bootstrap; set by loadCarryover
 }
 

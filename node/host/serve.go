@@ -31,7 +31,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 			tasks.Services = append(tasks.Services, s.Run)
 		}
 	}
-	return n.member.Serve(ctx, reg, self, tasks)
+	return n.member.Serve(n.jobs.Attach(ctx), reg, self, tasks)
 }
 
 // voidLost voids a table whose shard is lost.

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/retry"
@@ -54,7 +55,7 @@ func (s *Store) runRepairs(ctx context.Context) error {
 		case <-timer.C:
 		}
 		began := time.Now()
-		if err := s.repair(ctx); err != nil && ctx.Err() == nil {
+		if err := duty.ObjectRepair.Do(ctx, s.repair); err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Debug("object repair failed", "error", err)
 		}
 		pause = max(min(2*pause, s.cfg.Every), share*time.Since(began))
@@ -230,7 +231,7 @@ func (r *slow) Read(p []byte) (int, error) {
 
 func (s *Store) runScrubs(ctx context.Context) error {
 	for pause := min(time.Hour, s.cfg.ScrubEvery); retry.Sleep(ctx, pause); pause = s.cfg.ScrubEvery { // the first is early, so that a node that restarts daily scrubs too
-		if err := s.scrub(ctx); err != nil && ctx.Err() == nil {
+		if err := duty.ObjectScrub.Do(ctx, s.scrub); err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Warn("cannot scrub objects", "error", err)
 		}
 	}

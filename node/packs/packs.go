@@ -175,7 +175,10 @@ func (k *Keeper) Run(ctx context.Context) error {
 		}
 		pause = 0
 		began := time.Now()
-		switch more, err := k.move(ctx, term); {
+		duty.Packing.Begin(ctx)
+		more, err := k.move(ctx, term)
+		duty.Packing.End(ctx, err)
+		switch {
 		case ctx.Err() != nil || errors.Is(err, game.ErrReplaced):
 		case err != nil:
 			k.note(func(s *Stats) { s.Failed++ })
@@ -184,7 +187,8 @@ func (k *Keeper) Run(ctx context.Context) error {
 			pause = max(rest*time.Since(began), 1)
 		case !began.Before(compareAt):
 			compareAt = time.Now().Add(sweepEvery)
-			if err := k.compare(ctx, term); err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
+			err := duty.Reconciliation.Do(ctx, func(ctx context.Context) error { return k.compare(ctx, term) })
+			if err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
 				compareAt = time.Now().Add(sweepAgain)
 				k.cfg.Logger.Warn("cannot reconcile the object store with the database; will retry", "after", sweepAgain, "error", err)
 			}
@@ -198,6 +202,8 @@ func (k *Keeper) Run(ctx context.Context) error {
 		},
 		Idle: func() {
 			ledIn, pause = 0, 0
+			duty.Packing.Forget(ctx)
+			duty.Reconciliation.Forget(ctx)
 			k.note(func(s *Stats) { s.Waiting, s.Oldest = 0, time.Time{} })
 		},
 		Failed: func(err error) {
@@ -222,6 +228,7 @@ func (k *Keeper) move(ctx context.Context, term uint64) (more bool, err error) {
 		}
 	})
 	ids := k.due(waiting)
+	duty.Packing.Backlog(ctx, len(ids) > 0)
 	if len(ids) == 0 {
 		return false, nil
 	}

@@ -51,7 +51,7 @@ func (k *Keeper) Rebuild() { k.again.Store(true) }
 // Run updates the boards while this node leads, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) error {
 	return duty.Poll{
-		Every: lookEvery, Step: k.look,
+		Job: duty.Leaderboards, Every: lookEvery, Step: k.look,
 		Failed:    func(err error) { k.log.Warn("cannot update the leaderboards; retrying", "error", err) },
 		Recovered: func(int) { k.log.Info("leaderboard updates have resumed") },
 	}.Run(ctx)

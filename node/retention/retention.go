@@ -197,7 +197,9 @@ func (k *Keeper) Run(ctx context.Context) error {
 	}
 	step := func(ctx context.Context) error {
 		if ledIn != term {
-			if err := k.cfg.Store.Reign(ctx, term); err != nil {
+			err := k.cfg.Store.Reign(ctx, term)
+			duty.Retention.End(ctx, err)
+			if err != nil {
 				k.cfg.Logger.Debug("expired data is not deleted yet", "error", err)
 				return err
 			}
@@ -206,7 +208,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 		if time.Now().Before(due) {
 			return nil
 		}
-		err := k.pass(ctx, term)
+		err := duty.Retention.Do(ctx, func(ctx context.Context) error { return k.pass(ctx, term) })
 		due = time.Now().Add(passEvery)
 		if err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
 			due = time.Now().Add(again)
@@ -214,7 +216,11 @@ func (k *Keeper) Run(ctx context.Context) error {
 		}
 		return err
 	}
-	return duty.Poll{Every: lookEvery, Leads: leads, Step: step, Idle: func() { ledIn = 0 }}.Run(ctx)
+	idle := func() {
+		ledIn = 0
+		duty.Retention.Forget(ctx)
+	}
+	return duty.Poll{Every: lookEvery, Leads: leads, Step: step, Idle: idle}.Run(ctx)
 }
 
 // pass deletes all data that has expired.

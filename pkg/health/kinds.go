@@ -37,6 +37,7 @@ const (
 	GroupDegraded             = "GroupDegraded"
 	HandUnsettled             = "HandUnsettled"
 	IdentityProviderDown      = "IdentityProviderDown"
+	JobFailing                = "JobFailing"
 	LinkUnsteady              = "LinkUnsteady"
 	MatchClocksPaused         = "MatchClocksPaused"
 	MatchesNotRestored        = "MatchesNotRestored"
@@ -147,6 +148,7 @@ var kinds = []kind{
 	{name: GroupDegraded, severity: ticket, after: time.Minute, source: symptom},
 	{name: RevocationsUnsaved, severity: ticket, after: 5 * time.Minute, causes: byDatabase},
 	{name: WebhooksDelayed, severity: ticket, causes: byDatabase},
+	{name: JobFailing, severity: ticket, after: time.Minute, causes: byDatabase},
 	{name: MatchClocksPaused, severity: ticket, after: time.Hour},
 	{name: ObjectsThin, severity: ticket, after: time.Hour},
 }

@@ -137,7 +137,7 @@ func (s *Service) revoke(ctx context.Context, player game.PlayerID, ban token.Ba
 // Run lifts expired bans while this node leads the coordinator, until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
 	return duty.Poll{
-		Every: expireEvery, Leads: s.cfg.Leads,
+		Job: duty.BanExpiry, Every: expireEvery, Leads: s.cfg.Leads,
 		Step:   func(ctx context.Context) error { return s.liftExpired(ctx, time.Now()) },
 		Failed: func(err error) { s.cfg.Logger.Warn("cannot lift expired bans; retrying", "error", err) },
 	}.Run(ctx)

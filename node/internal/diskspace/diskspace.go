@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/phase"
 )
 
@@ -37,14 +38,14 @@ func (s *Monitor) Run(ctx context.Context) error {
 		case <-ctx.Done():
 			return nil
 		case <-phase.Next(time.Second):
-			s.measure()
+			duty.DiskCheck.End(ctx, s.measure())
 		}
 	}
 }
 
 // measure measures the free space. If that fails, no table is refused: if the disk is broken, the log store
 // ends the process anyway.
-func (s *Monitor) measure() {
+func (s *Monitor) measure() error {
 	free, err := s.free()
 	if err != nil {
 		if !s.failing {
@@ -52,19 +53,20 @@ func (s *Monitor) measure() {
 		}
 		s.failing = true
 		s.low.Store(false)
-		return
+		return err
 	}
 	s.failing = false
 	s.last.Store(free)
 	low := free < s.min
 	if s.low.Swap(low) == low {
-		return
+		return nil
 	}
 	if low {
 		s.log.Warn("the disk is nearly full: this node's shards accept no new tables", "free", free, "min", s.min)
 	} else {
 		s.log.Info("the disk has enough free space again", "free", free)
 	}
+	return nil
 }
 
 // Refuse returns the reason to refuse new tables, "" = none.

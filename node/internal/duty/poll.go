@@ -3,6 +3,8 @@
 // Work that reads or writes replicated state runs on the group's loop (node/leader), never blocks, and makes its calls through a Sender.
 // Work that may block, such as a database's upkeep, has a goroutine of its own and is a Poll.
 //
+// A Ledger collects the outcomes of each Job for admin health.
+//
 // The package knows no command and no state.
 package duty
 
@@ -15,6 +17,8 @@ import (
 
 // Poll is periodic work. Only Every and Step are required.
 type Poll struct {
+	// Job gets each step's outcome.
+	Job Job
 	// Every is the period. Steps are aligned to its multiples, so that unrelated work shares wake-ups.
 	Every time.Duration
 	// Pause replaces the wait for the next period if it returns more than 0. failures counts the latest steps that have failed in a row.
@@ -49,6 +53,7 @@ func (p Poll) Run(ctx context.Context) error {
 			continue
 		}
 		failures = 0
+		p.Job.Forget(ctx)
 		if p.Idle != nil {
 			p.Idle()
 		}
@@ -66,7 +71,7 @@ func (p Poll) pause(failures int) time.Duration {
 
 // step takes one step, and returns the new number of failures in a row.
 func (p Poll) step(ctx context.Context, failures int) int {
-	err := p.Step(ctx)
+	err := p.Job.Do(ctx, p.Step)
 	switch {
 	case ctx.Err() != nil: // an error during shutdown is not reported
 	case err != nil && failures == 0 && p.Failed != nil:

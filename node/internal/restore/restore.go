@@ -91,7 +91,7 @@ func New(cfg Config) *Restorer { return &Restorer{cfg: cfg} }
 // Run works until ctx ends, and returns nil.
 func (r *Restorer) Run(ctx context.Context) error {
 	return duty.Poll{
-		Every: lookEvery, Leads: r.cfg.Leads, Idle: r.forget,
+		Job: duty.MatchRestore, Every: lookEvery, Leads: r.cfg.Leads, Idle: r.forget,
 		Step:  func(ctx context.Context) error { return r.report(r.pass(ctx)) },
 		Pause: retry.Backoff{Min: time.Second, Max: time.Second}.After,
 		Failed: func(err error) {

@@ -34,7 +34,7 @@ func (b *Book) note(guest game.PlayerID, name string) {
 // Run saves visits until ctx ends, and returns nil.
 func (b *Book) Run(ctx context.Context) error {
 	duty.Poll{
-		Every: saveEvery,
+		Job: duty.Visits, Every: saveEvery,
 		Step: func(ctx context.Context) error {
 			if err := b.savePending(ctx); err != nil {
 				return err

@@ -15,6 +15,7 @@
 package watermark
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -26,6 +27,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/durable"
 )
 
@@ -71,7 +73,7 @@ type record struct {
 type Watermark struct {
 	cfg     Config
 	last    record
-	unsaved bool // the last attempt to write the file has failed
+	unsaved error // why the file lacks last; nil = it does not
 	behind  atomic.Pointer[string]
 }
 
@@ -129,6 +131,7 @@ func (w *Watermark) Run(ctx context.Context) error {
 // check updates the result of Behind. It ignores a database error, which the store itself reports.
 func (w *Watermark) check(ctx context.Context) {
 	problem, err := w.inspect(ctx)
+	duty.DatabaseStamp.End(ctx, cmp.Or(err, w.unsaved))
 	if err != nil || problem == w.Behind() {
 		return
 	}
@@ -166,7 +169,7 @@ func (w *Watermark) stamp(ctx context.Context) (problem string, err error) {
 		return "", err
 	case held < w.last.StampMs:
 		return w.describe(held), nil
-	case held > w.last.StampMs || w.unsaved:
+	case held > w.last.StampMs || w.unsaved != nil:
 		w.last = record{Disk: w.cfg.Disk, StampMs: held, Database: w.cfg.Store.Location(), Shared: w.cfg.Store.Shared()}
 		w.save()
 	}
@@ -176,10 +179,10 @@ func (w *Watermark) stamp(ctx context.Context) (problem string, err error) {
 func (w *Watermark) save() {
 	text, _ := json.Marshal(w.last) // cannot fail: it holds only plain values
 	err := durable.Replace(w.file(), text, 0o600)
-	if err != nil && !w.unsaved {
+	if err != nil && w.unsaved == nil {
 		w.cfg.Logger.Warn("cannot record the database's stamp; will retry", "error", err)
 	}
-	w.unsaved = err != nil
+	w.unsaved = err
 }
 
 func (w *Watermark) describe(held int64) string {

@@ -76,7 +76,7 @@ func parseSecrets(text string) (keys [][]byte, err error) {
 // Run reloads the file until ctx ends. An unusable file changes nothing.
 func (s *Secrets) Run(ctx context.Context) {
 	duty.Poll{
-		Every: reloadEvery, Step: func(context.Context) error { return s.load() },
+		Job: duty.SecretReload, Every: reloadEvery, Step: func(context.Context) error { return s.load() },
 		Failed: func(err error) {
 			s.log.Error("cannot reload the backend secret; keeping the current one", "error", err)
 		},

@@ -62,7 +62,7 @@ func (s *Sender) Run(ctx context.Context) {
 	defer tidying.Wait()
 	tidying.Go(func() {
 		duty.Poll{
-			Every: tidyEvery, Leads: s.cfg.Leads, Step: s.tidy, Idle: func() { s.backlog.Store(nil) },
+			Job: duty.WebhookExpiry, Every: tidyEvery, Leads: s.cfg.Leads, Step: s.tidy, Idle: func() { s.backlog.Store(nil) },
 			Failed: func(err error) { s.cfg.Logger.Warn("cannot trim the webhook outbox", "error", err) },
 		}.Run(ctx)
 	})

@@ -2,6 +2,7 @@
 package wordlist
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
@@ -10,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/node/internal/duty"
 	"teahouse/pkg/chat"
 	"teahouse/pkg/retry"
 )
@@ -56,16 +58,23 @@ func (l *List) read() error {
 
 // Run reads the file again whenever it changes, until ctx ends. An invalid file changes nothing.
 func (l *List) Run(ctx context.Context) error {
+	var invalid error // of the file as it was last read
 	for l.path != "" && retry.Sleep(ctx, 2*time.Second) {
-		info, err := os.Stat(l.path)
-		if err != nil || os.SameFile(info, l.seen) && info.Size() == l.seen.Size() && info.ModTime().Equal(l.seen.ModTime()) {
-			continue // unchanged, or missing because it is being replaced
+		info, err := os.Stat(l.path) // the file may be missing while it is replaced
+		unchanged := err == nil && os.SameFile(info, l.seen) && info.Size() == l.seen.Size() && info.ModTime().Equal(l.seen.ModTime())
+		if err == nil && !unchanged {
+			invalid = l.reload()
 		}
-		if err := l.read(); err != nil {
-			l.log.Error("word list reload failed; keeping the current list", "error", err)
-			continue
-		}
-		l.log.Info("word list reloaded", "file", l.path)
+		duty.WordList.End(ctx, cmp.Or(err, invalid))
 	}
+	return nil
+}
+
+func (l *List) reload() error {
+	if err := l.read(); err != nil {
+		l.log.Error("word list reload failed; keeping the current list", "error", err)
+		return err
+	}
+	l.log.Info("word list reloaded", "file", l.path)
 	return nil
 }
