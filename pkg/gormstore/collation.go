@@ -103,6 +103,5 @@ func (s *Store) collate(ctx context.Context, table string, collations map[string
 		return fmt.Errorf("cannot read its definition: %s", definition)
 	}
 	clauses = slices.Insert(clauses, 0, "DEFAULT CHARACTER SET utf8mb4 COLLATE "+textCollation)
-	_, err := s.sql.ExecContext(ctx, "ALTER TABLE "+quoted(table)+" "+strings.Join(clauses, ", "))
-	return err
+	return s.execDDL(ctx, "ALTER TABLE "+quoted(table)+" "+strings.Join(clauses, ", "))
 }

@@ -31,13 +31,15 @@ func Copy(ctx context.Context, sourceDSN, targetDSN string, progress io.Writer) 
 	if !strings.HasPrefix(targetDSN, "mysql:") {
 		return errors.New("gormstore: copy: the target must be a MySQL or MariaDB database")
 	}
-	target, err := Open(ctx, Config{DSN: targetDSN})
+	shown := &copyProgress{out: progress}
+	warnings := slog.New(slog.NewTextHandler(shown, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	target, err := Open(ctx, Config{DSN: targetDSN, Logger: warnings})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, target.Close()) }()
 
-	c := &copier{source: source, target: target, attempt: rand.Text(), progress: &copyProgress{out: progress}}
+	c := &copier{source: source, target: target, attempt: rand.Text(), progress: shown}
 	c.progress.say("checking both databases")
 	err = target.dialect.locked(ctx, target.sql, c.run) // nodes that start meanwhile, and other copies, wait for the migration lock
 	if forbidden(err) {
@@ -207,7 +209,10 @@ func (c *copier) prepareTarget(ctx context.Context, repeated bool) error {
 	}
 	provider, version, err := c.target.migrator(ctx)
 	if err == nil && version == 0 {
-		_, err = provider.UpByOne(ctx)
+		err = c.target.untilUnblocked(ctx, func() error {
+			_, err := provider.UpByOne(ctx)
+			return err
+		})
 	}
 	if err != nil {
 		return err
@@ -216,10 +221,12 @@ func (c *copier) prepareTarget(ctx context.Context, repeated bool) error {
 		return err
 	}
 	c.progress.say("preparing the target's schema")
-	if _, err := provider.Up(ctx); err != nil {
-		return err
-	}
-	return c.target.finishMigration(ctx)
+	return c.target.untilUnblocked(ctx, func() error {
+		if _, err := provider.Up(ctx); err != nil {
+			return err
+		}
+		return c.target.finishMigration(ctx)
+	})
 }
 
 func (c *copier) copyTables(ctx context.Context) error {
@@ -231,7 +238,7 @@ func (c *copier) copyTables(ctx context.Context) error {
 	for _, t := range all {
 		if t.name == "births" {
 			births = t
-		} else if err := t.replace(ctx, c.target.sql); err != nil {
+		} else if err := t.replace(ctx, c.target); err != nil {
 			return fmt.Errorf("table %s: %w", t.name, err)
 		}
 	}

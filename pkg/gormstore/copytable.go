@@ -11,6 +11,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
@@ -69,11 +70,12 @@ func describeTable(ctx context.Context, source, target *sql.DB, name string, pro
 }
 
 // replace makes the target's table equal to the source's.
-func (t *tableCopy) replace(ctx context.Context, target *sql.DB) error {
+func (t *tableCopy) replace(ctx context.Context, store *Store) error {
+	target := store.sql
 	// A killed attempt may still have a transaction open, whose rows are invisible here. They are rolled back, or fail the verification.
 	leftovers, err := hasRows(ctx, target, t.name)
 	if err == nil && leftovers {
-		_, err = target.ExecContext(ctx, "TRUNCATE TABLE "+quoted(t.name))
+		err = store.execDDL(ctx, "TRUNCATE TABLE "+quoted(t.name))
 	}
 	if err != nil {
 		return err
@@ -84,7 +86,7 @@ func (t *tableCopy) replace(ctx context.Context, target *sql.DB) error {
 	// The IDs of deleted rows must not be given out again.
 	last, err := column(ctx, t.source, "SELECT seq + 1 FROM sqlite_sequence WHERE name = ? AND typeof(seq) = 'integer'", t.name)
 	if err == nil && len(last) > 0 {
-		_, err = target.ExecContext(ctx, "ALTER TABLE "+quoted(t.name)+" AUTO_INCREMENT = "+last[0])
+		err = store.execDDL(ctx, "ALTER TABLE "+quoted(t.name)+" AUTO_INCREMENT = "+last[0])
 	}
 	return err
 }
@@ -287,6 +289,7 @@ func column(ctx context.Context, db *sql.DB, query string, args ...any) (values 
 
 // copyProgress writes a line for each table, and one every few seconds within a large one.
 type copyProgress struct {
+	mu    sync.Mutex // guards out, to which the target's probes also log
 	out   io.Writer
 	total int64 // number of rows in all tables to copy
 	steps int64 // two for each row: copying and verifying
@@ -295,8 +298,14 @@ type copyProgress struct {
 
 // say ignores errors: a closed terminal must not stop the copy.
 func (p *copyProgress) say(format string, args ...any) {
-	fmt.Fprintf(p.out, format+"\n", args...)
+	fmt.Fprintf(p, format+"\n", args...)
 	p.said = time.Now()
+}
+
+func (p *copyProgress) Write(line []byte) (int, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.out.Write(line)
 }
 
 func (p *copyProgress) percent() int64 { return 50 * p.steps / max(1, p.total) }

@@ -24,6 +24,8 @@ const (
 	problemReadOnly    = "read-only"
 	problemDenied      = "denied"
 	problemRejected    = "rejected"
+	problemBlocked     = "blocked"
+	problemDiverged    = "diverged"
 )
 
 // serverSaid reports whether err is a MySQL error with one of these numbers.
@@ -47,7 +49,7 @@ func transient(err error) bool {
 			1040, 1041, 1135, 1203, 1226, // out of connections, memory, threads or the account's quota
 			1047, 1053, 1317, 1927, 3032, 4031, // not ready, shutting down, killed, offline
 			1158, 1159, 1160, 1161, // network errors on the server's side
-			1205, mysqlDeadlock, 1969, 3024, 3100, 3101, // lock waits, statement timeouts, group replication
+			mysqlLockTimeout, mysqlDeadlock, 1969, 3024, 3100, 3101, // lock waits, statement timeouts, group replication
 			2002, 2003, 2006, 2013, 9001) // a proxy has no server
 	}
 	_, network := errors.AsType[net.Error](err)
@@ -80,7 +82,10 @@ type health struct {
 	problem   atomic.Value // holds a string: the current Stats.Problem
 	migrating atomic.Int32 // number of running migrations; probes pause, because those may hold all connections
 	rejected  atomic.Pointer[rejection]
-	committed atomic.Pointer[time.Time] // when the last transaction that has committed began
+	committed atomic.Pointer[time.Time] // when the last write that has committed began
+
+	// A lock on one table may stop one kind of write while the others succeed.
+	beacons, settlements, writes streak
 
 	stop    context.CancelFunc // stops the goroutines of watch; nil = watch was not called
 	probing sync.WaitGroup
@@ -91,8 +96,9 @@ type rejection struct {
 	err error
 }
 
-// noteSettlement remembers an error that retries will not cure, such as a missing privilege or table.
+// noteSettlement remembers an error that retries will not cure, such as a missing privilege or table, and one that blocks writes.
 func (h *health) noteSettlement(err error) {
+	h.settlements.note(err, lockedOrFull(err))
 	if _, answered := errors.AsType[*mysqldriver.MySQLError](err); answered && !transient(err) {
 		h.rejected.Store(&rejection{time.Now(), err})
 	}
@@ -121,7 +127,7 @@ func (s *Store) watch(dsnFile string) {
 				continue
 			case problem == "":
 				s.cfg.Logger.Info("database recovered")
-			case transient(err):
+			case transient(err), problem == problemBlocked:
 				s.cfg.Logger.Warn("database degraded; retrying", "problem", problem, "error", err)
 			default:
 				s.cfg.Logger.Error("database refuses this node; check its account, privileges and schema", "problem", problem, "error", err)
@@ -140,6 +146,7 @@ func (s *Store) probe(ctx context.Context) (problem string, err error) {
 			break
 		}
 	}
+	blocked := s.health.blocked()
 	switch rejected := s.health.rejected.Load(); {
 	case refusedAsReadOnly(err):
 		return problemReadOnly, err
@@ -147,10 +154,24 @@ func (s *Store) probe(ctx context.Context) (problem string, err error) {
 		return problemUnreachable, err
 	case err != nil:
 		return problemDenied, err
+	case blocked != nil:
+		return problemBlocked, blocked
 	case rejected != nil && time.Since(rejected.at) < rejectedFor:
 		return problemRejected, rejected.err
 	}
 	return "", nil
+}
+
+// problem returns Stats.Problem.
+func (s *Store) problem() string {
+	probed, _ := s.health.problem.Load().(string)
+	switch now := s.suspended.Load(); {
+	case now != nil && now.reason != nil:
+		return problemDiverged
+	case probed == "" && s.health.blocked() != nil: // SQLite is not probed
+		return problemBlocked
+	}
+	return probed
 }
 
 func (s *Store) writable(ctx context.Context) error {
@@ -165,7 +186,7 @@ func (s *Store) writable(ctx context.Context) error {
 // echo has a request and a reply that each exceed a packet, because a path may drop only large ones.
 var echo = "SELECT '" + strings.Repeat("x", 2<<10) + "' AS echo"
 
-// Probe checks that the database answers this process and takes writes. committed is when the last transaction that has committed
+// Probe checks that the database answers this process and takes writes. committed is when the last write that has committed
 // began, or zero.
 func (s *Store) Probe(ctx context.Context) (committed time.Time, err error) {
 	if s.dialect.primary != nil {

@@ -45,7 +45,7 @@ func (s *Store) dropLeftovers(ctx context.Context, provider *goose.Provider) err
 			if !slices.Contains(there, name) {
 				continue
 			}
-			if _, err := s.sql.ExecContext(ctx, "DROP TABLE "+quoted(name)); err != nil {
+			if err := s.execDDL(ctx, "DROP TABLE "+quoted(name)); err != nil {
 				return err
 			}
 			s.cfg.Logger.InfoContext(ctx, "dropped a table that is newer than the schema", "table", name)

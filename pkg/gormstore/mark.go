@@ -34,11 +34,15 @@ func (s *Store) RaiseMark(ctx context.Context, name string, value int64) error {
 
 // setMarks stores values, also if they are lower than the stored ones.
 func (s *Store) setMarks(ctx context.Context, marks ...mark) error {
-	replace := clause.OnConflict{Columns: []clause.Column{{Name: "name"}}, DoUpdates: clause.AssignmentColumns([]string{"reached"})}
-	if err := s.write(ctx, func(tx *gorm.DB) error { return tx.Clauses(replace).Create(&marks).Error }); err != nil {
+	if err := s.write(ctx, func(tx *gorm.DB) error { return replaceMarks(tx, marks...) }); err != nil {
 		return fmt.Errorf("gormstore: set mark %s: %w", marks[0].Name, err)
 	}
 	return nil
+}
+
+func replaceMarks(tx *gorm.DB, marks ...mark) error {
+	replace := clause.OnConflict{Columns: []clause.Column{{Name: "name"}}, DoUpdates: clause.AssignmentColumns([]string{"reached"})}
+	return tx.Clauses(replace).Create(&marks).Error
 }
 
 func raise(tx *gorm.DB, m mark) error {

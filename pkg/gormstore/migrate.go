@@ -2,6 +2,7 @@ package gormstore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -56,7 +57,7 @@ func (s *Store) provider() (*goose.Provider, error) {
 	// Out of order, because builds of two branches may have used one database.
 	options := []goose.ProviderOption{goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true)}
 	if s.dialect.primary != nil {
-		options = append(options, goose.WithSessionLocker(statementLock{}))
+		options = append(options, goose.WithSessionLocker(statementLock{s.dialect.primary.session}))
 	}
 	provider, err := goose.NewProvider(s.dialect.goose, s.sql, s.dialect.migrations, options...)
 	if err != nil {
@@ -73,7 +74,7 @@ func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Prov
 	if err != nil {
 		return err
 	}
-	err = s.dialect.locked(ctx, s.sql, func(ctx context.Context) error {
+	attempt := func(ctx context.Context) error {
 		if s.Shared() {
 			if err := s.completeVersionTable(ctx); err != nil {
 				return err
@@ -83,6 +84,10 @@ func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Prov
 			}
 		}
 		done, err := f(ctx, provider)
+		if partial, is := errors.AsType[*goose.PartialError](err); is {
+			done = partial.Applied
+			err = fmt.Errorf("%s: %w", partial.Failed.Source.Path, err)
+		}
 		for _, m := range done {
 			s.cfg.Logger.InfoContext(ctx, "schema migrated", "version", m.Source.Version, "direction", m.Direction, "took", m.Duration)
 		}
@@ -90,6 +95,9 @@ func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Prov
 			return err
 		}
 		return s.finishMigration(ctx)
+	}
+	err = s.dialect.locked(ctx, s.sql, func(ctx context.Context) error {
+		return s.untilUnblocked(ctx, func() error { return attempt(ctx) })
 	})
 	if forbidden(err) {
 		err = fmt.Errorf("the schema needs a migration that this account may not run; run `node database migrate` with the migration account first: %w", err)

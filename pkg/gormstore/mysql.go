@@ -47,7 +47,7 @@ const mysqlSession = "SET NAMES utf8mb4 COLLATE utf8mb4_general_ci, sql_mode = '
 	"autocommit = 1, completion_type = 'NO_CHAIN', sql_safe_updates = 0, sql_select_limit = 18446744073709551615, sql_big_selects = 1, " +
 	"sql_auto_is_null = 0, unique_checks = 1, foreign_key_checks = 1, innodb_lock_wait_timeout = %d, " +
 	"auto_increment_increment = 1, auto_increment_offset = 1, default_storage_engine = InnoDB, sql_quote_show_create = 1, " +
-	"max_sort_length = 1024, lock_wait_timeout = 86400, wait_timeout = %[2]d, net_read_timeout = %[2]d, net_write_timeout = %[2]d" +
+	"max_sort_length = 1024, lock_wait_timeout = %[1]d, wait_timeout = %[2]d, net_read_timeout = %[2]d, net_write_timeout = %[2]d" +
 	" /*M! , max_statement_time = 0 */ /*!80000 , max_execution_time = 0 */" // MariaDB reads the first comment, MySQL the second
 
 // mysqlIsolation covers reads outside transactions. MySQL and MariaDB have different names for its variable.
@@ -86,6 +86,7 @@ func openMySQL(dsn string, cfg Config, p *primary) (*sql.DB, error) {
 	p.credentials.Store(first)
 	p.session = fmt.Sprintf(mysqlSession, max(1, int(cfg.Pool.LockTimeout/time.Second)), int(abandonAfter/time.Second))
 	db := sql.OpenDB(p)
+	p.shared.db, p.shared.maxIdle, p.shared.log = db, cfg.Pool.MaxIdle, cfg.Logger
 	db.SetConnMaxIdleTime(abandonAfter / 2)
 	return db, nil
 }

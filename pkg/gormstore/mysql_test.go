@@ -63,6 +63,7 @@ func TestMySQL(t *testing.T) {
 	t.Run("Carryover", func(t *testing.T) { testCarryover(t, service(t)) })
 	t.Run("RollCall", func(t *testing.T) { testRollCall(t, service(t)) })
 	t.Run("RestoreSkipsNumbers", func(t *testing.T) { testRestoreSkipsNumbers(t, service(t)) })
+	t.Run("Suspended", func(t *testing.T) { testSuspended(t, service(t)) })
 	t.Run("Stamps", func(t *testing.T) { testStamps(t, service(t)) })
 	asked := queries(t, root)
 	t.Run("Explain", func(t *testing.T) { testExplain(t, crowd(t, fresh(t)), asked) })

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha1"
 	"database/sql"
-	"database/sql/driver"
 	"fmt"
 	"time"
 )
@@ -18,8 +17,7 @@ func mysqlLocked(ctx context.Context, db *sql.DB, f func(context.Context) error)
 	if err != nil {
 		return err
 	}
-	defer conn.Close()
-	defer conn.Raw(func(any) error { return driver.ErrBadConn }) // closes the connection, and so frees the lock
+	defer discard(conn) // frees the lock
 	if err := takeLock(ctx, conn, ""); err != nil {
 		return err
 	}
@@ -39,14 +37,27 @@ func mysqlLocked(ctx context.Context, db *sql.DB, f func(context.Context) error)
 
 // statementLock is a second lock, held by the connection that runs the migrations. The server finishes an ALTER TABLE even after its
 // client and the migration lock are gone, and the next process must not inspect the schema before that.
-type statementLock struct{}
-
-func (statementLock) SessionLock(ctx context.Context, conn *sql.Conn) error {
-	return takeLock(ctx, conn, "-statements")
+// It also limits that connection's waits for metadata locks.
+type statementLock struct {
+	session string // the statement that restores the usual limit
 }
 
-func (statementLock) SessionUnlock(ctx context.Context, conn *sql.Conn) error {
-	return queryValue(ctx, conn, new(sql.NullInt64), "SELECT RELEASE_ALL_LOCKS()")
+func (statementLock) SessionLock(ctx context.Context, conn *sql.Conn) error {
+	if err := takeLock(ctx, conn, "-statements"); err != nil {
+		return err
+	}
+	_, err := conn.ExecContext(ctx, briefLockWait)
+	return err
+}
+
+func (l statementLock) SessionUnlock(ctx context.Context, conn *sql.Conn) error {
+	ctx, cancel := context.WithTimeout(ctx, connectWithin)
+	defer cancel()
+	if err := queryValue(ctx, conn, new(sql.NullInt64), "SELECT RELEASE_ALL_LOCKS()"); err != nil {
+		return err
+	}
+	_, err := conn.ExecContext(ctx, l.session)
+	return err
 }
 
 // takeLock waits for a named lock of the connection's database.

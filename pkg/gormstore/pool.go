@@ -79,8 +79,9 @@ type Stats struct {
 	Refused  int64 `json:"refused" metric:"counter"` // calls rejected with BUSY
 	Queries  int64 `json:"queries" metric:"counter"`
 
-	Degraded bool `json:"degraded" help:"1 while the database is unreachable, read-only or refuses this node, else 0."`
-	// Problem says why it is degraded: "unreachable", "read-only", "denied" (no new connection is accepted) or "rejected" (settlements fail for good).
+	Degraded bool `json:"degraded" help:"1 while the database is unreachable, read-only, blocks writes, refuses this node or is not that of the other nodes, else 0."`
+	// Problem says why it is degraded: "unreachable", "read-only", "denied" (no new connection is accepted), "rejected" (settlements fail
+	// for good), "blocked" (by a lock or a full disk) or "diverged" (see Suspend).
 	Problem   string `json:"problem,omitempty"`
 	Failovers int64  `json:"failovers" metric:"counter" help:"Times the node dropped its database connections because their server had become read-only."`
 }
@@ -88,7 +89,7 @@ type Stats struct {
 // Stats returns the current counters.
 func (s *Store) Stats() Stats {
 	db := s.sql.Stats()
-	problem, _ := s.health.problem.Load().(string)
+	problem := s.problem()
 	var failovers int64
 	if p := s.dialect.primary; p != nil {
 		failovers = p.failovers.Load()

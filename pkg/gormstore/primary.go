@@ -24,6 +24,7 @@ var errReadOnly = errors.New("the server is read-only: its address must lead to 
 type primary struct {
 	credentials atomic.Pointer[credentials]
 	session     string // the statement that prepares each connection
+	shared      sharedConnections
 
 	generation atomic.Int64 // connections of earlier generations are not used again
 	failovers  atomic.Int64
@@ -32,6 +33,14 @@ type primary struct {
 func (p *primary) Driver() driver.Driver { return p.credentials.Load().Driver() }
 
 func (p *primary) Connect(ctx context.Context) (driver.Conn, error) {
+	c, err := p.shared.connect(ctx, p.dial)
+	if err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+func (p *primary) dial(ctx context.Context) (*primaryConn, error) {
 	generation := p.generation.Load()
 	raw, err := p.credentials.Load().Connect(ctx)
 	if err != nil {
@@ -45,7 +54,7 @@ func (p *primary) Connect(ctx context.Context) (driver.Conn, error) {
 		c.readOnly, err = c.askReadOnly(ctx)
 	}
 	if err != nil {
-		c.Close()
+		raw.Close()
 		return nil, err
 	}
 	return c, nil
@@ -66,6 +75,7 @@ type primaryConn struct {
 	generation int64
 	readOnly   bool // the server was read-only when the connection was opened
 	checked    time.Time
+	returned   bool // no call uses it, and the last one has left it sound
 }
 
 func (c *primaryConn) askReadOnly(ctx context.Context) (readOnly bool, err error) {
@@ -105,13 +115,14 @@ func (c *primaryConn) check(ctx context.Context) error {
 	return driver.ErrBadConn
 }
 
-func (c *primaryConn) IsValid() bool {
+func (c *primaryConn) usable() bool {
 	return c.generation == c.of.generation.Load() && c.mysqlConn.IsValid()
 }
 
 // ResetSession runs before database/sql reuses the connection.
 func (c *primaryConn) ResetSession(ctx context.Context) error {
-	if !c.IsValid() {
+	c.returned = false
+	if !c.usable() {
 		return driver.ErrBadConn
 	}
 	if err := c.mysqlConn.ResetSession(ctx); err != nil || time.Since(c.checked) < checkEvery {

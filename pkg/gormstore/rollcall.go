@@ -33,8 +33,8 @@ func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool
 	for end := time.Now().Add(wait); time.Now().Before(end); {
 		retry.Sleep(ctx, rollCallPoll) // the read fails once ctx has ended
 		var open bool
-		// Use a transaction, which runs on the primary. A lagging replica might not have the mark yet, as if a node had reset it.
-		err := s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) (err error) {
+		// A lagging replica might not have the mark yet, as if a node had reset it.
+		err := s.readPrimary(ctx, func(tx *gorm.DB) (err error) {
 			open, err = rollCallOpen(tx)
 			return err
 		})
@@ -49,7 +49,7 @@ func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool
 // it runs on the primary and does not wait behind clients' queries.
 func (s *Store) Attend(ctx context.Context) (log uint64, err error) {
 	var row birth
-	err = s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) error {
+	err = s.inTransaction(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) error {
 		if err := ignoreNone(tx.Select("log_ms").Take(&row).Error); err != nil {
 			return err
 		}

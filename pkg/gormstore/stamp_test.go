@@ -30,8 +30,11 @@ func testStamps(t *testing.T, dsn string) {
 	stamp("accepted", 300, 600, 600)
 	stamp("behind again", 700, 800, 600)
 	began := time.Now()
-	stamp("before a probe", 700, 800, 600)
-	if committed, err := s.Probe(ctx); err != nil || committed.Before(began) {
+	_, err = s.RaiseBeacon(ctx, "node", 1)
+	must(t, err)
+	wrote := time.Now()
+	stamp("a read is no write", 700, 800, 600)
+	if committed, err := s.Probe(ctx); err != nil || committed.Before(began) || committed.After(wrote) {
 		t.Errorf("the probe reports a transaction at %v, %v; want the one after %v", committed, err, began)
 	}
 	for _, hand := range []uint32{1, 2} { // one that is settled, and one that is not

@@ -117,6 +117,7 @@ type Store struct {
 	stamped                            atomic.Bool                   // nothing was written since the last Stamp
 	turnsAfter                         atomic.Int64                  // see pendingTurns
 	restores                           atomic.Pointer[game.Restores] // see Restores
+	suspended                          atomic.Pointer[suspension]    // nil = calls may use the database
 	noted                              sync.Map                      // see trimDue
 }
 
@@ -228,6 +229,9 @@ func (s *Store) Shared() bool { return s.dialect.shared }
 func (s *Store) read(ctx context.Context, f func(db *gorm.DB) error) error {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
 	defer cancel()
+	if err := s.admit(ctx); err != nil {
+		return err
+	}
 	leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
 	if err != nil {
 		return err
@@ -244,24 +248,48 @@ var deadlockPause = retry.Backoff{Min: 5 * time.Millisecond, Max: 50 * time.Mill
 
 // write runs f in a transaction that takes effect as a whole or not at all.
 func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
+	if err := s.admit(ctx); err != nil {
+		return err
+	}
 	leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
 	if err != nil {
 		return err
 	}
 	defer leave()
 	defer s.stamped.Store(false)
-	return s.transact(ctx, s.cfg.Pool.Wait, f)
+	err = s.transact(ctx, s.cfg.Pool.Wait, f)
+	s.health.writes.note(err, lockedOrFull(err))
+	return err
 }
 
 // settle is write for what play waits for: it has connections of its own, and is not refused while there is time.
 func (s *Store) settle(ctx context.Context, f func(tx *gorm.DB) error) error {
+	if err := s.admit(ctx); err != nil {
+		return err
+	}
 	err := s.transact(ctx, s.cfg.Pool.Timeout, f)
 	s.health.noteSettlement(err)
 	s.stamped.Store(false)
 	return err
 }
 
+// transact runs a transaction that writes.
 func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gorm.DB) error) error {
+	began := time.Now()
+	err := s.inTransaction(ctx, wait, f)
+	if err == nil {
+		s.health.committed.Store(&began)
+	}
+	return err
+}
+
+// readPrimary runs f in a transaction, because a read outside one could reach a replica that lags. It does not wait behind clients'
+// queries, and its success is no proof that writes work.
+func (s *Store) readPrimary(ctx context.Context, f func(tx *gorm.DB) error) error {
+	return s.inTransaction(ctx, s.cfg.Pool.Wait, f)
+}
+
+func (s *Store) inTransaction(ctx context.Context, wait time.Duration, f func(tx *gorm.DB) error) error {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
 	defer cancel()
 	if w := s.dialect.writers; w != nil {
@@ -272,11 +300,7 @@ func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gor
 		defer leave()
 	}
 	for try := 1; ; try++ {
-		began := time.Now()
 		err := s.db.WithContext(ctx).Transaction(f, s.dialect.tx)
-		if err == nil {
-			s.health.committed.Store(&began)
-		}
 		// The server was demoted during the transaction, or stands behind a proxy that hides that.
 		demoted := try == 1 && refusedAsReadOnly(err) && !errors.Is(err, errReadOnly)
 		stale := demoted || Denied(err) // a session keeps its privileges on the database even after a GRANT

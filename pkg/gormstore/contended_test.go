@@ -1,0 +1,174 @@
+package gormstore_test
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"log/slog"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"teahouse/pkg/daemon"
+	"teahouse/pkg/game"
+	"teahouse/pkg/gormstore"
+)
+
+// TestContendedMySQL shares a server with other programs, which hold its locks and connections.
+func TestContendedMySQL(t *testing.T) {
+	if os.Getenv("TEAHOUSE_SLOW") == "" {
+		t.Skip("TEAHOUSE_SLOW is not set")
+	}
+	t.Parallel()
+	server, err := daemon.StartMariaDB(t.Context(), t.TempDir())
+	if errors.Is(err, daemon.ErrNotInstalled) {
+		t.Skipf("SKIPPED: MySQL is NOT tested: %v", err)
+	}
+	must(t, err)
+	t.Cleanup(server.Stop)
+	fresh := func(name string) string {
+		must(t, server.CreateDatabase(t.Context(), name))
+		must(t, open(t, server.DSN(name)).Migrate(t.Context()))
+		return server.DSN(name)
+	}
+	migrated, locked, limited := fresh("migrated"), fresh("locked"), fresh("limited")
+	var all sync.WaitGroup // these mostly wait, so they need no slots of t.Parallel
+	all.Go(func() { t.Run("WaitingMigration", func(t *testing.T) { testWaitingMigration(t, migrated) }) })
+	all.Go(func() { t.Run("TableLock", func(t *testing.T) { testTableLock(t, locked) }) })
+	all.Go(func() { t.Run("ConnectionLimit", func(t *testing.T) { testConnectionLimit(t, limited) }) })
+	all.Wait()
+}
+
+type logBuffer struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (l *logBuffer) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+func (l *logBuffer) has(text string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return strings.Contains(l.text.String(), text)
+}
+
+func openLogged(t *testing.T, dsn string, pool gormstore.Pool) (*gormstore.Store, *logBuffer) {
+	log := new(logBuffer)
+	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: dsn, Pool: pool, Logger: slog.New(slog.NewTextHandler(log, nil))})
+	must(t, err)
+	t.Cleanup(func() { s.Close() })
+	return s, log
+}
+
+// session runs statements on a connection that stays open until end.
+func session(t *testing.T, dsn string, statements ...string) (id string, end func()) {
+	db := look(t, dsn)
+	conn, err := db.Conn(t.Context())
+	must(t, err)
+	must(t, conn.QueryRowContext(t.Context(), "SELECT CONNECTION_ID()").Scan(&id))
+	for _, statement := range statements {
+		_, err := conn.ExecContext(t.Context(), statement)
+		must(t, err)
+	}
+	return id, func() { must(t, errors.Join(conn.Close(), db.Close())) }
+}
+
+// testWaitingMigration keeps a report open on a table that each kind of schema change needs.
+func testWaitingMigration(t *testing.T, dsn string) {
+	ctx, db := t.Context(), look(t, dsn)
+	for _, c := range []struct{ table, prepare, write string }{
+		{"scores", "DELETE FROM goose_db_version WHERE version_id = 31", "UPDATE scores SET score = 0"},
+		{"inventories", "DELETE FROM goose_db_version WHERE version_id = 32", "DELETE FROM inventories"},
+		{"players", "ALTER TABLE players DEFAULT COLLATE utf8mb4_bin", "UPDATE players SET hands = 0"},
+	} {
+		db.strings(t, c.prepare)
+		if c.table == "scores" {
+			db.strings(t, "ALTER TABLE scores DROP COLUMN rating_after")
+		}
+		report, end := session(t, dsn, "BEGIN", "SELECT COUNT(*) FROM "+c.table)
+		s, log := openLogged(t, dsn, gormstore.Pool{LockTimeout: time.Hour, Timeout: time.Minute})
+		done := make(chan error, 1)
+		go func() { done <- s.Migrate(ctx) }()
+		eventually(t, "the log names the table", func() bool { return log.has(c.table) || log.has("00031") })
+		if !log.has("session "+report+" of root") || len(done) > 0 {
+			t.Errorf("%s: the migration has ended, or has not named session %s", c.table, report)
+		}
+		db.strings(t, c.write)
+		end()
+		must(t, <-done)
+		must(t, s.Settle(ctx, handOf(1)))
+	}
+}
+
+func testTableLock(t *testing.T, dsn string) {
+	ctx := t.Context()
+	idle, _ := openLogged(t, dsn, gormstore.Pool{})
+	busy, log := openLogged(t, dsn, gormstore.Pool{})
+	_, end := session(t, dsn, "LOCK TABLES marks READ, scores READ")
+	write := func() {
+		var both sync.WaitGroup
+		both.Go(func() { idle.RaiseBeacon(ctx, "idle", 1) })
+		both.Go(func() { busy.Settle(ctx, handOf(1)) })
+		both.Wait()
+	}
+	eventually(t, "both stores are blocked", func() bool {
+		write()
+		return idle.Stats().Problem == "blocked" && busy.Stats().Problem == "blocked" && log.has("problem=blocked")
+	})
+	if _, err := idle.Unwritable(); err == nil {
+		t.Error("a store whose test writes fail is writable")
+	}
+	end()
+	write()
+	awaitProblem(t, idle, "")
+	awaitProblem(t, busy, "")
+}
+
+// testConnectionLimit gives a pool of 16 an account with 2 connections.
+func testConnectionLimit(t *testing.T, dsn string) {
+	ctx, root := t.Context(), look(t, dsn)
+	root.strings(t, "CREATE USER few@localhost WITH MAX_USER_CONNECTIONS 2")
+	root.strings(t, "GRANT ALL ON limited.* TO few@localhost")
+	dsn = strings.Replace(dsn, "root@", "few@", 1)
+	s, log := openLogged(t, dsn, gormstore.Pool{Wait: time.Minute, Timeout: time.Minute})
+	must(t, s.ConnectionLimit())
+	var calls sync.WaitGroup
+	for player := range game.PlayerID(12) {
+		calls.Go(func() {
+			for range 20 {
+				_, err := s.Profiles(ctx, []game.PlayerID{player})
+				if err := errors.Join(err, s.Hide(ctx, 1+player, true), s.Settle(ctx, handOf(1))); err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	calls.Wait()
+	if err := s.ConnectionLimit(); err == nil || !log.has("max_user_connections") || s.Stats().Degraded {
+		t.Errorf("the limit is not named: %v; or the store is degraded: %+v", err, s.Stats())
+	}
+	must(t, s.Close())
+
+	// A process without any connection has none to wait for.
+	others := look(t, dsn)
+	for range 2 {
+		var conn *sql.Conn
+		eventually(t, "a connection is free", func() (free bool) {
+			var err error
+			conn, err = others.Conn(ctx)
+			return err == nil
+		})
+		defer conn.Close()
+	}
+	_, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn})
+	if !errors.Is(err, gormstore.ErrUnreachable) || errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "has reached") {
+		t.Errorf("opening without a free connection: %v", err)
+	}
+}
