@@ -29,7 +29,7 @@ groups:
         annotations: {summary: "No node has headroom for new tables: add nodes"}
       # The problems that no other rule covers.
       - alert: ProcessProblem
-        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseSlow|DrainSuspended|DuplicateName|GameUnavailable|JobFailing|LinkUnsteady|NoSpareCapacity|ProcessPausing|TokenKeyMismatch"} == 1
+        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseConnectionLimit|DatabaseSlow|DrainSuspended|DuplicateName|GameUnavailable|JobFailing|LinkUnsteady|NoSpareCapacity|ProcessPausing|TokenKeyMismatch"} == 1
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "{{ $labels.instance }} has the problem {{ $labels.problem }}: run admin health"}
@@ -140,7 +140,7 @@ groups:
         expr: teahouse_database_degraded == 1 or on (instance) teahouse_problems{problem="DatabaseDegraded"} == 1
         for: 1m
         labels: {severity: page}
-        annotations: {summary: "The database is unreachable, read-only or denies access to {{ $labels.instance }}"}
+        annotations: {summary: "{{ $labels.instance }} cannot use the database: run admin health"}
       - alert: DatabaseBehind
         expr: teahouse_database_behind == 1
         labels: {severity: page}

@@ -34,6 +34,8 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	observeStatus(c, s)
 	c.AddDatabasePath(n.dbPath.State())
 	observeJobs(c, &n.jobs)
+	limit := n.store.ConnectionLimit()
+	c.When(limit != nil, health.DatabaseConnectionLimit, "gets no further database connections: %v", limit)
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
 	down := n.gamesDown()
 	c.When(len(down) > 0, health.GameUnavailable, "cannot start a worker of %s", strings.Join(down, ", "))

@@ -8,9 +8,11 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
+	"teahouse/node/internal/samedb"
 	"teahouse/node/internal/watermark"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
+	"teahouse/pkg/link/linkpb"
 )
 
 // storeEvery is the interval of database retries at startup, and of the polls in saveCarryover and endInterrupted.
@@ -62,6 +64,23 @@ func (n *node) openWatermark(ctx context.Context) (err error) {
 	disk := fmt.Sprintf("%s-%d", n.disk.ID(), n.birth.Log)
 	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Log: n.birth.Log, Logger: n.log})
 	return err
+}
+
+// newDatabaseCheck makes the check that all nodes use one database. Calls of the store then wait for its first verdict.
+func (n *node) newDatabaseCheck() *samedb.Check {
+	return samedb.New(samedb.Config{
+		Node: n.name, Store: n.store, Logger: n.log,
+		Behind: func() bool { return n.watermark.Behind() != "" },
+		Members: func() (names []string) {
+			for _, m := range n.member.View().Members.GetMembers() {
+				names = append(names, m.Name)
+			}
+			return names
+		},
+		Ask: func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
+			return n.peers.Ask(ctx, node, req) // n.peers is made later
+		},
+	})
 }
 
 // endInterrupted has the coordinator's leader end the stays (players' visits to open tables) and challenges that a restore has

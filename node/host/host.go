@@ -30,6 +30,7 @@ import (
 	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/restore"
+	"teahouse/node/internal/samedb"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/traffic"
 	"teahouse/node/internal/usage"
@@ -137,6 +138,7 @@ type node struct {
 	disk      *store.Disk
 	space     *diskspace.Monitor
 	watermark *watermark.Watermark
+	sameDB    *samedb.Check
 	dbPath    *dbpath.Monitor
 	meter     *usage.Meter
 
@@ -340,6 +342,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err := n.loadCarryover(ctx); err != nil {
 		return err
 	}
+	n.sameDB = n.newDatabaseCheck() // the start has read all that it needs from the database
 
 	// Open the links to other processes in both directions, then the Raft groups that use them.
 	n.page.waits("opening its log")

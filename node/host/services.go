@@ -107,6 +107,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "backup check", Off: n.cfg.BackupDir == "", Run: n.watchBackups},
 		{Name: "carryover", Run: n.saveCarryover},
 		{Name: "watermark", Run: n.watermark.Run, Status: func(s *Status) { s.DatabaseBehind = n.watermark.Behind() }},
+		{Name: "database check", Run: n.sameDB.Run, Methods: service.Methods{link.MethodBeacon: service.Typed(n.sameDB.Handle)}},
 		{Name: "usage", Run: n.meter.Run, Status: func(s *Status) { s.Load = loadOf(n.meter.Report()) }},
 		{Name: "database path", Run: n.dbPath.Run},
 		{Name: "settlement watch", Run: n.settlements.Run},

@@ -23,9 +23,17 @@ const settlement = "settlement"
 func (n *node) newDatabasePath() *dbpath.Monitor {
 	return dbpath.New(dbpath.Config{
 		Probe: n.store.Probe, Logger: n.log,
-		Settlements: func() (time.Time, error) { return n.settlements.Failure(settlement) },
+		Settlements: n.settlementFailure,
 		Paused:      func(within time.Duration) time.Duration { return n.transport.Pauses().Within(within) }, // the transport is made later
 	})
+}
+
+// settlementFailure returns since when and why this node cannot settle hands, whatever its probes say.
+func (n *node) settlementFailure() (since time.Time, err error) {
+	if since, err := n.store.Unwritable(); err != nil {
+		return since, err
+	}
+	return n.settlements.Failure(settlement)
 }
 
 // recordSettlement tells the watch of an attempt to settle a hand.

@@ -25,6 +25,7 @@ const (
 	ClockSkew                 = "ClockSkew"
 	ClusterFull               = "ClusterFull"
 	DatabaseBehind            = "DatabaseBehind"
+	DatabaseConnectionLimit   = "DatabaseConnectionLimit"
 	DatabaseDegraded          = "DatabaseDegraded"
 	DatabaseSlow              = "DatabaseSlow"
 	DiskLow                   = "DiskLow"
@@ -116,6 +117,7 @@ var kinds = []kind{
 	{name: DatabaseBehind, severity: page},
 	{name: DatabaseDegraded, severity: page, after: settling, disrupts: true, service: "database", causes: byPauses},
 	{name: DatabaseSlow, severity: ticket, disrupts: true, service: "database", causes: []string{ProcessPausing, DatabaseDegraded}},
+	{name: DatabaseConnectionLimit, severity: ticket},
 	{name: DiskLow, severity: page},
 	{name: DiskSlow, severity: ticket, after: 12 * time.Second, disrupts: true, causes: byPauses}, // longer than an idle node's disk probes are apart
 	{name: ReplicaHalted, severity: page, disrupts: true},

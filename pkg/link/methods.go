@@ -116,6 +116,7 @@ const (
 	// health.proto has their messages:
 	MethodHealth     = "cluster.health"      // HealthQuery, from an operator to any node
 	MethodNodeReport = "cluster.node-report" // no payload, from a node to any other
+	MethodBeacon     = "cluster.beacon"      // Beacon, from a node to any other
 
 	// tables.proto has their messages:
 	MethodEndTable = "cluster.end-table" // EndTable, from an operator to the coordinator's leader
@@ -159,6 +160,7 @@ var methods = []Method{
 	{Name: MethodPlayerMatches, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodReplicas, Caller: peer.RoleNode, Target: ToNode},
 	{Name: MethodNodeReport, Caller: peer.RoleNode, Target: ToNode},
+	{Name: MethodBeacon, Caller: peer.RoleNode, Target: ToNode},
 	{Name: MethodTell, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
 	{Name: MethodStale, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
 	{Name: MethodObject, Caller: peer.RoleNode, Target: ToNode, Mutates: true},

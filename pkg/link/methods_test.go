@@ -78,7 +78,7 @@ func TestMethodMatrix(t *testing.T) {
 		{"node", link.ToCoordinator, "ended join relay enter leave rename block fetch who"},
 		{"node", link.ToGroup, "yield offer"},
 		{"node", link.ToShard, "create align confirm abort adopt-clocks census"},
-		{"node", link.ToNode, "tell stale object node-report"},
+		{"node", link.ToNode, "tell stale object node-report beacon"},
 		{"gateway", link.ToCoordinator, "present revoked engaged"},
 		{"gateway", link.ToShard, "watch"},
 		{"gateway", link.ToNode, "renew unled live follow acme"},

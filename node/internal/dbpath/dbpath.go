@@ -32,7 +32,7 @@ const (
 // Config connects a Monitor to its node. All fields are required.
 type Config struct {
 	Probe       func(context.Context) (committed time.Time, err error) // gormstore.Store.Probe
-	Settlements func() (failingSince time.Time, err error)             // workwatch.Watch.Failure
+	Settlements func() (failingSince time.Time, err error)             // why they fail although probes may succeed
 	Paused      func(within time.Duration) time.Duration               // for how long this process was paused
 	Logger      *slog.Logger
 }

@@ -562,6 +562,128 @@ func (x *ClusterCertificate) GetTrusted() []uint64 {
 	return nil
 }
 
+// Beacon is cluster.beacon. It asks whether the receiver's database has a value that the sender has just written to its own.
+// Codes: OK, UNAVAILABLE or BUSY (the receiver cannot tell), UNKNOWN_METHOD (it runs release 0.8.0 or earlier).
+type Beacon struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Value         int64                  `protobuf:"varint,1,opt,name=value,proto3" json:"value,omitempty"` // it rises with each write
+	First         int64                  `protobuf:"varint,2,opt,name=first,proto3" json:"first,omitempty"` // the first value of the sender's process
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Beacon) Reset() {
+	*x = Beacon{}
+	mi := &file_pkg_link_linkpb_health_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Beacon) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Beacon) ProtoMessage() {}
+
+func (x *Beacon) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_health_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Beacon.ProtoReflect.Descriptor instead.
+func (*Beacon) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_health_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *Beacon) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
+func (x *Beacon) GetFirst() int64 {
+	if x != nil {
+		return x.First
+	}
+	return 0
+}
+
+type BeaconReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seen          bool                   `protobuf:"varint,1,opt,name=seen,proto3" json:"seen,omitempty"`           // the receiver's database has the value, or is catching up with it
+	Confirmed     bool                   `protobuf:"varint,2,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the receiver has found that its database is the cluster's
+	Suspended     bool                   `protobuf:"varint,3,opt,name=suspended,proto3" json:"suspended,omitempty"` // it has found the opposite
+	Behind        bool                   `protobuf:"varint,4,opt,name=behind,proto3" json:"behind,omitempty"`       // its database has lost writes of the receiver
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BeaconReply) Reset() {
+	*x = BeaconReply{}
+	mi := &file_pkg_link_linkpb_health_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BeaconReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BeaconReply) ProtoMessage() {}
+
+func (x *BeaconReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_health_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BeaconReply.ProtoReflect.Descriptor instead.
+func (*BeaconReply) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_health_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *BeaconReply) GetSeen() bool {
+	if x != nil {
+		return x.Seen
+	}
+	return false
+}
+
+func (x *BeaconReply) GetConfirmed() bool {
+	if x != nil {
+		return x.Confirmed
+	}
+	return false
+}
+
+func (x *BeaconReply) GetSuspended() bool {
+	if x != nil {
+		return x.Suspended
+	}
+	return false
+}
+
+func (x *BeaconReply) GetBehind() bool {
+	if x != nil {
+		return x.Behind
+	}
+	return false
+}
+
 var File_pkg_link_linkpb_health_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_health_proto_rawDesc = "" +
@@ -619,7 +741,15 @@ const file_pkg_link_linkpb_health_proto_rawDesc = "" +
 	"\x06serial\x18\x01 \x01(\tR\x06serial\x12\"\n" +
 	"\runtil_unix_ms\x18\x02 \x01(\x03R\vuntilUnixMs\x12\x18\n" +
 	"\aissuers\x18\x03 \x03(\x06R\aissuers\x12\x18\n" +
-	"\atrusted\x18\x04 \x03(\x06R\atrustedB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
+	"\atrusted\x18\x04 \x03(\x06R\atrusted\"4\n" +
+	"\x06Beacon\x12\x14\n" +
+	"\x05value\x18\x01 \x01(\x03R\x05value\x12\x14\n" +
+	"\x05first\x18\x02 \x01(\x03R\x05first\"u\n" +
+	"\vBeaconReply\x12\x12\n" +
+	"\x04seen\x18\x01 \x01(\bR\x04seen\x12\x1c\n" +
+	"\tconfirmed\x18\x02 \x01(\bR\tconfirmed\x12\x1c\n" +
+	"\tsuspended\x18\x03 \x01(\bR\tsuspended\x12\x16\n" +
+	"\x06behind\x18\x04 \x01(\bR\x06behindB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
 
 var (
 	file_pkg_link_linkpb_health_proto_rawDescOnce sync.Once
@@ -633,7 +763,7 @@ func file_pkg_link_linkpb_health_proto_rawDescGZIP() []byte {
 	return file_pkg_link_linkpb_health_proto_rawDescData
 }
 
-var file_pkg_link_linkpb_health_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_pkg_link_linkpb_health_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_pkg_link_linkpb_health_proto_goTypes = []any{
 	(*HealthQuery)(nil),        // 0: teahouse.link.v1.HealthQuery
 	(*HealthReply)(nil),        // 1: teahouse.link.v1.HealthReply
@@ -642,23 +772,25 @@ var file_pkg_link_linkpb_health_proto_goTypes = []any{
 	(*ProcessReport)(nil),      // 4: teahouse.link.v1.ProcessReport
 	(*Condition)(nil),          // 5: teahouse.link.v1.Condition
 	(*ClusterCertificate)(nil), // 6: teahouse.link.v1.ClusterCertificate
-	nil,                        // 7: teahouse.link.v1.ProcessReport.SettingsEntry
-	(*Members)(nil),            // 8: teahouse.link.v1.Members
+	(*Beacon)(nil),             // 7: teahouse.link.v1.Beacon
+	(*BeaconReply)(nil),        // 8: teahouse.link.v1.BeaconReply
+	nil,                        // 9: teahouse.link.v1.ProcessReport.SettingsEntry
+	(*Members)(nil),            // 10: teahouse.link.v1.Members
 }
 var file_pkg_link_linkpb_health_proto_depIdxs = []int32{
-	2, // 0: teahouse.link.v1.HealthReply.nodes:type_name -> teahouse.link.v1.NodeReport
-	4, // 1: teahouse.link.v1.NodeReport.process:type_name -> teahouse.link.v1.ProcessReport
-	8, // 2: teahouse.link.v1.NodeReport.members:type_name -> teahouse.link.v1.Members
-	3, // 3: teahouse.link.v1.NodeReport.gateways:type_name -> teahouse.link.v1.HeardGateway
-	4, // 4: teahouse.link.v1.HeardGateway.process:type_name -> teahouse.link.v1.ProcessReport
-	5, // 5: teahouse.link.v1.ProcessReport.conditions:type_name -> teahouse.link.v1.Condition
-	7, // 6: teahouse.link.v1.ProcessReport.settings:type_name -> teahouse.link.v1.ProcessReport.SettingsEntry
-	6, // 7: teahouse.link.v1.ProcessReport.certificate:type_name -> teahouse.link.v1.ClusterCertificate
-	8, // [8:8] is the sub-list for method output_type
-	8, // [8:8] is the sub-list for method input_type
-	8, // [8:8] is the sub-list for extension type_name
-	8, // [8:8] is the sub-list for extension extendee
-	0, // [0:8] is the sub-list for field type_name
+	2,  // 0: teahouse.link.v1.HealthReply.nodes:type_name -> teahouse.link.v1.NodeReport
+	4,  // 1: teahouse.link.v1.NodeReport.process:type_name -> teahouse.link.v1.ProcessReport
+	10, // 2: teahouse.link.v1.NodeReport.members:type_name -> teahouse.link.v1.Members
+	3,  // 3: teahouse.link.v1.NodeReport.gateways:type_name -> teahouse.link.v1.HeardGateway
+	4,  // 4: teahouse.link.v1.HeardGateway.process:type_name -> teahouse.link.v1.ProcessReport
+	5,  // 5: teahouse.link.v1.ProcessReport.conditions:type_name -> teahouse.link.v1.Condition
+	9,  // 6: teahouse.link.v1.ProcessReport.settings:type_name -> teahouse.link.v1.ProcessReport.SettingsEntry
+	6,  // 7: teahouse.link.v1.ProcessReport.certificate:type_name -> teahouse.link.v1.ClusterCertificate
+	8,  // [8:8] is the sub-list for method output_type
+	8,  // [8:8] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_health_proto_init() }
@@ -673,7 +805,7 @@ func file_pkg_link_linkpb_health_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_health_proto_rawDesc), len(file_pkg_link_linkpb_health_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
