@@ -3,8 +3,10 @@ package host
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"teahouse/node/internal/dbpath"
@@ -63,14 +65,39 @@ func (w watchedWorker) Call(ctx context.Context, r *script.Request) (*script.Rep
 	if id, invalid := game.ParseTableID(r.Table); invalid == nil && !errors.Is(err, script.ErrUnavailable) {
 		w.node.meter.Called(w.Describe().Name, id.Shard())
 	}
-	trial := *r
-	trial.Trial = true
+	w.node.scriptCalls.Record(scriptTask(w.Worker, *r), workerFault(err))
+	return reply, err
+}
+
+// maxSample bounds the request that a node with failing workers adds to each offer of a leadership.
+const maxSample = 64 << 10
+
+func scriptTask(w script.Worker, r script.Request) workwatch.Task {
+	r.Trial = true
 	repeat := func(ctx context.Context) error {
-		_, err := w.Worker.Call(ctx, &trial)
+		_, err := w.Call(ctx, &r)
 		return workerFault(err)
 	}
-	w.node.scriptCalls.Record(workwatch.Task{Kind: w.Describe().Name + "." + string(r.Op), Table: r.Table, Repeat: repeat}, workerFault(err))
-	return reply, err
+	sample := func() []byte {
+		text, err := json.Marshal(r)
+		if err != nil || len(text) > maxSample {
+			return nil
+		}
+		return text
+	}
+	return workwatch.Task{Kind: w.Describe().Name + "." + string(r.Op), Table: r.Table, Repeat: repeat, Sample: sample}
+}
+
+// compareWork implements membership.Parts.CompareWork.
+func (n *node) compareWork(work *linkpb.Work) {
+	n.scriptCalls.Solved(work.Kind, work.SolvedId)
+	var r script.Request
+	if json.Unmarshal(work.Sample, &r) != nil { // there is none
+		return
+	}
+	if g, scripted := n.games[strings.TrimSuffix(work.Kind, "."+string(r.Op))].(*script.Game); scripted {
+		n.scriptCalls.Try(scriptTask(g.Worker(), r), work.SampleId)
+	}
 }
 
 // workerFault returns what the error of a call says about the workers. One that throws an exception has done its work.

@@ -74,7 +74,8 @@ func NeedsReview(g Group) bool {
 	r := g.Leader
 	wrongKey := g.Signs && keyRejected(r.Yield)
 	failed := r.lacksDatabase() || r.Standing.CutOff || len(r.GamesDown) > 0 || FailingWork(r.Yield) != ""
-	return wrongKey || failed || r.lacksGames() || r.Standing.Probation || r.Database.GetSlowMs() > slowMarginMS
+	inDoubt := slices.ContainsFunc(r.Standing.Work, func(w *linkpb.Work) bool { return w.Sample != nil }) // the others will try it
+	return wrongKey || failed || inDoubt || r.lacksGames() || r.Standing.Probation || r.Database.GetSlowMs() > slowMarginMS
 }
 
 // Decide returns the transfer that the leader should make now.

@@ -66,6 +66,7 @@ type Parts struct {
 	Fence         func(ctx context.Context, cluster string, table game.TableID, correspondence bool) error // as Void, without a webhook
 	Restorer      *restore.Restorer
 	Describe      func() *linkpb.Yield // the gateways' reports, the signing key, the path to the database and the state of the workers; see Node.describe
+	CompareWork   func(*linkpb.Work)   // takes in how one function of a script fares on a peer
 }
 
 // Tasks are what Serve runs besides its own loops. A task that fails stops the node.
@@ -102,6 +103,7 @@ type Node struct {
 	fence        func(context.Context, string, game.TableID, bool) error
 	restorer     *restore.Restorer
 	described    func() *linkpb.Yield
+	compareWork  func(*linkpb.Work)
 
 	// keeping is held while a replica of a shard or of the coordinator is started or deleted. That syncs the disk, and simulated time
 	// would stand still while a goroutine waits for a sync.Mutex.
@@ -149,7 +151,7 @@ func (n *Node) Attach(p Parts) {
 	n.raft, n.in, n.peers, n.coord, n.roster = p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Roster
 	n.transport, n.port, n.pool, n.lookup, n.handlers, n.void = p.Transport, p.Port, p.Work, p.Lookups, p.Handlers, p.Void
 	n.fence = p.Fence
-	n.copies, n.restorer, n.described = p.CopiesObjects, p.Restorer, p.Describe
+	n.copies, n.restorer, n.described, n.compareWork = p.CopiesObjects, p.Restorer, p.Describe, p.CompareWork
 }
 
 // Leaving reports whether the node is shutting down.

@@ -136,6 +136,7 @@ func (n *Node) examine(ctx context.Context, group game.GroupID, name string, own
 	case answer != offerLacksLink:
 		said.Gateways = own.Gateways
 	}
+	n.compareWorkOf(said)
 	counted := said.Standing != nil
 	t := target{Replica: n.replica(group, name, said), answer: answer}
 	t.Asks = name == asked.from
@@ -148,6 +149,12 @@ func (n *Node) examine(ctx context.Context, group game.GroupID, name string, own
 		}
 	}
 	return t
+}
+
+func (n *Node) compareWorkOf(said *linkpb.Yield) {
+	for _, work := range said.Standing.GetWork() {
+		n.compareWork(work)
+	}
 }
 
 // offer asks a node whether it could lead a group at once, or host a replica of it; nil means yes. The node describes itself in answer.
@@ -182,6 +189,7 @@ func (n *Node) offered(from string, req *linkpb.Request) *linkpb.Response {
 	if !ok {
 		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "no such group here"}
 	}
+	n.compareWorkOf(m)
 	own := n.replica(id, n.name, n.describe(id))
 	r := service.OK(own.Yield)
 	r.Code, r.Detail = n.answerOffer(group.Status(), n.facts(id, from, m), own)

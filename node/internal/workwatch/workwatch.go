@@ -1,8 +1,8 @@
 // Package workwatch judges a node by its real work, such as settlements and a script's moves, which may fail while probes succeed.
 //
 // A failure may be the fault of one table. So after a failure, a Watch repeats the last task of that kind that has succeeded, and the
-// work counts as failing only if that fails too. If none has succeeded yet, the tasks of two tables must fail. The Watch keeps repeating
-// a task, so a node that has lost its tables still notices a repair.
+// work counts as failing only if that fails too. If none has succeeded yet, the tasks of two tables must fail, or a peer must succeed
+// at the one that has failed. The Watch keeps repeating a task, so a node that has lost its tables still notices a repair.
 package workwatch
 
 import (
@@ -31,12 +31,14 @@ type Task struct {
 	Kind   string                      // one of a fixed set
 	Table  string                      // the table that may be to blame for a failure; "" = none can be
 	Repeat func(context.Context) error // does the same work without any effect
+	Sample func() []byte               // encodes it for a peer; nil = it cannot be
 }
 
 // Watch is safe for concurrent use. The zero value is ready.
 type Watch struct {
 	mu    sync.Mutex
 	kinds map[string]*history
+	peers map[string]*peerTask // by kind
 }
 
 type history struct {
@@ -45,6 +47,14 @@ type history struct {
 	err       error     // the last failure; nil = a task has succeeded since
 	failing   time.Time // since when this node has been at fault; zero = it is not
 	repeated  time.Time
+	doubted   time.Time // the first failure since the last success
+}
+
+func (h *history) fail(err error) {
+	if h.err == nil {
+		h.doubted = time.Now()
+	}
+	h.err = err
 }
 
 func (h *history) blameNode() {
@@ -72,9 +82,10 @@ func (w *Watch) Record(task Task, err error) {
 		if secondTable || task.Table == "" {
 			h.blameNode()
 		}
-		h.control, h.err = task, err
+		h.control = task
+		h.fail(err)
 	default:
-		h.err = err
+		h.fail(err)
 	}
 }
 
@@ -89,6 +100,7 @@ func (w *Watch) Run(ctx context.Context) error {
 		for _, task := range w.due() {
 			w.repeat(ctx, task)
 		}
+		w.tryForPeers(ctx)
 	}
 }
 
@@ -127,7 +139,14 @@ func (w *Watch) State() (all []*linkpb.Work) {
 	defer w.mu.Unlock()
 	for _, kind := range slices.Sorted(maps.Keys(w.kinds)) {
 		h := w.kinds[kind]
-		all = append(all, &linkpb.Work{Kind: kind, FailingMs: Age(h.failing), SucceededMs: Age(h.succeeded)})
+		work := &linkpb.Work{Kind: kind, FailingMs: Age(h.failing), SucceededMs: Age(h.succeeded)}
+		if h.needsPeer() {
+			work.Sample, work.SampleId = h.control.Sample(), h.sampleID()
+		}
+		if p := w.peers[kind]; p != nil {
+			work.SolvedId = p.solved
+		}
+		all = append(all, work)
 	}
 	return all
 }

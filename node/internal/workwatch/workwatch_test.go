@@ -43,7 +43,7 @@ func TestWatch(t *testing.T) {
 				if _, is := results[step]; is {
 					node.Store(step)
 				} else {
-					w.Record(Task{"move", strings.Trim(step, "-"), work}, work(t.Context()))
+					w.Record(Task{Kind: "move", Table: strings.Trim(step, "-"), Repeat: work}, work(t.Context()))
 					w.Record(Task{Kind: "setup"}, nil)
 				}
 				time.Sleep(2 * repeatEvery)
@@ -56,6 +56,43 @@ func TestWatch(t *testing.T) {
 			}
 			if failing && time.Since(since) <= repeatEvery {
 				t.Errorf("%s: failing only for %v", steps, time.Since(since))
+			}
+		})
+	}
+}
+
+// The first table of a node fails there. An idle peer tells whether the node or the table is to blame, with one try.
+func TestPeerTriesAFailedTask(t *testing.T) {
+	broken := errors.New("broken")
+	for onPeer, want := range map[error]struct {
+		failing bool
+		tries   int64
+	}{nil: {true, 1}, broken: {false, 1}, ErrInconclusive: {false, 3}} {
+		synctest.Test(t, func(t *testing.T) {
+			var own, peer Watch
+			var tries atomic.Int64
+			go peer.Run(t.Context())
+			own.Record(Task{Kind: "move", Table: "t1", Sample: func() []byte { return []byte("t1") }}, broken)
+			for range 12 {
+				peer.Try(Task{Kind: "move", Repeat: func(context.Context) error { tries.Add(1); return onPeer }}, own.State()[0].SampleId)
+				time.Sleep(time.Second)
+				for _, work := range peer.State() {
+					own.Solved(work.Kind, work.SolvedId)
+				}
+			}
+			own.Solved("move", 1) // another node's sample
+			if _, err := own.Failure("move"); (err != nil) != want.failing || tries.Load() != want.tries {
+				t.Errorf("%v on the peer: failure %v after %d tries", onPeer, err, tries.Load())
+			}
+			if want.failing && peer.State()[0].SucceededMs >= own.State()[0].FailingMs {
+				t.Errorf("the peer's success %v predates the failure %v", peer.State(), own.State())
+			}
+			if _, err := peer.Failure("move"); err != nil {
+				t.Errorf("the peer fails with %v", err)
+			}
+			time.Sleep(doubtLasts)
+			if sample := own.State()[0].Sample; (sample != nil) != want.failing {
+				t.Errorf("%v on the peer: the sample is still %q", onPeer, sample)
 			}
 		})
 	}

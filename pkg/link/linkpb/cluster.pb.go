@@ -1758,6 +1758,9 @@ type Work struct {
 	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	FailingMs     uint64                 `protobuf:"varint,2,opt,name=failing_ms,json=failingMs,proto3" json:"failing_ms,omitempty"`       // since when it has failed regardless of the table; 0 = it does not
 	SucceededMs   uint64                 `protobuf:"varint,3,opt,name=succeeded_ms,json=succeededMs,proto3" json:"succeeded_ms,omitempty"` // the age of its last success; 0 = none
+	Sample        []byte                 `protobuf:"bytes,4,opt,name=sample,proto3" json:"sample,omitempty"`                               // a worker request that fails here, for a peer to try
+	SampleId      uint64                 `protobuf:"varint,5,opt,name=sample_id,json=sampleId,proto3" json:"sample_id,omitempty"`          // changes when the function fails again after a success
+	SolvedId      uint64                 `protobuf:"varint,6,opt,name=solved_id,json=solvedId,proto3" json:"solved_id,omitempty"`          // of the last peer's sample that has succeeded here
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1809,6 +1812,27 @@ func (x *Work) GetFailingMs() uint64 {
 func (x *Work) GetSucceededMs() uint64 {
 	if x != nil {
 		return x.SucceededMs
+	}
+	return 0
+}
+
+func (x *Work) GetSample() []byte {
+	if x != nil {
+		return x.Sample
+	}
+	return nil
+}
+
+func (x *Work) GetSampleId() uint64 {
+	if x != nil {
+		return x.SampleId
+	}
+	return 0
+}
+
+func (x *Work) GetSolvedId() uint64 {
+	if x != nil {
+		return x.SolvedId
 	}
 	return 0
 }
@@ -7514,12 +7538,15 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\fincompatible\x18\x05 \x01(\bR\fincompatible\x12!\n" +
 	"\flacks_tables\x18\x06 \x01(\rR\vlacksTables\x12!\n" +
 	"\flacks_paused\x18\a \x01(\rR\vlacksPaused\x12*\n" +
-	"\x04work\x18\b \x03(\v2\x16.teahouse.link.v1.WorkR\x04work\"\\\n" +
+	"\x04work\x18\b \x03(\v2\x16.teahouse.link.v1.WorkR\x04work\"\xae\x01\n" +
 	"\x04Work\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x1d\n" +
 	"\n" +
 	"failing_ms\x18\x02 \x01(\x04R\tfailingMs\x12!\n" +
-	"\fsucceeded_ms\x18\x03 \x01(\x04R\vsucceededMs\"\xc6\x01\n" +
+	"\fsucceeded_ms\x18\x03 \x01(\x04R\vsucceededMs\x12\x16\n" +
+	"\x06sample\x18\x04 \x01(\fR\x06sample\x12\x1b\n" +
+	"\tsample_id\x18\x05 \x01(\x04R\bsampleId\x12\x1b\n" +
+	"\tsolved_id\x18\x06 \x01(\x04R\bsolvedId\"\xc6\x01\n" +
 	"\fDatabasePath\x12\x1a\n" +
 	"\bimpaired\x18\x01 \x01(\bR\bimpaired\x12\x1d\n" +
 	"\n" +
