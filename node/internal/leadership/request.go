@@ -5,9 +5,10 @@ import "slices"
 // Links is how well a replica's own links have held. Its leader cannot see that, because a lossy or flapping link looks healthy whenever
 // it has just returned.
 type Links struct {
-	Timely   bool            // a quorum answers its pings in time
-	Voters   []Link          // to each voter of the group, including itself
-	Gateways map[string]Link // of those that are up
+	Timely    bool            // a quorum answers its pings in time
+	Returning bool            // it has been cut off from the coordinator's leader, and that link is not proven yet
+	Voters    []Link          // to each voter of the group, including itself
+	Gateways  map[string]Link // of those that are up
 }
 
 // Link is the state of one link.
@@ -29,7 +30,8 @@ func Asks(r Replica, links Links, gateway string) bool {
 	s := r.Standing
 	able := !r.lacksGames() && !s.Incompatible && !s.CutOff && !s.SlowDisk
 	flaps := func(l Link) bool { return l.Suspect && !l.Proven }
-	return r.Preferred && able && links.Timely && !links.quorumNeeds(flaps)
+	linksHold := links.Timely && !links.Returning && !links.quorumNeeds(flaps)
+	return r.Preferred && able && linksHold
 }
 
 // serveGateway reports whether a leadership that moves for a gateway's sake would stay. Suspect links will do if no other gateway with a

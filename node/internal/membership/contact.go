@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/peer"
 	"teahouse/pkg/retry"
 )
 
@@ -24,8 +26,9 @@ const (
 
 // contact records whether this node and the coordinator's leader reach each other.
 type contact struct {
-	surveyed atomic.Pointer[time.Time] // when the coordinator's leader last asked for a report, while this node had a link to it
-	cutOff   atomic.Bool               // peers have contact and this node has none, so it should lead no shard
+	surveyed  atomic.Pointer[time.Time] // when the coordinator's leader last asked for a report, while this node had a link to it
+	cutOff    atomic.Bool               // peers have contact and this node has none, so it should lead no shard
+	returning atomic.Bool               // it has been cut off, and its link to that leader has not held since
 
 	mu     sync.Mutex
 	leader string       // the coordinator's leader that surveyed this node last
@@ -87,12 +90,20 @@ func (n *Node) watchContact(ctx context.Context) error {
 		if checks++; len(peers) == 0 {
 			checks = 0
 		}
-		n.contact.cutOff.Store(checks >= contactChecks)
+		cutOff := checks >= contactChecks
+		n.contact.cutOff.Store(cutOff)
+		if cutOff || n.contactHolds() {
+			n.contact.returning.Store(cutOff)
+		}
 		if checks == contactChecks {
 			n.log.Warn("no contact with the coordinator's leader; transferring a shard's leadership", "in_contact", peers)
 		}
 	}
 	return nil
+}
+
+func (n *Node) contactHolds() bool {
+	return n.contact.recent() && !n.contacts.Relinked(peer.RoleNode, n.peers.Leader(game.Coordinator), provenAfter)
 }
 
 // peersInContact returns the nodes that share a shard with this one and have contact with the coordinator's leader.

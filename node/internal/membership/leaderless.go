@@ -48,7 +48,7 @@ func (n *Node) handleLeaderless(c service.Call[linkpb.Unled]) {
 // asks applies the policy to a group that this node follows. gateway is as in leadership.Asks.
 func (n *Node) asks(group *raftgroup.Group, gateway string) bool {
 	id, st := game.GroupID(group.ID()), group.Status()
-	links := leadership.Links{Timely: group.Steady(), Gateways: make(map[string]leadership.Link)}
+	links := leadership.Links{Timely: group.Steady(), Returning: n.contact.returning.Load(), Gateways: make(map[string]leadership.Link)}
 	for _, name := range n.in.Gateways() {
 		links.Gateways[name] = leadership.Link{Up: true, Proven: !n.contacts.Relinked(peer.RoleGateway, name, provenAfter)}
 	}
