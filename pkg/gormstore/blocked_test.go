@@ -50,3 +50,21 @@ func TestWritesThatKeepFailingAreBlocked(t *testing.T) {
 		})
 	}
 }
+
+func TestWritesThatFailMakeTheStoreUnwritable(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, err := Open(t.Context(), Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		began := time.Now()
+		for _, want := range []bool{false, true} {
+			s.RaiseBeacon(t.Context(), "node", 1) // the table is missing
+			if since, err := s.Unwritable(); (err != nil) != want || want && !since.Equal(began) {
+				t.Errorf("after %v: unwritable since %v: %v", time.Since(began), since, err)
+			}
+			time.Sleep(blockedAfter)
+		}
+	})
+}
