@@ -25,7 +25,7 @@ var flagGroups = []process.FlagGroup{
 	{Title: "Backend", Flags: "backend-* webhook-* app-*"},
 	{Title: "Database", Flags: "db db-* keep unsettled"},
 	{Title: "Redis and registry", Flags: "redis* registry* consul*"},
-	{Title: "Storage", Flags: "sync min-free archive* backup-dir"},
+	{Title: "Storage", Flags: "sync min-free archive*"},
 	{Title: "Logging", Flags: "log-*"},
 	{Title: "Benchmarking", Flags: "cpuprofile echo insecure-peers keep-log"},
 }

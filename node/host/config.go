@@ -89,8 +89,6 @@ type Config struct {
 	Redis, RedisPasswordFile string
 	RedisAccess              redisstore.Access // TLS and ACL settings
 	PasswordCost             login.Cost
-	// BackupDir is where another program stores a backup every day. admin health reports if none is recent. "" = no check.
-	BackupDir string
 	// HiddenWords is the blocklist for chat and player names, a file with one word per line (see chat.Parse); "" = none. It is reloaded
 	// when it changes.
 	HiddenWords string

@@ -47,7 +47,6 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.TimeZone, "time-zone", "", "time `ZONE` in which the days, weeks and months of leaderboards begin, such as Asia/Shanghai (default UTC)")
 	f.StringVar(&c.HiddenWords, "hidden-words", "", "blocklist `FILE` for chat and player names, one word per line; reloaded when it changes")
 	f.Uint64Var(&c.KeepLog, "keep-log", 0, "number of log entries that each Raft group keeps behind a snapshot, for bench logs (0 = the default)")
-	f.StringVar(&c.BackupDir, "backup-dir", "", "`DIR` that gets a daily backup of the database; admin health reports if none there is recent")
 	f.Int64Var(&c.MinFree, "min-free", DefaultMinFree, "free bytes on the data directory's file system below which the node accepts no new tables")
 	f.IntVar(&c.Unsettled, "unsettled", 0, "backpressure limit: a shard deals no new hands while this many finished hands wait for the database (default 256)")
 	f.IntVar(&c.MaxTables, "max-tables", 0, "maximum `NUMBER` of tables in the cluster; the coordinator's leader replicates its value to all replicas (default 100000)")

@@ -6,7 +6,7 @@ import "teahouse/pkg/process"
 var flagGroups = []process.FlagGroup{
 	{Title: "Common", Flags: "config print-config certs token-key-file registry data db"},
 	{Title: "Cluster", Flags: "token-* registry* consul* link advertise expect zone give-up-after timeout-multiplier idle-after-drain overcommit max-tables max-shard-tables shards-per-node commit-interval async-teardown"},
-	{Title: "Storage", Flags: "sync min-free archive* backup-dir"},
+	{Title: "Storage", Flags: "sync min-free archive*"},
 	{Title: "Database", Flags: "db-* keep unsettled workers"},
 	{Title: "Redis", Flags: "redis*"},
 	{Title: "Game", Flags: "game game-* queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone disable"},

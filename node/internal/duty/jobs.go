@@ -14,7 +14,6 @@ const usual = 15 * time.Minute
 
 // The jobs of a node. Settlement, checkpoints, revocations, webhook delivery and the OIDC keys have problems of their own.
 var (
-	Backup         = Job{"backup", usual}
 	BanExpiry      = Job{"ban expiry", usual}
 	Carryover      = Job{"carryover", usual}
 	DailyHand      = Job{"daily hand", usual}
