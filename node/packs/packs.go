@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -258,21 +257,28 @@ func (k *Keeper) move(ctx context.Context, term uint64) (more bool, err error) {
 	return true, nil
 }
 
-// records reads archives a few at a time until they fill a pack, because each may have many megabytes.
+// An archive may have many megabytes, so a call reads fewAtOnce of them. While they are small, that number doubles up to manyAtOnce,
+// because round trips to a distant database would limit the rate of packing.
+const fewAtOnce, manyAtOnce = 4, 32
+
+// records reads archives until they fill a pack.
 func (k *Keeper) records(ctx context.Context, ids []uint64) (map[uint64][]byte, error) {
-	all, size := make(map[uint64][]byte), 0
-	for some := range slices.Chunk(ids, 4) {
+	all, size, largest := make(map[uint64][]byte), 0, 1
+	for count, most := fewAtOnce, manyAtOnce; len(ids) > 0 && size < maxPack; {
+		some := ids[:min(count, len(ids))]
 		found, err := k.cfg.Packs.Records(ctx, some)
-		if err != nil {
+		if err != nil && count == fewAtOnce {
 			return nil, err
+		}
+		if err != nil { // large archives may have followed small ones, and exceeded the timeout
+			count, most = fewAtOnce, fewAtOnce
+			continue
 		}
 		maps.Copy(all, found)
 		for _, record := range found {
-			size += len(record)
+			size, largest = size+len(record), max(largest, len(record))
 		}
-		if size >= maxPack {
-			break
-		}
+		ids, count = ids[len(some):], max(fewAtOnce, min(2*count, most, (maxPack-size)/largest))
 	}
 	return all, nil
 }
