@@ -183,7 +183,8 @@ func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time,
 			return err
 		}
 		if v.Key != a.NameKey || v.Look != a.LookKey {
-			err := tx.Model(&name{}).Where("name_key IN ?", []string{a.NameKey, a.LookKey}).Update("until_ms", now.Add(game.NameKept).UnixMilli()).Error
+			err := tx.Model(&name{}).Where("name_key IN ? AND until_ms <> ?", []string{a.NameKey, a.LookKey}, int64(withdrawnName)).
+				Update("until_ms", now.Add(game.NameKept).UnixMilli()).Error
 			if err != nil {
 				return err
 			}
@@ -223,9 +224,8 @@ func (s *Store) Delete(ctx context.Context, id game.PlayerID, anonymous string) 
 			tx.Where("player = ?", a.Player).Delete(&externalLogin{}).Error,
 			tx.Where("player = ?", a.Player).Delete(&replacedName{}).Error,
 			tx.Where("player = ?", a.Player).Delete(&inventory{}).Error,
-			erase(tx, a.Player, anonymous),
+			s.erase(tx, a.Player, anonymous),
 			renamePlayer(tx, a.Player, anonymous),
-			renameInMatches(tx, a.Player, anonymous),
 			forget(tx, a.Player),
 			dropGuest(tx, a.Player), // an earlier release may have left the guest's row behind when it registered the account
 			endClips(tx, id),

@@ -41,8 +41,8 @@ func (k bucketKey) key() game.BucketKey {
 
 // Buckets implements game.Buckets.
 func (s *Store) Buckets(ctx context.Context) (all []game.Bucket, err error) {
-	var rows []bucket
-	if err = s.read(ctx, func(db *gorm.DB) error { return db.Order("name").Limit(mostBuckets).Find(&rows).Error }); err != nil {
+	rows, err := readAll(ctx, s, "name", func(b bucket) string { return b.Name })
+	if err != nil {
 		return nil, fmt.Errorf("gormstore: buckets: %w", err)
 	}
 	for _, r := range rows {
@@ -51,8 +51,20 @@ func (s *Store) Buckets(ctx context.Context) (all []game.Bucket, err error) {
 	return all, nil
 }
 
-// mostBuckets limits the lists of buckets and of access keys.
-const mostBuckets = 1000
+// readAll reads a table in pages, in the order of a unique column.
+func readAll[Row any](ctx context.Context, s *Store, column string, key func(Row) string) (all []Row, err error) {
+	const pageRows = 1000
+	for after := ""; ; after = key(all[len(all)-1]) {
+		var rows []Row
+		err := s.read(ctx, func(db *gorm.DB) error {
+			return db.Where(column+" > ?", after).Order(column).Limit(pageRows).Find(&rows).Error
+		})
+		all = append(all, rows...)
+		if err != nil || len(rows) < pageRows {
+			return all, err
+		}
+	}
+}
 
 // SetBucket implements game.Buckets.
 func (s *Store) SetBucket(ctx context.Context, b game.Bucket) error {
@@ -110,10 +122,7 @@ func (s *Store) held(tx *gorm.DB) *gorm.DB {
 
 // BucketKeys implements game.Buckets.
 func (s *Store) BucketKeys(ctx context.Context) (all []game.BucketKey, err error) {
-	var rows []bucketKey
-	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Order("access").Limit(mostBuckets).Find(&rows).Error
-	})
+	rows, err := readAll(ctx, s, "access", func(k bucketKey) string { return k.Access })
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: access keys: %w", err)
 	}

@@ -37,26 +37,7 @@ type checkpointPart struct {
 	Data    []byte
 }
 
-const (
-	partBytes = 1 << 20
-	// A statement writes at most statementRows rows, and takes no more once their size has reached statementBytes.
-	statementRows, statementBytes = 256, 1 << 20
-)
-
-// upsertSized is upsert in statements of bounded size.
-func upsertSized[Row any](tx *gorm.DB, rows []Row, size func(Row) int) error {
-	for len(rows) > 0 {
-		n := 0
-		for bytes := 0; n < min(len(rows), statementRows) && bytes < statementBytes; n++ {
-			bytes += size(rows[n])
-		}
-		if err := upsert(tx, rows[:n]); err != nil {
-			return err
-		}
-		rows = rows[n:]
-	}
-	return nil
-}
+const partBytes = 1 << 20
 
 // lockMatches returns the rows of matches without their blobs, and creates empty ones for new matches. ids must be sorted, so that
 // transactions cannot deadlock.
@@ -126,7 +107,7 @@ func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []game
 	if err != nil {
 		return nil, err
 	}
-	var rows []match
+	var rows, shrunk []match
 	var parts []checkpointPart
 	for _, c := range checkpoints {
 		old := stored[int64(c.Match)]
@@ -139,11 +120,12 @@ func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []game
 			m.Parts++
 		}
 		if m.Parts < old.Parts {
-			if err := dropParts(tx, m, m.Parts); err != nil {
-				return nil, err
-			}
+			shrunk = append(shrunk, m)
 		}
 		rows, stored[m.MatchID] = append(rows, m), m
+	}
+	if err := dropParts(tx, shrunk...); err != nil {
+		return nil, err
 	}
 	if err := upsertSized(tx, rows, func(m match) int { return len(m.Spec) }); err != nil {
 		return nil, err
@@ -151,8 +133,13 @@ func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []game
 	return stored, upsertSized(tx, parts, func(p checkpointPart) int { return len(p.Data) })
 }
 
-func dropParts(tx *gorm.DB, m match, from int) error {
-	return tx.Where("match_id = ? AND cluster = ? AND part >= ?", m.MatchID, m.Cluster, from).Delete(&checkpointPart{}).Error
+// dropParts deletes the parts that matches have beyond their number of Parts.
+func dropParts(tx *gorm.DB, matches ...match) error {
+	if len(matches) == 0 {
+		return nil
+	}
+	surplus := anyOf("match_id = ? AND cluster = ? AND part >= ?", matches, func(m match) []any { return []any{m.MatchID, m.Cluster, m.Parts} })
+	return tx.Where(surplus).Delete(&checkpointPart{}).Error
 }
 
 func (m match) checkpoint() game.Checkpoint {

@@ -1,10 +1,7 @@
 package gormstore
 
 import (
-	"encoding/json"
-	"fmt"
 	"math"
-	"regexp"
 	"slices"
 
 	"gorm.io/gorm"
@@ -13,9 +10,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// eraseAtOnce limits the hands, and the messages, that are anonymized in the transaction that deletes an account.
-// Doing all of them could exceed the transaction's timeout.
-const eraseAtOnce = 1000
+// eraseAtOnce limits the rows of each table that are anonymized in the transaction that deletes an account. CleanUp does the rest.
+const eraseAtOnce = 100
 
 // erasure tracks the anonymization of a deleted account. Its name may remain in hands up to SettlementID and in messages up to SayKey.
 // When both are math.MinInt64 the erasure is finished, and the row stays as a tombstone against late writes.
@@ -83,74 +79,33 @@ func (s *Store) anyDeleted(tx *gorm.DB, players ...game.PlayerID) (bool, error) 
 	return len(who.deleted) > 0, err
 }
 
-// erase starts to anonymize a player's records. Retention later goes over all of them again and finishes the job.
-func erase(tx *gorm.DB, player int64, anonymous string) error {
-	e := erasure{player, anonymous, math.MaxInt64, math.MaxInt64}
-	if err := upsert(tx, []erasure{e}); err != nil {
+// erase anonymizes a short history, and starts the cleanups of a longer one. Retention later goes over the hands and messages again,
+// which also finishes the job under a leader of an earlier release.
+func (s *Store) erase(tx *gorm.DB, player int64, anonymous string) error {
+	if err := upsert(tx, []erasure{{player, anonymous, math.MaxInt64, math.MaxInt64}}); err != nil {
 		return err
 	}
-	if _, err := e.step(tx, eraseAtOnce); err != nil {
+	if err := tx.Where("player = ? AND task <> ?", player, deleteMessages).Delete(&cleanup{}).Error; err != nil { // those of a withdrawn name
 		return err
 	}
-	_, err := e.renameInReports(tx)
-	return err
-}
-
-// reportsAtOnce is how many chat reports by the player, and how many about the player, one transaction rewrites.
-const reportsAtOnce = 100
-
-// renameInReports replaces the name in chat reports by and about the player. fileReport keeps the name out of all other reports.
-func (e *erasure) renameInReports(tx *gorm.DB) (more bool, err error) {
-	name, err := json.Marshal(e.Name)
-	if err != nil {
-		return false, err
-	}
-	// The start of a game.Line's name as JSON. A message's text cannot imitate it, because its quotes are escaped.
-	field := fmt.Sprintf(`"Player":%d,"Name":`, uint64(e.Player))
-	named, renamed := regexp.MustCompile(field+`"(?:[^"\\]|\\.)*"`), field+string(name)
-	for _, role := range []string{"player", "about"} {
-		var rows []chatReport
-		err := tx.Where(role+" = ? AND INSTR(around, ?) > 0 AND INSTR(around, ?) = 0", e.Player, field+`"`, renamed).Limit(reportsAtOnce).Find(&rows).Error
-		if err != nil {
-			return false, err
+	var left []cleanup
+	for _, t := range []task{renameInMessages, renameInMatches, renameInHands, renameInOwnReports, renameInOthersReports} {
+		c := cleanup{player, t, anonymous, math.MaxInt64}
+		if _, err := s.advance(tx, &c, eraseAtOnce); err != nil {
+			return err
 		}
-		for _, r := range rows {
-			err := tx.Model(&chatReport{}).Where("player = ? AND other = ? AND number = ?", r.Player, r.Other, r.Number).
-				Update("around", named.ReplaceAllLiteralString(r.Around, renamed)).Error
-			if err != nil {
-				return false, err
-			}
-		}
-		more = more || len(rows) == reportsAtOnce
-	}
-	return more, nil
-}
-
-// step replaces the name in about limit hands and limit messages, and moves the cursors SettlementID and SayKey down past them.
-func (e *erasure) step(tx *gorm.DB, limit int) (more bool, err error) {
-	for _, of := range []struct {
-		numbered
-		upTo *int64
-	}{{numbered{&score{}, "settlement_id"}, &e.SettlementID}, {numbered{&chatLine{}, "say_key"}, &e.SayKey}} {
-		var next []int64
-		err := tx.Model(of.row).Where("player = ? AND "+of.key+" < ?", e.Player, *of.upTo).Order(of.key+" DESC").Offset(limit).Limit(1).Pluck(of.key, &next).Error
-		if err != nil {
-			return false, err
-		}
-		rows := tx.Model(of.row).Where("player = ? AND "+of.key+" <= ?", e.Player, *of.upTo)
-		*of.upTo = math.MinInt64
-		if len(next) > 0 {
-			rows, *of.upTo, more = rows.Where(of.key+" > ?", next[0]), next[0], true
-		}
-		if err := rows.Update("name", e.Name).Error; err != nil {
-			return false, err
+		if c.UpTo != math.MinInt64 {
+			left = append(left, c)
 		}
 	}
-	return more, nil
+	if len(left) == 0 {
+		return nil
+	}
+	return upsert(tx, left)
 }
 
 // expireErasures takes one step of the next erasure, and counts those that are done.
-func expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+func (s *Store) expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	if e.DryRun {
 		ids, out, err := page(db, &erasure{}, e)
 		if err != nil || len(ids) == 0 {
@@ -163,14 +118,19 @@ func expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	if err := unfinished(db).Where("player > ?", e.After).Order("player").Limit(1).Find(&next).Error; err != nil || len(next) == 0 {
 		return game.Expired{}, err
 	}
-	if more, err := next[0].renameInReports(db); err != nil || more {
-		return game.Expired{After: e.After, More: more}, err
+	erased := &next[0]
+	hands := cleanup{erased.Player, renameInHands, erased.Name, erased.SettlementID}
+	messages := cleanup{erased.Player, renameInMessages, erased.Name, erased.SayKey}
+	for _, c := range []*cleanup{&hands, &messages} {
+		if _, err := s.advance(db, c, e.Limit); err != nil {
+			return game.Expired{}, err
+		}
 	}
-	switch more, err := next[0].step(db, e.Limit); {
-	case err != nil:
-		return game.Expired{}, err
-	case more:
-		return game.Expired{After: e.After, More: true}, upsert(db, next)
+	erased.SettlementID, erased.SayKey = hands.UpTo, messages.UpTo
+	if err := upsert(db, next); err != nil || max(hands.UpTo, messages.UpTo) > math.MinInt64 {
+		return game.Expired{After: e.After, More: true}, err
 	}
-	return game.Expired{After: next[0].Player, More: true, Gone: 1}, upsert(db, next)
+	// A node of an earlier release starts no cleanups when it deletes an account, and may leave the name in reports.
+	err := startCleanups(db, erased.Player, erased.Name, renameInOwnReports, renameInOthersReports)
+	return game.Expired{After: erased.Player, More: true, Gone: 1}, err
 }

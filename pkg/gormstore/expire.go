@@ -67,7 +67,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		game.OldReports:       byTime(&report{}, "at_ms"),
 		game.OldLines:         byTime(&chatLine{}, "at_ms"),
 		game.OldTalks:         s.expireTalks,
-		game.OldAccounts:      expireErasures,
+		game.OldAccounts:      s.expireErasures,
 		game.OldComplaints:    byTime(&chatReport{}, "at_ms"),
 		game.OldMatches:       expireMatches,
 		game.OldRevocations:   byTime(&revocation{}, "until_ms"),
@@ -266,18 +266,20 @@ func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	if err := query.Find(&rows).Error; err != nil {
 		return out, err
 	}
+	var changed []account
 	for _, a := range rows {
-		left := slices.DeleteFunc(slices.Clone(a.Logins), func(l game.Login) bool { return l.Since.Before(e.Before) })
-		ended := len(a.Logins) - len(left)
-		if out.Gone += int64(ended); ended == 0 || e.DryRun {
-			continue
-		}
-		a.Logins = left
-		if err := db.Select("logins").Save(&a).Error; err != nil {
-			return out, err
+		had := len(a.Logins)
+		a.Logins = slices.DeleteFunc(a.Logins, func(l game.Login) bool { return l.Since.Before(e.Before) })
+		if len(a.Logins) < had {
+			out.Gone += int64(had - len(a.Logins))
+			changed = append(changed, a)
 		}
 	}
-	return out, nil
+	if e.DryRun || len(changed) == 0 {
+		return out, nil
+	}
+	onlyLogins := clause.OnConflict{Columns: []clause.Column{{Name: "player"}}, DoUpdates: clause.AssignmentColumns([]string{"logins"})}
+	return out, db.Clauses(onlyLogins).CreateInBatches(&changed, statementRows).Error // the rows exist and are locked
 }
 
 // expireTalks deletes old private conversations that have no messages left; each has one row per player. The lobby's row stays.
@@ -293,31 +295,44 @@ func (s *Store) expireTalks(db *gorm.DB, e game.Expiry) (out game.Expired, err e
 	if err := db.Where("at_ms > ? AND at_ms <= ? AND player < other", e.After, out.After).Find(&old).Error; err != nil {
 		return out, err
 	}
-	for _, t := range old {
-		both := func() *gorm.DB {
-			return db.Where("(player = ? AND other = ?) OR (player = ? AND other = ?)", t.Player, t.Other, t.Other, t.Player)
-		}
-		query := both().Order("player")
-		if s.dialect.rowLocks && !e.DryRun { // a concurrent message either commits first or restarts the conversation
-			query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
-		}
-		var rows []chatTalk
-		if err := query.Find(&rows).Error; err != nil {
+	for some := range slices.Chunk(old, statementRows) {
+		idle, err := s.idleTalks(db, some, e)
+		if err != nil {
 			return out, err
 		}
-		var lines []int64
-		if err := db.Model(&chatLine{}).Where("low = ? AND high = ?", t.Player, t.Other).Limit(1).Pluck("number", &lines).Error; err != nil {
-			return out, err
-		}
-		if len(lines) > 0 || slices.ContainsFunc(rows, func(r chatTalk) bool { return r.AtMs >= before }) {
+		out.Gone += int64(len(idle))
+		if e.DryRun || len(idle) == 0 {
 			continue
 		}
-		if out.Gone++; e.DryRun {
-			continue
-		}
-		if err := both().Delete(&chatTalk{}).Error; err != nil {
+		if err := db.Where(bothSides(idle)).Delete(&chatTalk{}).Error; err != nil {
 			return out, err
 		}
 	}
 	return out, nil
+}
+
+// bothSides selects the two rows of each conversation.
+func bothSides(talks []chatTalk) clause.Expr {
+	return anyOf("player = ? AND other = ? OR player = ? AND other = ?", talks, func(t chatTalk) []any { return []any{t.Player, t.Other, t.Other, t.Player} })
+}
+
+// idleTalks returns those of some conversations that have no messages, and no activity since the cutoff on either side.
+func (s *Store) idleTalks(db *gorm.DB, talks []chatTalk, e game.Expiry) ([]chatTalk, error) {
+	query := db
+	if !e.DryRun { // a concurrent message either commits first or restarts the conversation
+		query = s.held(db)
+	}
+	var sides, active []chatTalk
+	if err := query.Where(bothSides(talks)).Find(&sides).Error; err != nil {
+		return nil, err
+	}
+	err := db.Where(bothSides(talks)).
+		Where("(SELECT 1 FROM chat_lines l WHERE l.low = chat_talks.player AND l.high = chat_talks.other LIMIT 1) IS NOT NULL").Find(&active).Error
+	if err != nil {
+		return nil, err
+	}
+	active = append(active, slices.DeleteFunc(sides, func(t chatTalk) bool { return t.AtMs < e.Before.UnixMilli() })...)
+	return slices.DeleteFunc(talks, func(t chatTalk) bool {
+		return slices.ContainsFunc(active, func(a chatTalk) bool { return min(a.Player, a.Other) == t.Player && max(a.Player, a.Other) == t.Other })
+	}), nil
 }

@@ -64,6 +64,8 @@ func crowd(t *testing.T, dsn string) database {
 			switch {
 			case c.name == "cluster":
 				value = "'c1'"
+			case c.name == "banned": // not all ranked bots
+				value = "seq % 3 = 0"
 			case strings.HasPrefix(c.kind, "tinyint"):
 				value = "seq % 2"
 			case !strings.Contains(c.kind, "int") && c.kind != "double":

@@ -1,10 +1,14 @@
 package gormstore
 
 import (
+	"context"
 	"errors"
+	"sync"
 	"testing"
 
 	"gorm.io/gorm"
+
+	"teahouse/pkg/game"
 )
 
 // Table exposes an entry of tables.go to the external test package.
@@ -49,4 +53,45 @@ func (s *Store) Overload(t *testing.T) {
 		}
 		t.Cleanup(leave)
 	}
+}
+
+// LimitStatements calls exceeded when one transaction, or one read under its timeout, sends more than limit statements.
+func (s *Store) LimitStatements(limit int, exceeded func(query string)) error {
+	type call struct {
+		ctx context.Context
+		tx  gorm.ConnPool
+	}
+	var mu sync.Mutex
+	counts := make(map[call]int)
+	count := func(db *gorm.DB) {
+		if db.DryRun {
+			return
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		c := call{db.Statement.Context, db.Statement.ConnPool}
+		counts[c]++
+		if counts[c] == limit+1 {
+			exceeded(db.Statement.SQL.String())
+		}
+	}
+	all := s.db.Callback()
+	const name = "test:limit"
+	return errors.Join(
+		all.Create().Register(name, count), all.Query().Register(name, count), all.Update().Register(name, count),
+		all.Delete().Register(name, count), all.Row().Register(name, count), all.Raw().Register(name, count),
+	)
+}
+
+// SettleTogether settles hands in one transaction, and returns the error of each.
+func (s *Store) SettleTogether(ctx context.Context, results []game.HandResult) (errs []error, err error) {
+	var hands []*unsettled
+	for _, r := range results {
+		hands = append(hands, &unsettled{HandResult: r})
+	}
+	err = s.settleIn(ctx, hands)
+	for _, h := range hands {
+		errs = append(errs, h.err)
+	}
+	return errs, err
 }

@@ -23,8 +23,7 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 	}
 	var seats []score
 	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Table("scores").Joins("LEFT JOIN replaced_names r ON r.player = scores.player AND r.withdrawn = scores.name").
-			Select("settlement_id, scores.player, COALESCE(r.name, scores.name) AS name").Where("settlement_id IN ?", ids).Order("settlement_id, seat").Find(&seats).Error
+		return db.Table("scores").Select("settlement_id, player, "+seatName()).Where("settlement_id IN ?", ids).Order("settlement_id, seat").Find(&seats).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: opponents of player %d: %w", player, err)

@@ -1,10 +1,10 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -140,47 +140,56 @@ func (s *Store) SeatInventories(ctx context.Context, name string, players []game
 	return all, nil
 }
 
-// changeInventories applies the changes of hands that are being settled, and logs those that it skips. It locks the rows in the order
-// of their players, as every transaction does, and keeps the order of the hands for each player.
+// changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips. It locks the
+// rows in the order of their players, as every transaction does.
 func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identities) error {
-	type seatOf struct {
-		hand *unsettled
-		seat int
+	type key struct {
+		player int64
+		game   string
 	}
-	byPlayer := make(map[game.PlayerID][]seatOf)
+	type change struct {
+		key
+		hand game.HandKey
+		json []byte
+	}
+	var changes []change
+	var players []int64
+	var games []string
 	for _, h := range hands {
-		for seat, change := range h.InventoryChanges {
-			if player := h.Players[seat]; len(change) > 0 && who.deleted[int64(player)] == "" {
-				byPlayer[player] = append(byPlayer[player], seatOf{h, seat})
+		for seat, json := range h.InventoryChanges {
+			if player := int64(h.Players[seat]); len(json) > 0 && who.deleted[player] == "" {
+				changes = append(changes, change{key{player, h.Game}, h.Key, json})
+				players, games = append(players, player), append(games, h.Game)
 			}
 		}
 	}
-	for _, player := range slices.Sorted(maps.Keys(byPlayer)) {
-		for _, at := range byPlayer[player] {
-			if err := s.changeInventory(tx, at.hand, at.seat); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-func (s *Store) changeInventory(tx *gorm.DB, h *unsettled, seat int) error {
-	row, err := s.lockInventory(tx, h.Players[seat], h.Game)
-	if err != nil {
-		return err
-	}
-	data, misfit := game.ApplyInventoryChange(row.Data, h.InventoryChanges[seat])
-	if row.Revision == 0 {
-		misfit = errors.New("the player has no inventory")
-	}
-	if misfit != nil {
-		s.cfg.Logger.Warn("skipped a hand's change to an inventory",
-			"game", h.Game, "table", h.Key.Table.String(), "hand", h.Key.Hand, "player", uint64(h.Players[seat]), "why", misfit)
+	if len(changes) == 0 {
 		return nil
 	}
-	row.set(data)
-	return tx.Save(&row).Error
+	var rows []inventory
+	if err := s.held(tx).Where("player IN ? AND game IN ?", distinct(players), distinct(games)).Order("player, game").Find(&rows).Error; err != nil {
+		return err
+	}
+	stored, changed := make(map[key]inventory), make(map[key]inventory)
+	for _, row := range rows {
+		stored[key{row.Player, row.Game}] = row
+	}
+	for _, c := range changes {
+		row, exists := stored[c.key]
+		data, misfit := game.ApplyInventoryChange(row.Data, c.json)
+		if !exists {
+			misfit = errors.New("the player has no inventory")
+		}
+		if misfit != nil {
+			s.cfg.Logger.Warn("skipped a hand's change to an inventory",
+				"game", c.game, "table", c.hand.Table.String(), "hand", c.hand.Hand, "player", uint64(c.player), "why", misfit)
+			continue
+		}
+		row.set(data)
+		stored[c.key], changed[c.key] = row, row
+	}
+	rows = sorted(changed, func(a, b inventory) int { return cmp.Or(cmp.Compare(a.Player, b.Player), cmp.Compare(a.Game, b.Game)) })
+	return upsertSized(tx, rows, func(row inventory) int { return len(row.Data) })
 }
 
 // lockInventory returns the zero value if there is no row.

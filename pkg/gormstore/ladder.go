@@ -3,7 +3,6 @@ package gormstore
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -73,17 +72,9 @@ func (s *Store) Climb(ctx context.Context, r game.Rung) error {
 func (s *Store) Rungs(ctx context.Context, limit int) (all []game.Rung, err error) {
 	var rows []rung
 	err = s.read(ctx, func(db *gorm.DB) error {
-		err := db.Omit("seed", "hand", "leads").Where("ranked = ?", true).Order("sure DESC, player DESC").Limit(limit).Find(&rows).Error
-		if err != nil || len(rows) == 0 {
-			return err
-		}
-		var ids, banned []int64
-		for _, row := range rows {
-			ids = append(ids, row.Player)
-		}
-		err = db.Model(&account{}).Where("player IN ? AND banned = ?", ids, true).Pluck("player", &banned).Error
-		rows = slices.DeleteFunc(rows, func(r rung) bool { return slices.Contains(banned, r.Player) })
-		return err
+		return db.Omit("seed", "hand", "leads").Where("ranked = ?", true).
+			Where("NOT COALESCE((SELECT banned FROM accounts WHERE accounts.player = rungs.player), FALSE)").
+			Order("sure DESC, player DESC").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: ladder: %w", err)

@@ -20,6 +20,7 @@ func laterTables() map[int64][]string {
 		29: {"match_members"},
 		30: {"unpaired_events"},
 		32: {"inventories"},
+		33: {"cleanups"},
 	}
 }
 

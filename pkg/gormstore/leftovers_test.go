@@ -42,6 +42,7 @@ func testEarlierDumps(t *testing.T, dsn string) {
 		version int
 		lacks   []string
 	}{
+		{32, []string{"cleanups"}},
 		{30, []string{"inventories"}},
 		{29, []string{"unpaired_events"}},
 		{26, []string{"guests", "marks", "revocations", "match_members"}},

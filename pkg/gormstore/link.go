@@ -57,12 +57,14 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 			return errors.New("the token belongs to another link")
 		}
 		l.Token, l.Made, had = all[i].Token, time.UnixMilli(all[i].AtMs).UTC(), len(all)
+		var surplus []string
 		for _, old := range all[min(most, len(all)):] {
-			if err := tx.Delete(&old).Error; err != nil {
-				return err
-			}
+			surplus = append(surplus, old.Token)
 		}
-		return nil
+		if len(surplus) == 0 {
+			return nil
+		}
+		return tx.Where("token IN ?", surplus).Delete(&link{}).Error
 	})
 	if err != nil {
 		return game.Link{}, 0, fmt.Errorf("gormstore: share %v: %w", l.Key, notFound(err))
@@ -202,8 +204,7 @@ func (s *Store) Called(ctx context.Context, key game.HandKey) (map[game.PlayerID
 	var seats []score
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return byKey(db.Model(&settlement{}), key).Joins("JOIN scores ON scores.settlement_id = settlements.id").
-			Joins("LEFT JOIN replaced_names r ON r.player = scores.player AND r.withdrawn = scores.name").
-			Select("scores.player, COALESCE(r.name, scores.name) AS name").Scan(&seats).Error
+			Select("player, " + seatName()).Scan(&seats).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: names of %v: %w", key, err)

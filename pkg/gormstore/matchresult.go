@@ -3,9 +3,9 @@ package gormstore
 import (
 	"cmp"
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -18,7 +18,7 @@ import (
 
 var _ game.MatchResults = (*Store)(nil)
 
-// matchSeat is a seat of a finished correspondence match. Names are kept here and not in the result's blobs, so that one statement
+// matchSeat is a seat of a finished correspondence match. Names are kept here and not in the result's blobs, so that an UPDATE
 // can erase them. Player 0 is a bot.
 type matchSeat struct {
 	MatchID int64  `gorm:"primaryKey;autoIncrement:false"`
@@ -31,6 +31,11 @@ type matchSeat struct {
 
 	Departure    wirepb.Out
 	RatingChange *int64 // in the round's mode; nil = unrated, or not known
+}
+
+// shownSeats selects the columns that results show, with the name as players see it.
+func shownSeats(db *gorm.DB) *gorm.DB {
+	return db.Select("match_id, cluster, player, departure, rating_change, COALESCE(" + pendingName(renameInMatches, "match_seats") + ", name) AS name")
 }
 
 // swapNames returns a result whose seats have the given names, and their former names. Out and RatingChange come from own.
@@ -76,7 +81,7 @@ func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, nam
 	}
 	m.EndedMs, m.Parts, m.Summary, m.FinalView = max(r.Ended.UnixMilli(), 1), 0, r.Summary, r.View
 	m.Spec = r.Settings
-	if err := errors.Join(upsert(tx, []match{m}), dropParts(tx, m, 0)); err != nil || len(r.Players) == 0 {
+	if err := errors.Join(upsert(tx, []match{m}), dropParts(tx, m)); err != nil || len(r.Players) == 0 {
 		return err
 	}
 	changes, err := ratingChanges(tx, cluster, m.MatchID)
@@ -114,12 +119,22 @@ func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.T
 
 // PastMatches lists a player's results, seen or not, newest first and without View. before is the last match of the previous page, or 0.
 func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error) {
-	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
-		if before != 0 {
-			const ended = "(SELECT MAX(ended_ms) FROM match_seats WHERE match_id = @before AND player = @player)"
-			db = db.Where("(s.ended_ms, s.match_id) < ("+ended+", @before)", sql.Named("before", int64(before)), sql.Named("player", int64(player)))
+	ended := []int64{math.MaxInt64}
+	if before != 0 {
+		err := s.read(ctx, func(db *gorm.DB) error { // "+ 0" disables the indexes on player
+			return db.Model(&matchSeat{}).Where("match_id = ? AND player + 0 = ?", int64(before), int64(player)).Pluck("ended_ms", &ended).Error
+		})
+		if err != nil {
+			return nil, fmt.Errorf("gormstore: match results of player %d: %w", player, err)
 		}
-		return db.Order("s.ended_ms DESC, s.match_id DESC").Limit(limit)
+	}
+	if len(ended) == 0 {
+		return nil, nil
+	}
+	at := slices.Max(ended)
+	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
+		// MariaDB would not seek to a pair of values.
+		return db.Where("s.ended_ms <= ? AND (s.ended_ms < ? OR s.match_id < ?)", at, at, int64(before)).Order("s.ended_ms DESC, s.match_id DESC").Limit(limit)
 	})
 }
 
@@ -154,7 +169,7 @@ func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns 
 		for _, m := range rows {
 			ids = append(ids, m.MatchID)
 		}
-		return db.Where("match_id IN ?", ids).Order("match_id, cluster, seat").Find(&seats).Error
+		return shownSeats(db).Where("match_id IN ?", ids).Order("match_id, cluster, seat").Find(&seats).Error
 	})
 	for i := 0; err == nil && i < len(rows); i++ {
 		m := rows[i]
@@ -184,7 +199,7 @@ func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns 
 func (s *Store) MatchPlayers(ctx context.Context, id game.TableID) (players []*wirepb.Person, err error) {
 	var seats []matchSeat
 	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("match_id = ?", int64(id)).Order("cluster, seat").Find(&seats).Error
+		return shownSeats(db).Where("match_id = ?", int64(id)).Order("cluster, seat").Find(&seats).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: players of match %v: %w", id, err)
@@ -204,11 +219,6 @@ func (s *Store) SeeMatch(ctx context.Context, player game.PlayerID, id game.Tabl
 		return fmt.Errorf("gormstore: mark match %v as seen: %w", id, err)
 	}
 	return nil
-}
-
-// renameInMatches replaces a player's name in the results of correspondence matches.
-func renameInMatches(tx *gorm.DB, player int64, name string) error {
-	return tx.Model(&matchSeat{}).Where("player = ?", player).Update("name", name).Error
 }
 
 // expireMatches deletes finished matches with their seats and chat. Open ones have ended_ms 0, which no batch includes.

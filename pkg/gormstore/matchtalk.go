@@ -132,7 +132,7 @@ func (s *Store) ReadMatchLines(ctx context.Context, player game.PlayerID, id gam
 		if err := db.Where("player = ? AND other = -1", int64(id)).Take(&talk).Error; err != nil {
 			return ignoreNone(err)
 		}
-		return linesOfMatch(db, id).Where("number > ? AND number <= ? AND (withheld & ?) = 0", int64(min(after, math.MaxInt64)), talk.Given, 1<<member.Seat).
+		return linesOfMatch(shownLines(db), id).Where("number > ? AND number <= ? AND (withheld & ?) = 0", int64(min(after, math.MaxInt64)), talk.Given, 1<<member.Seat).
 			Order("number DESC").Limit(limit).Find(&rows).Error
 	})
 	if err == nil && talk.Given > member.LastRead {

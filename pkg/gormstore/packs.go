@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -49,7 +50,7 @@ func (s *Store) Unpacked(ctx context.Context, limit int) (hands []game.Unpacked,
 func (s *Store) Records(ctx context.Context, ids []uint64) (map[uint64][]byte, error) {
 	var rows []archive
 	err := s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("settlement_id IN ? AND pack = 0", signed(ids)).Find(&rows).Error
+		return db.Where("settlement_id IN ? AND pack + 0 = 0", signed(ids)).Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: archives: %w", err)
@@ -71,9 +72,17 @@ func (s *Store) Packed(ctx context.Context, term uint64, p game.Pack, at []game.
 		if err := tx.Create(&row).Error; err != nil {
 			return err
 		}
-		for _, a := range at {
-			err := tx.Model(&archive{}).Where("settlement_id = ? AND pack = 0", int64(a.ID)).
-				Updates(map[string]any{"data": []byte{}, "pack": row.ID, "start": a.Start, "length": a.Length}).Error
+		for some := range slices.Chunk(at, statementRows) {
+			ids := make([]int64, len(some))
+			for i, a := range some {
+				ids[i] = int64(a.ID)
+			}
+			// "+ 0" disables the index on pack, which would scan all waiting records.
+			err := tx.Model(&archive{}).Where("settlement_id IN ? AND pack + 0 = 0", ids).Updates(map[string]any{
+				"data": []byte{}, "pack": row.ID,
+				"start":  caseOf("settlement_id", some, func(a game.InPack) (int64, any) { return int64(a.ID), a.Start }),
+				"length": caseOf("settlement_id", some, func(a game.InPack) (int64, any) { return int64(a.ID), a.Length }),
+			}).Error
 			if err != nil {
 				return err
 			}
@@ -88,27 +97,21 @@ func (s *Store) Packed(ctx context.Context, term uint64, p game.Pack, at []game.
 
 // Packs implements game.Packs.
 func (s *Store) Packs(ctx context.Context, after [32]byte, limit int) (list []game.Pack, err error) {
-	var rows []pack
-	used := make(map[int64]bool)
+	var rows []struct {
+		Pack pack `gorm:"embedded"`
+		Used bool
+	}
 	err = s.read(ctx, func(db *gorm.DB) error {
-		if err := db.Where("object > ?", after[:]).Order("object").Limit(limit).Find(&rows).Error; err != nil {
-			return err
-		}
-		for _, r := range rows {
-			var one []int64
-			if err := db.Model(&archive{}).Where("pack = ?", r.ID).Limit(1).Pluck("settlement_id", &one).Error; err != nil {
-				return err
-			}
-			used[r.ID] = len(one) > 0
-		}
-		return nil
+		// MariaDB may answer EXISTS by reading all archives.
+		return db.Table("packs").Select("packs.*, (SELECT 1 FROM archives WHERE pack = packs.id LIMIT 1) IS NOT NULL AS used").
+			Where("object > ?", after[:]).Order("object").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: packs: %w", err)
 	}
 	for _, r := range rows {
-		p := r.pack()
-		p.Used = used[r.ID]
+		p := r.Pack.pack()
+		p.Used = r.Used
 		list = append(list, p)
 	}
 	return list, nil

@@ -20,27 +20,28 @@ func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int
 	var accounts []account
 	var banned []int64
 	err = s.read(ctx, func(db *gorm.DB) error {
-		if key != "" {
-			// An account has up to two keys for each name.
-			err := db.Model(&name{}).Where("name_key >= ? AND name_key < ?", key, key+"\U0010FFFF").Order("name_key").Limit(4*limit).Pluck("player", &byKey).Error
+		if byKey, err = holders(db, key, limit); err != nil {
+			return err
+		}
+		pattern := strings.NewReplacer("!", "!!", "%", "!%", "_", "!_").Replace(prefix) + "%"
+		order := "name, player" // that of the index, which has a whole name before the longer ones
+		if db.Name() == "sqlite" {
+			order = "name COLLATE NOCASE, player"
+		}
+		// Guests that have settled no hand are missing from the table players. An account's ban may have an outdated name.
+		for _, from := range [][2]string{{"players", "TRUE"}, {"bans", "guest"}, {"guests", "TRUE"}} {
+			var rows []struct {
+				Row     player `gorm:"embedded"`
+				Current bool
+			}
+			err := db.Table(from[0]).Select("player, name, "+from[1]+" AS `current`").Where("name LIKE ? ESCAPE '!'", pattern).Order(order).Limit(limit).Find(&rows).Error
 			if err != nil {
 				return err
 			}
-		}
-		pattern := strings.NewReplacer("!", "!!", "%", "!%", "_", "!_").Replace(prefix) + "%"
-		if err := db.Table("players").Select("player, name").Where("name LIKE ? ESCAPE '!'", pattern).Order("LENGTH(name), player").Limit(2 * limit).Find(&byName).Error; err != nil {
-			return err
-		}
-		var bans, guests []player // guests that have settled no hand are missing from the table players
-		if err := db.Table("bans").Select("player, name").Where("name LIKE ? ESCAPE '!' AND guest = ?", pattern, true).Limit(limit).Find(&bans).Error; err != nil {
-			return err
-		}
-		if err := db.Table("guests").Select("player, name").Where("name LIKE ? ESCAPE '!'", pattern).Limit(limit).Find(&guests).Error; err != nil {
-			return err
-		}
-		for _, g := range slices.Concat(bans, guests) {
-			if !slices.ContainsFunc(byName, func(p player) bool { return p.Player == g.Player }) {
-				byName = append(byName, g)
+			for _, r := range rows {
+				if r.Current && !slices.ContainsFunc(byName, func(p player) bool { return p.Player == r.Row.Player }) {
+					byName = append(byName, r.Row)
+				}
 			}
 		}
 		ids := slices.Clone(byKey)
@@ -75,6 +76,25 @@ func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int
 		}
 	}
 	return append(whole, longer...)[:min(len(all), limit)], nil
+}
+
+// holders returns the first limit accounts that hold a name whose key starts with prefix.
+func holders(db *gorm.DB, prefix string, limit int) (players []int64, err error) {
+	perPage := 4 * limit // an account has up to two keys for each of its present and reserved names
+	for from, more := prefix, prefix != ""; more; {
+		var rows []name
+		if err := db.Where("name_key >= ? AND name_key < ?", from, prefix+"\U0010FFFF").Order("name_key").Limit(perPage).Find(&rows).Error; err != nil {
+			return nil, err
+		}
+		for _, r := range rows {
+			if len(players) < limit && !slices.Contains(players, r.Player) {
+				players = append(players, r.Player)
+			}
+			from = r.NameKey
+		}
+		more = len(rows) == perPage && len(players) < limit
+	}
+	return players, nil
 }
 
 // TableResults lists the seats of a table's settled hands, by hand and seat.

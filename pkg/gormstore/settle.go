@@ -120,27 +120,9 @@ func (s *Store) Rehearse(ctx context.Context, r game.HandResult) error {
 // settlementOf returns the body of the transaction that settles hands.
 func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 	return func(tx *gorm.DB) error {
-		var fresh []*unsettled
-		for _, h := range hands {
-			row := settlement{
-				Cluster: h.Key.Cluster, TableID: int64(h.Key.Table), Hand: h.Key.Hand, Hash: h.Hash[:],
-				Game: h.Game, Queue: h.Queue, Stake: h.Stake, Last: h.Last, FinishedMs: h.Finished.UnixMilli(),
-			}
-			inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
-			if inserted.Error != nil {
-				return inserted.Error
-			}
-			if inserted.RowsAffected > 0 {
-				h.row, h.err = row.ID, nil
-				fresh = append(fresh, h)
-				continue
-			}
-			if h.err = s.settledBefore(tx, h.HandResult); h.err != nil && !errors.Is(h.err, game.ErrResultConflict) {
-				return h.err
-			}
-		}
-		if len(fresh) == 0 {
-			return nil
+		fresh, err := insertSettlements(tx, hands)
+		if err != nil || len(fresh) == 0 {
+			return err
 		}
 		if err := s.noneVoid(tx, fresh, len(hands)); err != nil {
 			return err
@@ -179,6 +161,56 @@ func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 		}
 		return tx.Create(scoresOf(fresh, who)).Error
 	}
+}
+
+// insertSettlements writes the rows of hands, and returns the hands that had none. Each of the others is compared with its row.
+func insertSettlements(tx *gorm.DB, hands []*unsettled) (fresh []*unsettled, err error) {
+	rows := make([]settlement, len(hands))
+	for i, h := range hands {
+		h.err = nil // the transaction may run again
+		rows[i] = settlement{
+			Cluster: h.Key.Cluster, TableID: int64(h.Key.Table), Hand: h.Key.Hand, Hash: h.Hash[:],
+			Game: h.Game, Queue: h.Queue, Stake: h.Stake, Last: h.Last, FinishedMs: h.Finished.UnixMilli(),
+		}
+	}
+	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows)
+	if inserted.Error != nil {
+		return nil, inserted.Error
+	}
+	if len(hands) == 1 && inserted.RowsAffected == 1 {
+		hands[0].row = rows[0].ID
+		return hands, nil
+	}
+	// The insert does not say which rows are new, nor their ids. They are those without scores, which are written last.
+	type found struct {
+		Row    settlement `gorm:"embedded"`
+		Scored bool
+	}
+	var stored []found
+	keys := anyOf("cluster = ? AND table_id = ? AND hand = ?", rows, func(r settlement) []any { return []any{r.Cluster, r.TableID, r.Hand} })
+	err = tx.Table("settlements").Where(keys).
+		Select("id, cluster, table_id, hand, hash, (SELECT 1 FROM scores WHERE settlement_id = id AND seat = 0) IS NOT NULL AS scored").Find(&stored).Error
+	if err != nil {
+		return nil, err
+	}
+	for _, h := range hands {
+		i := slices.IndexFunc(stored, func(f found) bool {
+			return f.Row.Cluster == h.Key.Cluster && f.Row.TableID == int64(h.Key.Table) && f.Row.Hand == h.Key.Hand
+		})
+		switch {
+		case i < 0:
+			return nil, fmt.Errorf("the row of hand %v has just been deleted", h.Key)
+		case !bytes.Equal(stored[i].Row.Hash, h.Hash[:]):
+			h.err = game.ErrResultConflict
+		case !stored[i].Scored && inserted.RowsAffected > 0:
+			stored[i].Scored = true // the batch may have the hand twice
+			h.row, fresh = stored[i].Row.ID, append(fresh, h)
+		}
+	}
+	if int64(len(fresh)) != inserted.RowsAffected { // an operator has deleted the scores of an earlier hand
+		return nil, errApart
+	}
+	return fresh, nil
 }
 
 // scoresOf returns the seats of hands that have been rated.
@@ -261,19 +293,6 @@ func (s *Store) listed(tx *gorm.DB, rows any, cluster string, tables ...game.Tab
 	var ids []int64
 	err := query.Pluck("table_id", &ids).Error
 	return len(ids) > 0, err
-}
-
-// settledBefore compares r with the existing row.
-func (s *Store) settledBefore(tx *gorm.DB, r game.HandResult) error {
-	var old settlement
-	err := byKey(tx, r.Key).Select("hash").Take(&old).Error
-	if err != nil {
-		return err
-	}
-	if !bytes.Equal(old.Hash, r.Hash[:]) {
-		return game.ErrResultConflict
-	}
-	return nil
 }
 
 // addTotals adds hands to their players' standings. Every transaction locks player rows in ascending

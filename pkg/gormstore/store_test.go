@@ -42,6 +42,7 @@ func open(t *testing.T, dsn string) *gormstore.Store {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
+	limitRoundTrips(t, s)
 	if !s.Shared() {
 		checkPlans(t, s)
 	}

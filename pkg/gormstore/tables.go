@@ -55,6 +55,7 @@ func tables() []table {
 		{"mutes", "a muted player and the mute's expiry", "operators", ended, "INSERT, UPDATE, DELETE", "*"},
 		{"bans", "a banned guest or account, and the ban's end; for an account, `accounts.banned` decides", "operators", "until the ban ends", "INSERT, UPDATE, DELETE", "*"},
 		{"replaced_names", "a name that a moderator has withdrawn, and its replacement", "operators", "until its player is deleted", "INSERT, UPDATE, DELETE", "*"},
+		{"cleanups", "unfinished work on a player's history: `task` 1 deletes messages, and the others replace the name, in the rows with keys up to `up_to`", "operators and account deletion; the coordinator's leader does the work", "until the work is done", "INSERT, UPDATE, DELETE", "*"},
 		{"chat_limits", "the hands that a guest needs for public chat, -1 = accounts only; there is at most one row", "operators", always, "INSERT, UPDATE", "*"},
 		{"announcements", "an announcement to all players", "operators", ended, "INSERT, DELETE", "*"},
 		{"reports", "one player's report of another", "the shard's leader", kept, "INSERT, UPDATE, DELETE", "*"},

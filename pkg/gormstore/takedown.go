@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 
 	"gorm.io/gorm"
 
@@ -23,55 +22,64 @@ type replacedName struct {
 // no player can take it.
 const withdrawnName = forGood - 1
 
-// ReplaceName replaces a withdrawn name in a player's totals, hands and messages. Reports keep it. An account must have been
-// renamed already; keys are those of its withdrawn name.
-func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
+// seatName is SQL for the column name of scores, as players see it.
+func seatName() string {
+	const replacement = "(SELECT r.name FROM replaced_names r WHERE r.player = scores.player AND r.withdrawn = scores.name)"
+	return "COALESCE(" + pendingName(renameInHands, "scores") + ", " + replacement + ", scores.name) AS name"
+}
+
+// WithdrawName replaces a player's name in all that players read, and leaves it to CleanUp to rewrite the player's hands, matches
+// and messages. Reports keep the name. keys are those of an account's withdrawn name; the caller renames the account. It is safe
+// to repeat.
+func (s *Store) WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
 	id := int64(player)
 	err := s.write(ctx, func(tx *gorm.DB) error {
+		var earlier replacedName
+		if err := ignoreNone(tx.Where("player = ?", id).Take(&earlier).Error); err != nil {
+			return err
+		}
+		row := replacedName{id, replacement, withdrawn}
+		if earlier.Name == withdrawn { // a repetition: a running round may still have the original name
+			row.Withdrawn = earlier.Withdrawn
+		}
 		return errors.Join(
-			upsert(tx, []replacedName{{id, replacement, withdrawn}}),
+			upsert(tx, []replacedName{row}),
 			tx.Model(&name{}).Where("player = ? AND name_key IN ?", id, keys).Update("until_ms", int64(withdrawnName)).Error,
 			tx.Model(&ban{}).Where("player = ?", id).Update("name", replacement).Error,
 			tx.Model(&guest{}).Where("player = ?", id).Update("name", replacement).Error,
+			startCleanups(tx, id, replacement, renameInMessages, renameInMatches, renameInHands),
 			renamePlayer(tx, id, replacement),
-			renameInMatches(tx, id, replacement),
 		)
 	})
-	for done, more := (erasure{id, replacement, math.MaxInt64, math.MaxInt64}), true; more && err == nil; {
-		from := done
-		err = s.write(ctx, func(tx *gorm.DB) (err error) {
-			done = from // the transaction may run again
-			more, err = done.step(tx, eraseAtOnce)
-			return err
-		})
-	}
 	if err != nil {
 		return fmt.Errorf("gormstore: replace the name of player %d: %w", player, err)
 	}
 	return nil
 }
 
-// RemoveMessages deletes a player's messages in the lobby and in matches, in batches, and counts them. After an error, another call continues.
-func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (removed int, err error) {
-	for {
-		var keys []int64
-		var deleted int64
-		err := s.write(ctx, func(tx *gorm.DB) error {
-			own := func() *gorm.DB { return tx.Model(&chatLine{}).Where("player = ? AND high <= 0", int64(player)) }
-			if err := own().Limit(eraseAtOnce).Pluck("say_key", &keys).Error; err != nil || len(keys) == 0 {
-				return err
-			}
-			done := own().Where("say_key IN ?", keys).Delete(&chatLine{})
-			deleted = done.RowsAffected
-			return done.Error
-		})
-		if err != nil {
-			return removed, fmt.Errorf("gormstore: remove the messages of player %d: %w", player, err)
-		}
-		if removed += int(deleted); len(keys) < eraseAtOnce {
-			return removed, nil
-		}
+// ReplaceName is WithdrawName, followed by all of its cleanup.
+func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
+	if err := s.WithdrawName(ctx, player, withdrawn, replacement, keys); err != nil {
+		return err
 	}
+	_, err := s.cleanUpAll(ctx, player)
+	return err
+}
+
+// WithdrawMessages has CleanUp delete a player's messages in the lobby and in matches. It is safe to repeat.
+func (s *Store) WithdrawMessages(ctx context.Context, player game.PlayerID) error {
+	if err := s.write(ctx, func(tx *gorm.DB) error { return startCleanups(tx, int64(player), "", deleteMessages) }); err != nil {
+		return fmt.Errorf("gormstore: remove the messages of player %d: %w", player, err)
+	}
+	return nil
+}
+
+// RemoveMessages is WithdrawMessages, followed by all of its cleanup. It counts the deleted messages.
+func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (removed int, err error) {
+	if err := s.WithdrawMessages(ctx, player); err != nil {
+		return 0, err
+	}
+	return s.cleanUpAll(ctx, player)
 }
 
 // RemoveMessage deletes a lobby message, or returns game.ErrNotFound.

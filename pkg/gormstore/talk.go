@@ -202,6 +202,11 @@ func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool
 	return true, tx.Model(&chatTalk{}).Where("player = ? AND other = ?", low, high).Update("given", row.Given).Error
 }
 
+// shownLines selects the columns that value uses, with the name as players see it.
+func shownLines(db *gorm.DB) *gorm.DB {
+	return db.Select("low, high, number, player, text, emote, at_ms, say_key, COALESCE(" + pendingName(renameInMessages, "chat_lines") + ", name) AS name")
+}
+
 // value converts the row to a game.Line.
 func (r chatLine) value(player game.PlayerID) game.Line {
 	l := game.Line{
@@ -232,7 +237,7 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 		if before != 0 {
 			newest = int64(min(before-1, uint64(talk.Given)))
 		}
-		query := db.Where("low = ? AND high = ? AND number <= ? AND (hidden = ? OR player = ?)", low, high, newest, false, int64(player)).Limit(limit)
+		query := shownLines(db).Where("low = ? AND high = ? AND number <= ? AND (hidden = ? OR player = ?)", low, high, newest, false, int64(player)).Limit(limit)
 		if before == 0 {
 			return query.Where("number > ?", int64(min(after, math.MaxInt64))).Order("number").Find(&rows).Error
 		}
@@ -336,6 +341,26 @@ func (s *Store) Muted(ctx context.Context, now time.Time, limit int) (players []
 		players = append(players, game.PlayerID(r.Player))
 	}
 	return players, nil
+}
+
+// MutedAfter lists all muted players in pages of up to limit. next is after for the following page; 0 = there is none.
+func (s *Store) MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) (players []game.PlayerID, next game.PlayerID, err error) {
+	var rows []mute
+	err = s.read(ctx, func(db *gorm.DB) error {
+		return db.Where("player > ?", int64(after)).Order("player").Limit(limit).Find(&rows).Error
+	})
+	if err != nil {
+		return nil, 0, fmt.Errorf("gormstore: muted players: %w", err)
+	}
+	for _, r := range rows {
+		if r.UntilMs > now.UnixMilli() {
+			players = append(players, game.PlayerID(r.Player))
+		}
+	}
+	if len(rows) > 0 && len(rows) == limit {
+		next = game.PlayerID(rows[limit-1].Player)
+	}
+	return players, next, nil
 }
 
 // linesAround is the number of messages that a report stores before and after the reported one.

@@ -3,6 +3,7 @@ package gormstore
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -14,46 +15,62 @@ var _ game.Uploads = (*Store)(nil)
 
 // Upload implements game.Uploads. Two concurrent calls may both take the last free place; the next call removes the excess.
 func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) error {
-	player := int64(r.Players[0])
-	uploaded := func(db *gorm.DB) *gorm.DB {
-		return db.Table("scores").Joins("JOIN settlements ON settlements.id = scores.settlement_id").
-			Where("scores.player = ? AND table_id BETWEEN ? AND ?", player, int64(game.UploadedTable(0)), int64(game.LastUploaded))
+	earlier, err := s.uploads(ctx, r.Players[0])
+	if err != nil {
+		return err
 	}
-	var known, lately int64
-	err := s.read(ctx, func(db *gorm.DB) error {
-		if err := byKey(db.Model(&settlement{}), r.Key).Count(&known).Error; err != nil {
-			return err
+	var known int64
+	if err := s.read(ctx, func(db *gorm.DB) error { return byKey(db.Model(&settlement{}), r.Key).Count(&known).Error }); err != nil {
+		return fmt.Errorf("gormstore: uploads of player %d: %w", r.Players[0], err)
+	}
+	var lately int
+	var surplus []int64
+	for i, hand := range earlier {
+		if hand.FinishedMs > r.Finished.Add(-time.Hour).UnixMilli() {
+			lately++
 		}
-		return uploaded(db).Where("finished_ms > ?", r.Finished.Add(-time.Hour).UnixMilli()).Count(&lately).Error
-	})
-	switch {
-	case err != nil:
-		return fmt.Errorf("gormstore: uploads of player %d: %w", player, err)
-	case known == 0 && lately >= int64(often):
+		if i+1 >= most {
+			surplus = append(surplus, hand.ID)
+		}
+	}
+	if known == 0 && lately >= often {
 		return game.ErrTooOften
 	}
 	r.Practice, r.Totals, r.Last = true, nil, true
-	if err := s.Settle(ctx, r); err != nil || known > 0 {
+	if err := s.Settle(ctx, r); err != nil || known > 0 || len(surplus) == 0 {
 		return err
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockRetention(tx); err != nil {
 			return err
 		}
-		var hands []int64
-		if err := uploaded(tx).Order("settlement_id DESC").Pluck("settlement_id", &hands).Error; err != nil {
-			return err
-		}
-		old, err := unlinked(tx, hands[min(most, len(hands)):])
+		old, err := unlinked(tx, slices.Clone(surplus))
 		if err != nil || len(old) == 0 {
 			return err
 		}
 		return dropAll(tx, old, handTables)
 	})
 	if err != nil {
-		return fmt.Errorf("gormstore: old uploads of player %d: %w", player, err)
+		return fmt.Errorf("gormstore: old uploads of player %d: %w", r.Players[0], err)
 	}
 	return nil
+}
+
+// uploads returns a player's uploaded hands, newest first. No index has them, so it pages through the player's history.
+func (s *Store) uploads(ctx context.Context, player game.PlayerID) (all []playedHand, err error) {
+	const pageRows = 1000
+	for before := uint64(0); ; {
+		hands, err := s.playedHands(ctx, player, before, pageRows)
+		for _, h := range hands {
+			if h.TableID >= int64(game.UploadedTable(0)) && h.TableID <= int64(game.LastUploaded) {
+				all = append(all, h)
+			}
+			before = uint64(h.ID)
+		}
+		if err != nil || len(hands) < pageRows {
+			return all, err
+		}
+	}
 }
 
 // dropAll deletes the rows with these numbers.

@@ -229,16 +229,28 @@ func (s *Store) ListWebhooks(ctx context.Context, state game.WebhookState, befor
 
 // RecordWebhooks implements game.Webhooks.
 func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []game.Webhook) error {
+	var delivered []int64
+	var failed []game.Webhook
+	for _, a := range attempts {
+		if a.Failure == "" {
+			delivered = append(delivered, int64(a.Number))
+		} else {
+			failed = append(failed, a)
+		}
+	}
 	counted := gorm.Expr("attempts + 1")
 	return webhookError(s.write(ctx, func(tx *gorm.DB) error {
-		var delivered []int64
-		for _, a := range attempts {
-			if a.Failure == "" {
-				delivered = append(delivered, int64(a.Number))
-				continue
+		for some := range slices.Chunk(failed, statementRows) {
+			ids := make([]int64, len(some))
+			for i, a := range some {
+				ids[i] = int64(a.Number)
 			}
-			err := tx.Model(&webhook{}).Where("id = ? AND state = ?", int64(a.Number), game.WebhookPending).
-				Updates(map[string]any{"due_ms": a.Due.UnixMilli(), "attempts": counted, "failure": cut(a.Failure)}).Error
+			// "+ 0" disables the indexes on state, which would scan all pending events.
+			err := tx.Model(&webhook{}).Where("id IN ? AND state + 0 = ?", ids, game.WebhookPending).Updates(map[string]any{
+				"attempts": counted,
+				"due_ms":   caseOf("id", some, func(a game.Webhook) (int64, any) { return int64(a.Number), a.Due.UnixMilli() }),
+				"failure":  caseOf("id", some, func(a game.Webhook) (int64, any) { return int64(a.Number), cut(a.Failure) }),
+			}).Error
 			if err != nil {
 				return err
 			}

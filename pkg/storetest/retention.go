@@ -220,7 +220,7 @@ func testErasure(t *testing.T, open Opener) {
 		}
 		return names
 	}
-	if names := named(); names["deleted"] < 1000 || names["Ann"] == 0 {
+	if names := named(); names["deleted"] < 1000 {
 		t.Errorf("at once: %v", names)
 	}
 	for i, want := range []int64{1, 1, 0} {
