@@ -94,11 +94,11 @@ func (p *paused) Lines(ctx context.Context, player, with game.PlayerID, after, b
 	return p.Store.Lines(ctx, player, with, after, before, limit)
 }
 
-func (p *paused) Muted(ctx context.Context, now time.Time, limit int) ([]game.PlayerID, error) {
+func (p *paused) MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) ([]game.PlayerID, game.PlayerID, error) {
 	if err := p.wait(ctx); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	return p.Store.Muted(ctx, now, limit)
+	return p.Store.MutedAfter(ctx, now, after, limit)
 }
 
 func newRig(t *testing.T, now func() time.Time) *rig {

@@ -31,7 +31,7 @@ const (
 	mutesEvery = 5 * time.Second
 	// newestFor is how long entering players get the same cached history. A client detects missing messages by the next one's number.
 	newestFor = 200 * time.Millisecond
-	maxMuted  = 10_000
+	mutesPage = 1000
 )
 
 // lobby stores and publishes messages. Those that arrive while a batch is written form the next batch.
@@ -216,15 +216,36 @@ func (l *lobby) watch(ctx context.Context) {
 	}
 }
 
+// mutes reads all muted players.
 func (l *lobby) mutes(ctx context.Context) (map[game.PlayerID]bool, error) {
+	muted := make(map[game.PlayerID]bool)
+	for after := game.PlayerID(0); ; {
+		players, next, err := l.mutesAfter(ctx, after)
+		for _, p := range players {
+			muted[p] = true
+		}
+		if err != nil || next == 0 {
+			return muted, err
+		}
+		after = next
+	}
+}
+
+// mutesAfter reads a page of muted players. A store that has no pages returns all of them.
+func (l *lobby) mutesAfter(ctx context.Context, after game.PlayerID) (players []game.PlayerID, next game.PlayerID, err error) {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
-	players, err := l.s.cfg.Talks.Muted(ctx, l.s.cfg.Now(), maxMuted)
-	muted := make(map[game.PlayerID]bool, len(players))
-	for _, p := range players {
-		muted[p] = true
+	if paged, ok := l.s.cfg.Talks.(interface {
+		MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) ([]game.PlayerID, game.PlayerID, error)
+	}); ok {
+		return paged.MutedAfter(ctx, l.s.cfg.Now(), after, mutesPage)
 	}
-	return muted, err
+	for limit := mutesPage; ; limit *= 10 {
+		players, err = l.s.cfg.Talks.Muted(ctx, l.s.cfg.Now(), limit)
+		if err != nil || len(players) < limit {
+			return players, 0, err
+		}
+	}
 }
 
 // Line returns a text or an emote as the others at a table or in a room will see it. The list of muted players may be a few seconds
