@@ -117,9 +117,9 @@ func (c *cached) Change(ctx context.Context, player game.PlayerID, now time.Time
 	return a, err
 }
 
-func (c *cached) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
+func (c *cached) WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
 	defer c.known.Changed(player)
-	return c.Store.ReplaceName(ctx, player, withdrawn, replacement, keys)
+	return c.Store.WithdrawName(ctx, player, withdrawn, replacement, keys)
 }
 
 func (c *cached) Delete(ctx context.Context, player game.PlayerID, anonymous string) error {

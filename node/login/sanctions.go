@@ -1,7 +1,6 @@
 package login
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,24 +30,28 @@ func (s *Service) banned(ctx context.Context, a game.Account) error {
 	return game.Errorf(wirepb.Code_BANNED, "%s", token.BanDetail(ends))
 }
 
-// AssignName gives a guest or an account a generated name. It calls record with that name and the keys of an account's previous
-// one, before it tells the coordinator.
+// AssignName gives a guest or an account a generated name. It first calls record with that name and the keys of an account's
+// previous one, so that a repetition after any failure has not lost them.
 func (s *Service) AssignName(ctx context.Context, player game.PlayerID, record func(name string, oldKeys []string) error) (string, error) {
-	generated := fmt.Sprintf("player-%08d", fresh()%100_000_000) // random, so that no account can take it in advance
+	name := fmt.Sprintf("player-%08d", fresh()%100_000_000) // random, so that no account can take it in advance
 	var oldKeys []string
-	a, err := s.change(ctx, player, func(a *game.Account) error {
-		if a.Name = generated; a.Owner != 0 {
-			a.Name = game.BotName + generated
-		}
-		oldKeys = []string{a.Key, a.Look}
-		a.Key, a.Look, a.Renamed = keyOf(a.Name), lookOf(a.Name), s.cfg.Now()
+	old, err := s.cfg.Accounts.Account(ctx, player)
+	if err == nil {
+		oldKeys = []string{old.Key, old.Look}
+	} else if !errors.Is(err, game.ErrNotFound) {
+		return "", err
+	}
+	if old.Owner != 0 {
+		name = game.BotName + name
+	}
+	if err := record(name, oldKeys); err != nil {
+		return "", err
+	}
+	_, err = s.change(ctx, player, func(a *game.Account) error {
+		a.Name, a.Key, a.Look, a.Renamed = name, keyOf(name), lookOf(name), s.cfg.Now()
 		return nil
 	})
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
-		return "", err
-	}
-	name := cmp.Or(a.Name, generated)
-	if err := record(name, oldKeys); err != nil {
 		return "", err
 	}
 	return name, s.setName(ctx, player, name)

@@ -56,6 +56,8 @@ type Config struct {
 type Service struct {
 	cfg  Config
 	bans sync.Mutex // held while a ban changes, so that the database and the coordinator agree
+	// renaming is read-locked until an account has lost its withdrawn name, under which it could post messages that a cleanup misses.
+	renaming sync.RWMutex
 
 	frequent *home.Batcher[pendingEntry] // audit entries of frequent methods
 }

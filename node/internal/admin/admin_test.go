@@ -35,7 +35,8 @@ func (f *fake) Close(context.Context, game.PlayerID, bool) error { return f.clos
 
 func (*fake) Ban(context.Context, game.Ban) error                          { return nil }
 func (*fake) Owned(context.Context, game.PlayerID) ([]game.Account, error) { return nil, nil }
-func (*fake) RemoveMessages(context.Context, game.PlayerID) (int, error)   { return 0, nil }
+func (*fake) WithdrawMessages(context.Context, game.PlayerID) error        { return nil }
+func (*fake) CleanUp(context.Context, game.PlayerID) (int, bool, error)    { return 0, false, nil }
 
 func (f *fake) Note(_ context.Context, d game.Deed, _ int) error {
 	f.entries = append(f.entries, strings.TrimSpace(d.What+": "+d.Outcome+" "+d.Detail))

@@ -3,6 +3,7 @@ package admin
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"teahouse/node/internal/duty"
@@ -31,8 +32,10 @@ type EnforcementStore interface {
 	Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]game.Line, uint64, error)
 	Said(ctx context.Context, player game.PlayerID, from uint64, limit int) ([]game.Line, uint64, error)
 	RemoveMessage(ctx context.Context, number uint64) error
-	RemoveMessages(context.Context, game.PlayerID) (int, error)
-	ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error
+	WithdrawMessages(context.Context, game.PlayerID) error
+	WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error
+	Cleanups(ctx context.Context, limit int) ([]game.PlayerID, error)
+	CleanUp(context.Context, game.PlayerID) (deleted int, more bool, err error)
 	News(ctx context.Context, now time.Time, limit int) ([]game.Announcement, error)
 	RemoveAnnouncement(ctx context.Context, id uint64) error
 	ChatLimit(context.Context, ...game.PlayerID) (game.ChatLimit, []game.PlayerID, error)
@@ -55,12 +58,16 @@ func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.T
 	if err := s.lockOut(ctx, player, until); err != nil {
 		return nil, err
 	}
+	var authors []game.PlayerID
 	for _, author := range banned {
-		if _, err := s.clearMessages(ctx, author.Player); err != nil {
+		defer s.retract(&wirepb.Removed{Player: uint64(author.Player)}) // also after an error, because chat works without the database
+		if err := s.cfg.Enforcement.Store.WithdrawMessages(ctx, author.Player); err != nil {
 			return nil, err
 		}
+		authors = append(authors, author.Player)
 	}
 	resigned := s.resignMatches(ctx, seats, until)
+	s.cleanUpBriefly(ctx, authors...)
 	return &linkpb.BanReply{UntilUnixMs: unixMs(until), MatchesResigned: uint32(resigned), MatchesKept: uint32(len(seats) - resigned)}, nil
 }
 
@@ -134,8 +141,11 @@ func (s *Service) revoke(ctx context.Context, player game.PlayerID, ban token.Ba
 	}
 }
 
-// Run lifts expired bans while this node leads the coordinator, until ctx ends.
+// Run lifts expired bans and finishes cleanups while this node leads the coordinator, until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
+	var cleaning sync.WaitGroup
+	defer cleaning.Wait()
+	cleaning.Go(func() { s.runCleanups(ctx) })
 	return duty.Poll{
 		Job: duty.BanExpiry, Every: expireEvery, Leads: s.cfg.Leads,
 		Step:   func(ctx context.Context) error { return s.liftExpired(ctx, time.Now()) },

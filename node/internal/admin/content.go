@@ -17,10 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const (
-	maxAnnouncements = 100 // limit of one listing
-	establishedHands = 5   // default number of hands that make a player "established" for public chat
-)
+const establishedHands = 5 // default number of hands that make a player "established" for public chat
 
 func (s *Service) listMessages(c service.Call[linkpb.ListMessages]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
@@ -43,8 +40,7 @@ func (s *Service) removeMessages(c service.Call[linkpb.RemoveMessages]) {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want either a message number or a player")
 		}
 		if player != 0 {
-			removed, err := s.clearMessages(ctx, player)
-			return &linkpb.RemoveMessagesReply{Removed: uint64(removed)}, err
+			return s.clearMessages(ctx, player)
 		}
 		err := s.cfg.Enforcement.Store.RemoveMessage(ctx, number)
 		if errors.Is(err, game.ErrNotFound) {
@@ -58,9 +54,13 @@ func (s *Service) removeMessages(c service.Call[linkpb.RemoveMessages]) {
 }
 
 // clearMessages takes down all of a player's messages except private ones, and counts the stored ones.
-func (s *Service) clearMessages(ctx context.Context, player game.PlayerID) (int, error) {
+func (s *Service) clearMessages(ctx context.Context, player game.PlayerID) (*linkpb.RemoveMessagesReply, error) {
 	defer s.retract(&wirepb.Removed{Player: uint64(player)}) // also after an error, because chat works without the database
-	return s.cfg.Enforcement.Store.RemoveMessages(ctx, player)
+	if err := s.cfg.Enforcement.Store.WithdrawMessages(ctx, player); err != nil {
+		return nil, err
+	}
+	removed, more := s.cleanUpBriefly(ctx, player)
+	return &linkpb.RemoveMessagesReply{Removed: uint64(removed), More: more}, nil
 }
 
 func (s *Service) retract(r *wirepb.Removed) {
@@ -84,9 +84,11 @@ func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
 			}
 			match.Name = lines[0].Name
 		}
+		s.renaming.RLock()
 		name, err := e.AssignName(ctx, player, func(name string, oldKeys []string) error {
-			return e.Store.ReplaceName(ctx, player, match.Name, name, oldKeys)
+			return e.Store.WithdrawName(ctx, player, match.Name, name, oldKeys)
 		})
+		s.renaming.RUnlock()
 		if err != nil {
 			return nil, err
 		}
@@ -96,13 +98,14 @@ func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
 		if match.Account && !match.Banned && !e.Online(ctx, player) {
 			err = s.revoke(ctx, player, token.Ban{})
 		}
+		s.cleanUpBriefly(ctx, player)
 		return &linkpb.RemoveNameReply{Name: name}, err
 	})
 }
 
 func (s *Service) listAnnouncements(c service.Call[linkpb.ListAnnouncements]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		all, err := s.cfg.Enforcement.Store.News(ctx, time.Now(), maxAnnouncements)
+		all, err := s.cfg.Enforcement.Store.News(ctx, time.Now(), math.MaxInt32) // all, because removing one needs its ID
 		out := new(linkpb.ListAnnouncementsReply)
 		for _, a := range all {
 			out.Announcements = append(out.Announcements, &linkpb.StoredAnnouncement{

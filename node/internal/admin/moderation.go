@@ -153,7 +153,7 @@ func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 		ban, banErr := store.BanOf(ctx, id)
 		muted, muteErr := store.MutedUntil(ctx, id, now)
 		hands, handsErr := store.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
-		sanctions, sanctionsErr := store.Sanctions(ctx, s.cfg.Cluster, id, pageSize)
+		sanctions, sanctionsErr := store.Sanctions(ctx, s.cfg.Cluster, id, entriesKept)
 		inventories, inventoriesErr := store.InventoriesOf(ctx, id)
 		if err := cmp.Or(err, banErr, muteErr, handsErr, sanctionsErr, inventoriesErr); err != nil {
 			return nil, err

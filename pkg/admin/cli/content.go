@@ -59,6 +59,9 @@ func printMessages(w io.Writer, r *linkpb.ListMessagesReply) {
 
 func printRemoved(w io.Writer, r *linkpb.RemoveMessagesReply) {
 	fmt.Fprintln(w, "lobby messages removed:", r.Removed)
+	if r.More {
+		fmt.Fprintln(w, "the rest are being removed in the background")
+	}
 }
 
 func removeMessagesCommand(t *target) *cobra.Command {

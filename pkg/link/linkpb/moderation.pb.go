@@ -1462,6 +1462,7 @@ func (x *RemoveMessages) GetPlayer() uint64 {
 type RemoveMessagesReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Removed       uint64                 `protobuf:"varint,1,opt,name=removed,proto3" json:"removed,omitempty"` // number of stored messages deleted, in the lobby and in correspondence matches
+	More          bool                   `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`       // the coordinator's leader continues in the background
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1501,6 +1502,13 @@ func (x *RemoveMessagesReply) GetRemoved() uint64 {
 		return x.Removed
 	}
 	return 0
+}
+
+func (x *RemoveMessagesReply) GetMore() bool {
+	if x != nil {
+		return x.More
+	}
+	return false
 }
 
 // RemoveName replaces a player's name with a generated one.
@@ -2110,9 +2118,10 @@ const file_pkg_link_linkpb_moderation_proto_rawDesc = "" +
 	"\x04next\x18\x02 \x01(\x04R\x04next\"@\n" +
 	"\x0eRemoveMessages\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
-	"\x06player\x18\x02 \x01(\x04R\x06player\"/\n" +
+	"\x06player\x18\x02 \x01(\x04R\x06player\"C\n" +
 	"\x13RemoveMessagesReply\x12\x18\n" +
-	"\aremoved\x18\x01 \x01(\x04R\aremoved\"$\n" +
+	"\aremoved\x18\x01 \x01(\x04R\aremoved\x12\x12\n" +
+	"\x04more\x18\x02 \x01(\bR\x04more\"$\n" +
 	"\n" +
 	"RemoveName\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\"%\n" +
