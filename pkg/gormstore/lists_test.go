@@ -29,6 +29,18 @@ func testWholeLists(t *testing.T, dsn string) {
 		}
 	})
 
+	t.Run("OwnMessages", func(t *testing.T) {
+		const columns = "chat_lines (low, high, number, player, name, text, emote, at_ms, say_key, hidden)"
+		insertRows(t, db, columns, 1500, "7, 8, %[1]d, 7, '', '', 0, 1, 2 * %[1]d, 0") // private ones
+		insertRows(t, db, columns, 4, "0, 0, %[1]d, 7, '', '', 0, 1, 800 * %[1]d + 1, 0")
+		first, next, err := s.Said(ctx, 7, 0, 3)
+		must(t, err)
+		second, last, err := s.Said(ctx, 7, next, 3)
+		if err != nil || len(first) != 3 || first[2].Number != 3 || len(second) != 1 || second[0].Number != 4 || last != 0 {
+			t.Errorf("%+v, then %+v and %d, %v", first, second, last, err)
+		}
+	})
+
 	t.Run("Buckets", func(t *testing.T) {
 		insertRows(t, db, "buckets (name, owner, quota, keep_ms, used, made_ms)", 1001, "'b%d', '', 0, 0, 0, 0")
 		insertRows(t, db, "bucket_keys", 1001, "'k%d', '', '', 0, 0")

@@ -268,11 +268,28 @@ func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, lim
 // have the sign bit flipped, so that 0 is the lowest key.
 func (s *Store) said(ctx context.Context, player game.PlayerID, condition string, from uint64, limit int) (rows []chatLine, next uint64, err error) {
 	const sign = 1 << 63
-	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("player = ? AND say_key >= ? AND "+condition, int64(player), int64(from^sign)).Order("say_key").Limit(limit + 1).Find(&rows).Error
-	})
-	if err != nil {
-		return nil, 0, fmt.Errorf("gormstore: messages of player %d: %w", player, err)
+	const examined = 1000 // by one statement: few of the player's messages may meet the condition
+	for start, more := int64(from^sign), true; more && len(rows) <= limit; {
+		var end []int64
+		var found []chatLine
+		err := s.read(ctx, func(db *gorm.DB) error {
+			err := db.Model(&chatLine{}).Where("player = ? AND say_key > ?", int64(player), start).Order("say_key").Offset(examined).Limit(1).Pluck("say_key", &end).Error
+			if err != nil {
+				return err
+			}
+			query := db.Where("player = ? AND say_key >= ? AND "+condition, int64(player), start)
+			if len(end) > 0 {
+				query = query.Where("say_key < ?", end[0])
+			}
+			return query.Order("say_key").Limit(limit + 1 - len(rows)).Find(&found).Error
+		})
+		if err != nil {
+			return nil, 0, fmt.Errorf("gormstore: messages of player %d: %w", player, err)
+		}
+		rows, more = append(rows, found...), len(end) > 0
+		if more {
+			start = end[0]
+		}
 	}
 	if len(rows) <= limit {
 		return rows, 0, nil
