@@ -29,6 +29,7 @@ needs() {
   machines) echo $hosts nftables sqlite3 openssh-client ansible-core ansible-lint ;;
   crowd | wide | figures | ceiling | lobby) echo $stores haproxy nginx procps jq ;;
   sleeping) echo mysql ;;
+  aged) echo mariadb-server ;;
   release) echo $quick buf protoc-gen-go ;;
   esac
 }
