@@ -40,7 +40,7 @@ func (s *Service) cleanUpBriefly(ctx context.Context, players ...game.PlayerID) 
 // runCleanups finishes cleanups while this node leads the coordinator, until ctx ends.
 func (s *Service) runCleanups(ctx context.Context) {
 	duty.Poll{
-		Every: cleanUpEvery, Leads: s.cfg.Leads, Step: s.finishCleanups,
+		Job: duty.Cleanups, Every: cleanUpEvery, Leads: s.cfg.Leads, Step: s.finishCleanups,
 		Failed: func(err error) {
 			s.cfg.Logger.Warn("cannot remove a name or messages from a player's history; retrying", "error", err)
 		},

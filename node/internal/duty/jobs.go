@@ -16,6 +16,7 @@ const usual = 15 * time.Minute
 var (
 	BanExpiry      = Job{"ban expiry", usual}
 	Carryover      = Job{"carryover", usual}
+	Cleanups       = Job{"history cleanup", usual}
 	DailyHand      = Job{"daily hand", usual}
 	DatabaseStamp  = Job{"database stamp", usual}
 	DiskCheck      = Job{"disk check", usual}
