@@ -30,8 +30,8 @@ var agedHands = flag.Int("aged-hands", 1_000_000, "hands in the larger database 
 const (
 	fewerHands = 100_000 // enough to fill every batch
 	roundTrip  = 10 * time.Millisecond
-	// fewRows is what any statement may examine. The size of a small batch, such as that of settlements, depends on timing.
-	fewRows = 200
+	// fewRows is what any statement may examine. Timing decides how full a batch of settlements or leaderboard updates is.
+	fewRows = 500
 )
 
 // TestAgedDatabase operates a cluster on a distant MariaDB that is over a year old, at two sizes. All work must finish, and no
@@ -81,7 +81,8 @@ func operateAged(t *testing.T, release string, hands int) map[string]examination
 	must(t, err)
 	t.Cleanup(server.Stop)
 	must(t, server.Exec(t.Context(), "CREATE DATABASE aged", "CREATE USER node@localhost", "GRANT ALL ON aged.* TO node@localhost",
-		"SET GLOBAL innodb_flush_log_at_trx_commit = 0, log_output = 'TABLE', long_query_time = 0, min_examined_row_limit = 1, slow_query_log = 1"))
+		"SET GLOBAL innodb_buffer_pool_size = 1 << 30, innodb_flush_log_at_trx_commit = 0",
+		"SET GLOBAL log_output = 'TABLE', long_query_time = 0, min_examined_row_limit = 1, slow_query_log = 1"))
 	a := &aged{restoring: &restoring{T: t}}
 	a.root, err = sql.Open("mysql", "root@unix("+server.Socket()+")/aged?multiStatements=true")
 	must(t, err)
@@ -97,6 +98,7 @@ func operateAged(t *testing.T, release string, hands int) map[string]examination
 	veteran.Close()
 	a.step("aging", func() {
 		a.run(fmt.Sprintf("SET @hands = %d, @veteran = %d;\n%s", hands, a.veteran, contents("testdata/aged.sql")))
+		a.run("TRUNCATE mysql.slow_log") // until now, the server had the statistics of empty tables
 	})
 
 	crowd := startSwarm(t, swarm.Config{State: stateFile, Players: 16, Pace: 30 * time.Millisecond})

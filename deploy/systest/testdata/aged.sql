@@ -3,14 +3,14 @@
 -- The made-up players begin at @base: the odd ones are accounts, and the even ones guests.
 SET @day = 86400000, @now = UNIX_TIMESTAMP() * 1000 - 7200000, @base = 4000000000000000, @table = 900 << 40,
     @cluster = (SELECT cluster FROM births), @name = (SELECT name FROM accounts WHERE player = @veteran),
-    @players = @hands DIV 20, @lines = @hands DIV 10, @few = @hands DIV 50, @recent = @hands * 92 DIV 402, @waiting = 2048;
+    @players = @hands DIV 40, @lines = @hands DIV 10, @few = @hands DIV 50, @recent = @hands * 92 DIV 402, @waiting = 2048;
 
 -- The veteran has every 50th hand.
 INSERT INTO settlements (id, cluster, table_id, hand, hash, game, queue, stake, last, finished_ms)
     SELECT seq, @cluster, @table + seq, 1, UNHEX(SHA2(seq, 256)), 'gomoku', 'gomoku', 1, TRUE, @now - (@hands - seq) * (402 * @day DIV @hands)
     FROM seq_1_to_1000000000 WHERE seq <= @hands;
 INSERT INTO scores (settlement_id, seat, player, name, score)
-    SELECT id, seat, IF(id % 50 + seat = 0, @veteran, @base + 1 + (id DIV 20 + seat) % @players), IF(id % 50 + seat = 0, @name, 'Member'), 1 - 2 * seat
+    SELECT id, seat, IF(id % 50 + seat = 0, @veteran, @base + 1 + (id DIV 40 + seat) % @players), IF(id % 50 + seat = 0, @name, 'Member'), 1 - 2 * seat
     FROM settlements STRAIGHT_JOIN (SELECT 0 AS seat UNION SELECT 1) seats;
 -- No store has these packs.
 INSERT INTO packs (id, object, size, place, made_ms)
