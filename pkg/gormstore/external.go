@@ -114,17 +114,7 @@ func (s *Store) Subjects(ctx context.Context, issuer string, players []game.Play
 
 // Issuers lists the issuers that have linked accounts or guests. The error wraps ErrUnreachable if a later call may succeed.
 func (s *Store) Issuers(ctx context.Context) (issuers []string, err error) {
-	err = s.read(ctx, func(db *gorm.DB) error {
-		// One index lookup per issuer: DISTINCT may scan all accounts.
-		for last := ""; ; {
-			var next []string
-			if err := db.Model(&externalLogin{}).Where("issuer > ?", last).Order("issuer").Limit(1).Pluck("issuer", &next).Error; err != nil || len(next) == 0 {
-				return err
-			}
-			issuers, last = append(issuers, next[0]), next[0]
-		}
-	})
-	if err != nil {
+	if issuers, err = s.distinctTexts(ctx, &externalLogin{}, "issuer"); err != nil {
 		return nil, fmt.Errorf("gormstore: list issuers: %w", s.unavailable(err))
 	}
 	return issuers, nil

@@ -231,7 +231,7 @@ func unlinked(db *gorm.DB, hands []int64) ([]int64, error) {
 func unneeded(db *gorm.DB, hands []int64) ([]int64, error) {
 	var reported []int64
 	err := db.Model(&settlement{}).Where("id IN ?", hands).
-		Where("EXISTS (SELECT 1 FROM reports r WHERE r.cluster = settlements.cluster AND r.table_id = settlements.table_id AND NOT r.resolved)").
+		Where("(SELECT MIN(resolved) FROM reports r WHERE r.cluster = settlements.cluster AND r.table_id = settlements.table_id) = 0"). // with EXISTS, MariaDB reads all open reports
 		Pluck("id", &reported).Error
 	if err != nil {
 		return nil, err

@@ -117,9 +117,9 @@ func (s *Store) Packs(ctx context.Context, after [32]byte, limit int) (list []ga
 	return list, nil
 }
 
-// ArchivePlaces returns the distinct Place values of the packs. It reads all packs, so call it only at startup.
+// ArchivePlaces returns the distinct Place values of the packs.
 func (s *Store) ArchivePlaces(ctx context.Context) (places []string, err error) {
-	if places, err = column(ctx, s.sql, "SELECT DISTINCT place FROM packs"); err != nil {
+	if places, err = s.distinctTexts(ctx, &pack{}, "place"); err != nil {
 		return nil, fmt.Errorf("gormstore: places of packs: %w", s.unavailable(err))
 	}
 	return places, nil

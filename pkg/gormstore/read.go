@@ -237,6 +237,20 @@ func (s *Store) settlements(ctx context.Context, limit int, where string, args .
 	return list, nil
 }
 
+// distinctTexts returns the few values of an indexed column, except "". It looks up one after the other, because DISTINCT may scan all rows.
+func (s *Store) distinctTexts(ctx context.Context, row any, column string) (values []string, err error) {
+	err = s.read(ctx, func(db *gorm.DB) error {
+		for last := ""; ; {
+			var next []string
+			if err := db.Model(row).Where(column+" > ?", last).Order(column).Limit(1).Pluck(column, &next).Error; err != nil || len(next) == 0 {
+				return err
+			}
+			values, last = append(values, next[0]), next[0]
+		}
+	})
+	return values, err
+}
+
 // notFound translates gorm's error into the contract's.
 func notFound(err error) error {
 	if errors.Is(err, gorm.ErrRecordNotFound) {

@@ -29,7 +29,8 @@ func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int
 			order = "name COLLATE NOCASE, player"
 		}
 		// Guests that have settled no hand are missing from the table players. An account's ban may have an outdated name.
-		for _, from := range [][2]string{{"players", "TRUE"}, {"bans", "guest"}, {"guests", "TRUE"}} {
+		const guestsBan = "(SELECT guest FROM bans b WHERE b.player = bans.player)" // MariaDB follows the index only if that has all columns
+		for _, from := range [][2]string{{"players", "TRUE"}, {"bans", guestsBan}, {"guests", "TRUE"}} {
 			var rows []struct {
 				Row     player `gorm:"embedded"`
 				Current bool

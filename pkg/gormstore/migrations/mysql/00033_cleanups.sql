@@ -1,6 +1,6 @@
 -- +goose NO TRANSACTION
 -- +goose Up
--- The cursors of unfinished work on players' histories, and the indexes that they follow. Nodes of earlier releases ignore them.
+-- The cursors of unfinished work on players' histories, the indexes that they follow, and one of the packs' places. Nodes of earlier releases ignore them.
 CREATE TABLE IF NOT EXISTS cleanups (
     player BIGINT       NOT NULL,
     task   INT          NOT NULL,
@@ -16,8 +16,16 @@ SET @change = IF(NOT EXISTS (SELECT 1 FROM information_schema.statistics WHERE t
     'ALTER TABLE chat_reports ADD KEY chat_reports_by_player (player, at_ms)', 'DO 0');
 PREPARE change_index FROM @change;
 EXECUTE change_index;
+SET @change = IF(NOT EXISTS (SELECT 1 FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = 'packs' AND index_name = 'packs_by_place'),
+    'ALTER TABLE packs ADD KEY packs_by_place (place)', 'DO 0');
+PREPARE change_index FROM @change;
+EXECUTE change_index;
 
 -- +goose Down
+SET @change = IF(EXISTS (SELECT 1 FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = 'packs' AND index_name = 'packs_by_place'),
+    'ALTER TABLE packs DROP KEY packs_by_place', 'DO 0');
+PREPARE change_index FROM @change;
+EXECUTE change_index;
 SET @change = IF(EXISTS (SELECT 1 FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = 'chat_reports' AND index_name = 'chat_reports_by_player'),
     'ALTER TABLE chat_reports DROP KEY chat_reports_by_player', 'DO 0');
 PREPARE change_index FROM @change;
