@@ -40,6 +40,7 @@ var boundedScans = []struct{ query, step, bound string }{
 	{"say_key > ?", "SEARCH erasures", "one pass a day"},
 	{"SELECT banned", "rungs_order", "only banned bots are skipped"},
 	{"packs.id LIMIT 1)", "", "a page of packs, and one record of each"},
+	{"bans.player)", "bans_by_name (name>? AND name<?)", "the subquery's condition filters no ban"},
 	{"chat_talks.other LIMIT 1)", "(low=? AND high=?)", "the subquery reads one message"},
 	{"hidden = ?", "AND number", "only a blocked player's messages are skipped"},
 	{"high = -1", "(low=? AND high=?", "a match keeps 100 messages of each player"},
