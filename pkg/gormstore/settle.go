@@ -165,13 +165,16 @@ func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 
 // insertSettlements writes the rows of hands, and returns the hands that had none. Each of the others is compared with its row.
 func insertSettlements(tx *gorm.DB, hands []*unsettled) (fresh []*unsettled, err error) {
-	rows := make([]settlement, len(hands))
+	var rows []settlement
 	for i, h := range hands {
 		h.err = nil // the transaction may run again
-		rows[i] = settlement{
+		if slices.ContainsFunc(hands[:i], func(other *unsettled) bool { return other.Key == h.Key }) {
+			continue // MySQL refuses an insert that has a key twice
+		}
+		rows = append(rows, settlement{
 			Cluster: h.Key.Cluster, TableID: int64(h.Key.Table), Hand: h.Key.Hand, Hash: h.Hash[:],
 			Game: h.Game, Queue: h.Queue, Stake: h.Stake, Last: h.Last, FinishedMs: h.Finished.UnixMilli(),
-		}
+		})
 	}
 	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows)
 	if inserted.Error != nil {
