@@ -157,7 +157,7 @@ func (a *aged) moderate() {
 		}
 	}
 	takeDown := func(command string, remains ...string) {
-		a.admin(strings.Fields(command)...)
+		a.step("admin "+command, func() { a.admin(strings.Fields(command)...) })
 		eventually(a.T, "the end of "+command, func() bool { return a.number("SELECT COUNT(*) FROM cleanups") == 0 })
 		for _, rows := range remains {
 			if n := a.number("SELECT COUNT(*) FROM " + rows); n > 0 {

@@ -26,6 +26,9 @@ import (
 // queryTimeout bounds the database work of one call. A database that is down must not keep a node from being drained.
 const queryTimeout = 2 * time.Second
 
+// sanctionTimeout replaces it for calls that need several transactions, and so many round trips. An operator's client waits 5 s.
+const sanctionTimeout = 4 * time.Second
+
 // Config holds the handlers' dependencies.
 type Config struct {
 	Cluster, Node   string
@@ -117,12 +120,16 @@ func (s *Service) atLeader(handle service.Handler) service.Handler {
 
 // query answers with the result of a blocking function. The operator sees a *game.Error; any other error goes to the log.
 func (s *Service) query(reply service.Reply, run func(context.Context) (proto.Message, error)) {
-	s.work(reply, func(ctx context.Context, reply service.Reply) { reply(s.response(run(ctx))) })
+	s.queryWithin(queryTimeout, reply, run)
 }
 
-func (s *Service) work(reply service.Reply, job func(context.Context, service.Reply)) {
+func (s *Service) queryWithin(timeout time.Duration, reply service.Reply, run func(context.Context) (proto.Message, error)) {
+	s.work(timeout, reply, func(ctx context.Context, reply service.Reply) { reply(s.response(run(ctx))) })
+}
+
+func (s *Service) work(timeout time.Duration, reply service.Reply, job func(context.Context, service.Reply)) {
 	err := s.cfg.Lookups.Answer(reply, func(reply service.Reply) {
-		ctx, cancel := context.WithTimeout(context.Background(), queryTimeout)
+		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		defer cancel()
 		job(ctx, reply)
 	})

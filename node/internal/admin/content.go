@@ -68,7 +68,7 @@ func (s *Service) retract(r *wirepb.Removed) {
 }
 
 func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
-	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
+	s.queryWithin(sanctionTimeout, c.Reply, func(ctx context.Context) (proto.Message, error) {
 		player, e := game.PlayerID(c.Body.Player), s.cfg.Enforcement
 		match, _, err := s.identify(ctx, player)
 		if err != nil {

@@ -13,7 +13,7 @@ import (
 )
 
 func (s *Service) deleteAccount(c service.Call[linkpb.DeleteAccount]) {
-	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
+	s.queryWithin(sanctionTimeout, c.Reply, func(ctx context.Context) (proto.Message, error) {
 		err := s.cfg.DeleteAccount(ctx, game.PlayerID(c.Body.Player))
 		if errors.Is(err, game.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no account has the ID %d", c.Body.Player)

@@ -30,7 +30,7 @@ func (s *Service) ban(c service.Call[linkpb.Ban]) {
 		s.cfg.EndLogins(c.Request, c.Reply)
 		return
 	}
-	s.work(c.Reply, func(ctx context.Context, reply service.Reply) {
+	s.work(sanctionTimeout, c.Reply, func(ctx context.Context, reply service.Reply) {
 		player, out := game.PlayerID(m.Player), new(linkpb.BanReply)
 		var err error
 		switch m.What {

@@ -74,7 +74,7 @@ func lineOf(l game.Line) *linkpb.ReportedLine {
 // evidence reads a replay with the rights of one of the hand's players. So the store withholds it from the moderator too until the
 // round is over.
 func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
-	s.work(c.Reply, func(ctx context.Context, reply service.Reply) {
+	s.work(queryTimeout, c.Reply, func(ctx context.Context, reply service.Reply) {
 		m, table := s.cfg.Moderation, game.TableID(c.Body.Table)
 		seats, err := m.Store.TableResults(ctx, s.cfg.Cluster, table)
 		i := slices.IndexFunc(seats, func(r game.SeatResult) bool { return r.Hand == c.Body.Hand && r.Player != 0 })
