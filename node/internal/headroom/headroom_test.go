@@ -313,6 +313,24 @@ func TestAddedNodesTakeOverLoadedShards(t *testing.T) {
 	}
 }
 
+func TestAddedNodesOnABusyHostRelieveWorkers(t *testing.T) {
+	w := newWorld("quiz", 2, 20, 20, 20)
+	w.seat(16, 16, 16)
+	w.add(20, 20, 20)
+	for _, m := range w.nodes {
+		m.hostLoad = 0.55
+	}
+	w.run(time.Minute)
+	if peak := w.peak(); peak > 0.41 {
+		t.Errorf("the busiest node has the load %.2f after %q", peak, w.steps)
+	}
+	steps := len(w.steps)
+	w.run(10 * time.Minute)
+	if len(w.steps) > steps {
+		t.Errorf("later steps %q", w.steps[steps:])
+	}
+}
+
 func TestNodeThatHasJustFilledGetsNoShard(t *testing.T) {
 	w := newWorld("quiz", 2, 20, 20, 20)
 	w.seat(17, 17, 0)

@@ -162,7 +162,7 @@ func (p *Planner) movesFrom(c placement.Cluster, pl *pool, from *node) (moves []
 			if n == nil || n == from || expected[n] >= full || !p.mayLead(to, s) {
 				continue
 			}
-			raised := p.raisedLoad(expected, s.ID, to.Name)
+			raised := p.raisedLoad(expected, pl, s.ID, to.Name)
 			if raised > from.load-margin {
 				continue
 			}
@@ -237,10 +237,13 @@ func (pl *pool) after(expected map[*node]float64, shard uint32, name string) flo
 	return expected[n] + n.cost*pl.demand[shard]
 }
 
-// raisedLoad returns the highest of a node's loads that a shard would raise.
-func (p *Planner) raisedLoad(expected map[*node]float64, shard uint32, name string) (load float64) {
+// raisedLoad returns the highest of a node's loads that a shard would raise. A wait for the CPU that other processes cause does not
+// keep the node from relieving another pool.
+func (p *Planner) raisedLoad(expected map[*node]float64, relieved *pool, shard uint32, name string) (load float64) {
 	for _, pl := range p.pools {
-		load = max(load, pl.after(expected, shard, name))
+		if pl == relieved || !pl.node(name).report.GetContended() {
+			load = max(load, pl.after(expected, shard, name))
+		}
 	}
 	return load
 }

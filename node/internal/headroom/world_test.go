@@ -25,6 +25,7 @@ type world struct {
 type machine struct {
 	speed      float64 // operations per second
 	background float64 // load that no shard causes
+	hostLoad   float64 // with a scripted game: the node's wait for a CPU that other processes use
 	silent     bool
 	failure    string
 	report     linkpb.Resource
@@ -127,6 +128,10 @@ func (w *world) gather() Facts {
 		f.Failed[name] = m.failure
 		if !m.silent {
 			f.Usage[name] = &linkpb.Usage{Resources: []*linkpb.Resource{&m.report}}
+		}
+		if m.hostLoad > 0 {
+			wait := &linkpb.Resource{Name: "CPU wait", Busy: m.hostLoad, Contended: true, Rate: m.report.Rate, Shards: m.report.Shards}
+			f.Usage[name].Resources = append(f.Usage[name].Resources, wait)
 		}
 	}
 	return f
