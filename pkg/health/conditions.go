@@ -77,7 +77,7 @@ func (c *Conditions) AddDatabasePath(path *linkpb.DatabasePath) {
 		return
 	}
 	if !c.Has(DatabaseDegraded) {
-		*c = append(*c, &linkpb.Condition{Name: DatabaseDegraded, Text: "has a failing path to the database", AgeMs: path.FailingMs})
+		*c = append(*c, &linkpb.Condition{Name: DatabaseDegraded, Text: "cannot use the database", AgeMs: path.FailingMs})
 	}
 	for _, one := range *c {
 		if one.Name == DatabaseDegraded && path.Error != "" {

@@ -78,7 +78,7 @@ func (m *Monitor) Run(ctx context.Context) error {
 		switch {
 		case state.Impaired == impaired, ctx.Err() != nil:
 		case state.Impaired:
-			m.cfg.Logger.Warn("this node's path to the database fails or loses packets; nodes with a better one take over its leaderships", "error", state.Error)
+			m.cfg.Logger.Warn("this node's path to the database fails, or the database refuses its work; nodes that can use it take over its leaderships", "error", state.Error)
 		default:
 			m.cfg.Logger.Info("this node's path to the database works again")
 		}

@@ -15,7 +15,7 @@ func muteCommand(t *target) *cobra.Command {
 	var lasts time.Duration
 	cmd := &cobra.Command{
 		Use: "mute PLAYER", Short: "Mute a player in chat", Args: cobra.ExactArgs(1),
-		Long: `Stops a player from posting to the lobby and sending direct messages. The player is told why and can still play.
+		Long: `Stops a player from posting in any chat and sending direct messages. The player is told why and can still play.
 "unmute" lifts it.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			player, err := t.player(cmd.Context(), args[0])

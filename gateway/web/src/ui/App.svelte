@@ -247,7 +247,11 @@ import { offers } from "./lobby/offers";
       {@render elsewhere(false)}
       {#if seated}
         <section class="card seated">
-          <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {!seat || seat.untimed || isOptional(seat) ? "" : t(seat.waits ? "clockRuns" : "yourTableSays")}</p>
+          {#if seat?.endDelayed}
+            <p><b>{t("resultWaits")}</b></p>
+          {:else}
+            <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {!seat || seat.untimed || isOptional(seat) ? "" : t(seat.waits ? "clockRuns" : "yourTableSays")}</p>
+          {/if}
           {#if isPractice(seat) && !seat?.ended}<button class="button" data-does="quit" onclick={() => void client.resign()}>{t("quitPractice")}</button>{/if}
           <a class="button accent" href={address("table")}>{t("toTable")}</a>
         </section>

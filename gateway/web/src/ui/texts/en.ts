@@ -70,6 +70,7 @@ export const en = {
   alsoHere: "Other games",
   yourTable: "You have a game in progress.",
   yourTableSays: "Auto-play takes over if you run out of time.",
+  resultWaits: "You can play again once your last result is saved.",
   clockRuns: "Your clock keeps running.",
   toTable: "Return to table",
   quitPractice: "Quit practice",

@@ -68,6 +68,7 @@ export const zh: Translation<typeof en> = {
   alsoHere: "其他玩法",
   yourTable: "你有一场对局正在进行。",
   yourTableSays: "超时后将自动托管。",
+  resultWaits: "上一场的结果保存后即可再玩。",
   clockRuns: "你的计时仍在继续。",
   toTable: "返回游戏桌",
   quitPractice: "退出练习",

@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-4u4U_UKQ.js";
