@@ -153,4 +153,8 @@ func (g *Group) extendAppend(req *raft.AppendEntriesRequest) {
 		}
 		req.Entries = append(req.Entries, e)
 	}
+	// Only a commit index below a request's last entry tells a follower that it has caught up; see noteCommit.
+	if n := uint64(len(req.Entries)); n > 0 && req.PrevLogEntry+n == last {
+		req.LeaderCommitIndex = min(commit, last-1)
+	}
 }

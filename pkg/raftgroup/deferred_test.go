@@ -80,6 +80,18 @@ func TestDeferredFollowerLagIsBounded(t *testing.T) {
 	}
 }
 
+// A restarted node gets its leaderships back only once its replicas know that they have caught up.
+func TestDeferredFollowerLearnsThatItHasCaughtUp(t *testing.T) {
+	simulated(t, 1, withGroupCommit, func(t *testing.T, c *cluster, nodes []*node) {
+		_, deferred, _ := c.lagging(nodes[0], "warm ")
+		deferred.group(1).leaderCommit.Store(0) // as after a restart
+		c.busy(nodes[0], "e", 30, 17*time.Millisecond, nil)
+		if known, last := deferred.group(1).Status().LeaderCommit, deferred.group(1).Status().LastIndex; known+1 < last {
+			t.Errorf("it has %d entries, and knows of %d committed ones", last, known)
+		}
+	})
+}
+
 // Between followers that are about equally fast, each leader chooses the next by server id as its fast (never deferred) follower,
 // so that no node is the fast follower of two leaders.
 func TestFastFollowersFormARing(t *testing.T) {
@@ -206,7 +218,7 @@ func TestHeldRequestTakesNothingFromALaterTerm(t *testing.T) {
 			}
 		}
 		c.fill(1, "own", 2)
-		expect("in its term", 2, held.Commit+2)
+		expect("in its term, it ends the log", 2, held.Commit+1)
 
 		own := g.cache
 		g.cache = raft.NewInmemStore()
