@@ -174,3 +174,12 @@ func TestNewestReportOfAGatewayCounts(t *testing.T) {
 		t.Errorf("a transfer for a suspect gateway: %v", d)
 	}
 }
+
+// A leader of release 0.8.0 would agree to these requests.
+func TestUnfitReplicaDoesNotAsk(t *testing.T) {
+	for _, fault := range []string{"incompatible", "cut-off", "lacks-paused=1", "lacks-tables=1", "lacks-tables=1 for=g1"} {
+		if parse(t, "b: preferred considers "+fault).Others[0].Asks {
+			t.Errorf("it asks with %s", fault)
+		}
+	}
+}
