@@ -73,6 +73,9 @@ func (p *correspondent) join(d *device) {
 	}
 	req := &wirepb.MatchJoinRequest{Key: uint64(p.index<<16 + p.joined), Queue: queueName(p.joined)}
 	d.engine.Repeat("match.join", 0, encode(req), nil, func(err error) {
+		if lostSession(err) {
+			return
+		}
 		if err != nil {
 			p.s.book.violate("player %d cannot join %s: %v", p.id, req.Queue, err)
 		}
