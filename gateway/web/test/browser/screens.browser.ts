@@ -221,7 +221,7 @@ test.for([
   ["gomoku-auto", "en", "Saving the result is taking longer"], ["cards-auto", "zh", "保存结果比平时慢"], ["delayed", "en", "Saving the result is taking longer"],
 ] as const)("%s says in %s that the round's end is late", async ([state, language, text], { expect }) => {
   const { page } = await open(browser, { size: "360x640", theme: "night", language });
-  await page.goto(`${base}?state=${state}`);
+  await page.goto(`${base}?state=${state}&language=${language}`);
   await page.locator(".game").waitFor();
   await page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, question: undefined, between: true, delayed: 74, endDelayed: true } }))`);
   await page.getByText(text).first().waitFor();
