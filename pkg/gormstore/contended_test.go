@@ -33,11 +33,12 @@ func TestContendedMySQL(t *testing.T) {
 		must(t, open(t, server.DSN(name)).Migrate(t.Context()))
 		return server.DSN(name)
 	}
-	migrated, locked, limited := fresh("migrated"), fresh("locked"), fresh("limited")
+	migrated, locked, limited, talks := fresh("migrated"), fresh("locked"), fresh("limited"), fresh("talks")
 	var all sync.WaitGroup // these mostly wait, so they need no slots of t.Parallel
 	all.Go(func() { t.Run("WaitingMigration", func(t *testing.T) { testWaitingMigration(t, migrated) }) })
 	all.Go(func() { t.Run("TableLock", func(t *testing.T) { testTableLock(t, locked) }) })
 	all.Go(func() { t.Run("ConnectionLimit", func(t *testing.T) { testConnectionLimit(t, limited) }) })
+	all.Go(func() { t.Run("RevivedConversation", func(t *testing.T) { testRevivedConversation(t, talks) }) })
 	all.Wait()
 }
 
@@ -128,6 +129,29 @@ func testTableLock(t *testing.T, dsn string) {
 	write()
 	awaitProblem(t, idle, "")
 	awaitProblem(t, busy, "")
+}
+
+// testRevivedConversation commits a conversation's new activity while retention waits for its rows.
+func testRevivedConversation(t *testing.T, dsn string) {
+	ctx, db := t.Context(), look(t, dsn)
+	s, _ := openLogged(t, dsn, gormstore.Pool{LockTimeout: time.Minute, Timeout: time.Minute})
+	db.strings(t, "INSERT INTO chat_talks VALUES (1, 2, 9, 0, 0, 1000), (2, 1, 9, 0, 0, 1000)")
+	message, err := db.BeginTx(ctx, nil)
+	must(t, err)
+	_, err = message.ExecContext(ctx, "UPDATE chat_talks SET at_ms = 9000")
+	must(t, err)
+	done := make(chan error, 1)
+	go func() {
+		_, err := s.Expire(ctx, game.Expiry{What: game.OldTalks, Before: time.UnixMilli(5000), Limit: 10})
+		done <- err
+	}()
+	const waiting = "SELECT id FROM information_schema.processlist WHERE db = 'talks' AND info LIKE '%chat_talks%' AND time > 0 AND id <> CONNECTION_ID()"
+	eventually(t, "retention waits for the rows", func() bool { return len(db.strings(t, waiting)) > 0 })
+	must(t, message.Commit())
+	must(t, <-done)
+	if sides := db.strings(t, "SELECT player FROM chat_talks"); len(sides) != 2 {
+		t.Errorf("the conversation has the sides %v", sides)
+	}
 }
 
 // testConnectionLimit gives a pool of 16 an account with 2 connections.
