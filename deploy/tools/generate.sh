@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Regenerates everything that derives from the .proto files, with the tools that this module pins:
-# every *.pb.go, pkg/wire/PROTOCOL.md and the test vectors beside it, the C# client's error codes, and
+# every *.pb.go, pkg/wire/PROTOCOL.md and the test vectors beside it, the C# client's error codes and reads, and
 # the browser client's messages (which need npm). Run it from any directory:
 # bash deploy/tools/generate.sh
 set -euo pipefail
@@ -22,3 +22,5 @@ buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.web.yaml
 buf build --config deploy/tools/buf.yaml -o "$bin/protocol.binpb"
 go run ./deploy/protocol --descriptors "$bin/protocol.binpb"
 awk -f deploy/tools/csharp-codes.awk pkg/wire/wirepb/envelope.proto >pkg/client/csharp/Runtime/Code.cs
+awk -f deploy/tools/reads.awk -v language=ts pkg/wire/wirepb/*.proto >gateway/web/src/proto/reads.ts
+awk -f deploy/tools/reads.awk -v language=cs pkg/wire/wirepb/*.proto >pkg/client/csharp/Runtime/Engine/Reads.cs

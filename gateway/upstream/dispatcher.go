@@ -344,11 +344,16 @@ func (d *Dispatcher) handleResponse(c *call, attempt uint32, r *linkpb.Response,
 		d.send(c) // the leader stepped down; the next one knows the outcome
 	case r.Code == wirepb.Code_NOT_LEADER || r.Code == wirepb.Code_MOVED:
 		d.giveUp(c, "the node's reply is invalid for this method")
-	case c.inDoubt && wire.NoEffect(r.Code):
+	case c.inDoubt && aboutOneAttempt(c.req.Method, r.Code):
 		d.giveUp(c, r.Detail) // an earlier attempt may still have had an effect
 	default:
 		d.finish(c, r)
 	}
+}
+
+// aboutOneAttempt reports whether the answer to a resent call says nothing about its earlier attempts.
+func aboutOneAttempt(method string, code wirepb.Code) bool {
+	return wire.NoEffect(code) || wire.KeepsDoubt(method, code)
 }
 
 func (d *Dispatcher) park(c *call) {

@@ -137,15 +137,26 @@ func TestDoubtStays(t *testing.T) {
 	announce(t, a.link(), 1, 4)
 	receive(t, r.sink.led)
 	toB := b.link()
-	answer := r.call(1, "move")
-	a.next() // left unanswered
+	const unknown = wirepb.Code_OUTCOME_UNKNOWN
+	cases := []struct{ resent, want wirepb.Code }{
+		{wirepb.Code_BUSY, unknown}, {wirepb.Code_INTERNAL, unknown}, {wirepb.Code_TABLE_GONE, unknown},
+		{wirepb.Code_NOT_OFFERED, wirepb.Code_NOT_OFFERED},
+	}
+	var answers []<-chan *linkpb.Response
+	for range cases {
+		answers = append(answers, r.call(1, "move"))
+		a.next() // left unanswered
+	}
 	announce(t, toB, 1, 5)
-	b.next().answer(t, wirepb.Code_BUSY, "")
-	expect(t, answer, wirepb.Code_OUTCOME_UNKNOWN, "")
-
-	answer = r.call(1, "move")
-	b.next().answer(t, wirepb.Code_BUSY, "") // no earlier attempt is in doubt, so BUSY is passed on
-	expect(t, answer, wirepb.Code_BUSY, "")
+	for i, c := range cases {
+		b.next().answer(t, c.resent, "")
+		expect(t, answers[i], c.want, "")
+	}
+	for _, c := range cases { // no earlier attempt is in doubt, so each code is passed on
+		answer := r.call(1, "move")
+		b.next().answer(t, c.resent, "")
+		expect(t, answer, c.resent, "")
+	}
 }
 
 // An attempt that was answered with NOT_LEADER had no effect.

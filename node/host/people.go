@@ -62,7 +62,7 @@ func (n *node) enforceBlock(ctx context.Context, player, other game.PlayerID) er
 	payload, _ := proto.Marshal(&linkpb.Block{Other: uint64(other)}) // cannot fail: the message holds only a number
 	r, err := n.peers.Call(ctx, game.Coordinator, &linkpb.Request{Method: link.MethodBlock, Player: uint64(player), Payload: payload})
 	if err != nil || r.Code != wirepb.Code_OK {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "the block is stored, but not yet applied to waiting challenges; retry")
+		return game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "the block is stored, but not yet applied to waiting challenges; retry")
 	}
 	return nil
 }

@@ -2,10 +2,10 @@ package client
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -30,7 +30,7 @@ func (c *Client) AppWithKey(ctx context.Context, name, key string, request, resu
 	if err := c.Call(ctx, method, 0, &wirepb.AppRequest{Json: string(text), IdempotencyKey: key}, reply); err != nil || result == nil {
 		return err
 	}
-	if err := json.Unmarshal([]byte(reply.Json), result); err != nil {
+	if err := jsonint.Unmarshal([]byte(reply.Json), result); err != nil {
 		return fmt.Errorf("client: %s: %w", method, err)
 	}
 	return nil

@@ -137,13 +137,13 @@ func (c *Client) Table() game.TableID {
 // Call sends one request and waits for its answer; resp may be nil. Without a connection it waits
 // for one. A refusal is an error that carries the answer's code (see game.CodeOf); resp is filled
 // in if the refusal has a payload. If the connection breaks before the answer, the code is
-// OUTCOME_UNKNOWN. Other errors: that of ctx, and Err.
+// OUTCOME_UNKNOWN. Other errors: that of ctx, after which the call may still take effect, and Err.
 func (c *Client) Call(ctx context.Context, method string, table game.TableID, req, resp proto.Message) error {
 	return c.call(ctx, c.engine.Call, method, table, req, resp)
 }
 
 // Repeat is Call for idempotent requests: it resends until the answer is definite (see
-// wire.Definite).
+// wire.Definite). If that answer says nothing about an earlier attempt (see wire.KeepsDoubt), the code is OUTCOME_UNKNOWN.
 func (c *Client) Repeat(ctx context.Context, method string, table game.TableID, req, resp proto.Message) error {
 	return c.call(ctx, c.engine.Repeat, method, table, req, resp)
 }

@@ -54,3 +54,28 @@ func TestAnAttachGivenUpKeepsTheBinding(t *testing.T) {
 		t.Fatalf("%v %v", id, err)
 	}
 }
+
+func TestAPurchaseGivenUpIsRepeatedWithItsKey(t *testing.T) {
+	g := startGateway(t)
+	c, _ := g.dial(nil)
+	var coins struct{ Coins int }
+	buy := func(ctx context.Context) (struct{}, error) {
+		return struct{}{}, c.ChangeInventoryWithKey(ctx, "duel", "order-17", 4, &coins)
+	}
+	ctx, cancel := context.WithCancel(testContext(t))
+	var first, second wirepb.InventoryChangeRequest
+	buying := async(func() (struct{}, error) { return buy(ctx) })
+	g.next("inventory.change", &first)
+	cancel()
+	if r := receive(t, buying); !errors.Is(r.err, context.Canceled) {
+		t.Fatal(r.err)
+	}
+	buying = async(func() (struct{}, error) { return buy(testContext(t)) })
+	g.next("inventory.change", &second).answer(wirepb.Code_OK, &wirepb.InventoryReply{Json: `{"coins":6.0}`})
+	if r := receive(t, buying); r.err != nil || coins.Coins != 6 {
+		t.Errorf("got %+v, %v", coins, r.err)
+	}
+	if first.IdempotencyKey != "order-17" || second.IdempotencyKey != "order-17" {
+		t.Errorf("sent the keys %q and %q", first.IdempotencyKey, second.IdempotencyKey)
+	}
+}

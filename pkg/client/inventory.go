@@ -2,12 +2,12 @@ package client
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strconv"
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -19,13 +19,19 @@ func (c *Client) Inventory(ctx context.Context, game string, inventory any) erro
 
 // ChangeInventory sends a request, such as a purchase, to the game's change function, and decodes the new inventory into inventory,
 // which may be nil. It retries until the outcome is definite, and the request takes effect at most once. The game's rejection has the
-// code APP_REFUSED.
+// code APP_REFUSED. After OUTCOME_UNKNOWN or the end of ctx it may have taken effect; ChangeInventoryWithKey can be repeated then.
 func (c *Client) ChangeInventory(ctx context.Context, game string, request, inventory any) error {
+	return c.ChangeInventoryWithKey(ctx, game, strconv.FormatUint(newKey(), 10), request, inventory)
+}
+
+// ChangeInventoryWithKey is ChangeInventory with the caller's idempotency key, of 1 to 255 bytes. Calls with the same key and request
+// take effect once between them, also from another Client of the player.
+func (c *Client) ChangeInventoryWithKey(ctx context.Context, game, key string, request, inventory any) error {
 	text, err := utf8json.Marshal(request)
 	if err != nil {
 		return fmt.Errorf("client: %s: %w", wirepb.MethodInventoryChange, err)
 	}
-	keyed := &wirepb.InventoryChangeRequest{Game: game, Json: string(text), IdempotencyKey: strconv.FormatUint(newKey(), 10)}
+	keyed := &wirepb.InventoryChangeRequest{Game: game, Json: string(text), IdempotencyKey: key}
 	return c.askInventory(ctx, wirepb.MethodInventoryChange, keyed, inventory)
 }
 
@@ -34,7 +40,7 @@ func (c *Client) askInventory(ctx context.Context, method string, req proto.Mess
 	if err := c.Repeat(ctx, method, 0, req, reply); err != nil || inventory == nil {
 		return err
 	}
-	if err := json.Unmarshal([]byte(reply.Json), inventory); err != nil {
+	if err := jsonint.Unmarshal([]byte(reply.Json), inventory); err != nil {
 		return fmt.Errorf("client: %s: %w", method, err)
 	}
 	return nil

@@ -113,6 +113,9 @@
 //   - No effect (BUSY, NOT_SENT, UNAVAILABLE and others, see the list of codes): this attempt changed
 //     nothing. It says nothing about earlier attempts, so a call in doubt stays in doubt.
 //
+// A write in doubt also stays in doubt after a rejection that is not about that request; the client
+// rules list those codes.
+//
 // # View deltas
 //
 // A client that sets Hello.view_deltas may get large events and snapshots as deltas. Each connection

@@ -26,6 +26,8 @@ type Method struct {
 	HTTP     Route         // zero = for sessions only
 	// Handling is how a gateway treats it, with what Login and Scope imply. Callers must not change it.
 	Handling *wirepb.Handling
+
+	readOnly bool
 }
 
 // Route is where a method is reached over HTTP, and what it takes and gives there. What has one is called without an
@@ -115,6 +117,7 @@ func (m *Methods) add(d protoreflect.MethodDescriptor) error {
 		Response: d.Output(),
 		Errors:   terms.GetErrors(),
 		Limits:   terms.GetLimits(),
+		readOnly: options.(*descriptorpb.MethodOptions).GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS,
 	}
 	if method.Name == "" || method.Scope == wirepb.Scope_SCOPE_UNSPECIFIED {
 		return fmt.Errorf("wire: method %s has no name or no scope", d.FullName())

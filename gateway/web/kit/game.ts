@@ -691,7 +691,8 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /**
    * Sends a request, such as a purchase, to the game's change function, and returns the new inventory. The game's rejection has the code
-   * APP_REFUSED. The request takes effect at most once. To repeat a call that has thrown, give both calls the same idempotencyKey.
+   * APP_REFUSED. The request takes effect at most once. After OUTCOME_UNKNOWN, repeat it with the same idempotencyKey until it succeeds
+   * or is rejected.
    */
   async changeInventory<Inventory = unknown>(game: string, request: unknown, options?: { idempotencyKey?: string }): Promise<Inventory> {
     const idempotencyKey = options?.idempotencyKey ?? crypto.getRandomValues(new BigUint64Array(1)).join();

@@ -23,6 +23,7 @@ async function online(login: MessageInitShape<typeof protocol.LoginReplySchema> 
     "table.attach": bytes(protocol.AttachReplySchema, { nextNumber: 1n, lastEvent: 1n }),
     "match.list": bytes(protocol.MatchListReplySchema, { matches: [{ id: 1n, state: protocol.Match_State.FINISHED }, { id: 2n, table: 8n, state: protocol.Match_State.OPEN }] }),
   };
+  const codes: Code[] = []; // of the next replies
   let ears: Ears;
   const send = (body: MessageInitShape<typeof protocol.EnvelopeSchema>["body"]) => ears.received(bytes(protocol.EnvelopeSchema, { body }));
   function answer(data: Uint8Array): void {
@@ -31,7 +32,7 @@ async function online(login: MessageInitShape<typeof protocol.LoginReplySchema> 
     if (body.case !== "call") return;
     const { id, method, table } = body.value;
     calls.push(body.value);
-    send({ case: "reply", value: { id, payload: replies[method] } });
+    send({ case: "reply", value: { id, code: codes.shift(), payload: replies[method] } });
     const view = bytes(protocol.TableViewSchema, { opened: { game: "quiz", json: true, chairs: 2, seats: [{ player: 1n }, bob] } });
     if (method === "table.attach") send({ case: "push", value: { kind: protocol.Push_Kind.SNAPSHOT, table, number: 1n, payload: view } });
   }
@@ -47,7 +48,7 @@ async function online(login: MessageInitShape<typeof protocol.LoginReplySchema> 
   await pass();
   const notice = (body: MessageInitShape<typeof protocol.NoticeSchema>["body"]) =>
     send({ case: "push", value: { kind: protocol.Push_Kind.NOTICE, payload: bytes(protocol.NoticeSchema, { body }) } });
-  return { client, calls, replies, notice };
+  return { client, calls, replies, codes, notice };
 }
 
 test("every method is called, or omitted on purpose", async () => {
@@ -88,6 +89,29 @@ test("the package exports the messages that core.ask needs after a login", () =>
   expect(methods.length).toBeGreaterThan(90);
   const incomplete = methods.filter(({ messages }) => messages.some((name) => !(`${name}Schema` in protocol)));
   expect(incomplete.map(({ name }) => name).sort(), "only logins and the load tests' echo").toEqual(["auth.recover", "auth.register", "bench.echo"]);
+});
+
+test.each([
+  [Code.UNAVAILABLE, Code.OUTCOME_UNKNOWN], [Code.TOO_OFTEN, Code.OUTCOME_UNKNOWN], [Code.INTERNAL, Code.OUTCOME_UNKNOWN],
+  [Code.NOT_FOUND, Code.OUTCOME_UNKNOWN], [Code.APP_REFUSED, Code.APP_REFUSED],
+])("a write in doubt whose resend gets code %i throws code %i", async (resent, thrown) => {
+  const { client, codes } = await online();
+  async function failure(call: () => Promise<unknown>, ...answers: Code[]): Promise<unknown> {
+    codes.push(...answers);
+    return call().catch((err: { code: Code }) => err.code);
+  }
+  expect(await failure(() => client.changeInventory("duel", 1), Code.OUTCOME_UNKNOWN, resent)).toBe(thrown);
+  expect(await failure(() => client.addFriend(2n), Code.OUTCOME_UNKNOWN, resent)).toBe(thrown);
+  expect(await failure(() => client.changeInventory("duel", 1), resent), "without a doubt").toBe(resent);
+  expect(await failure(() => client.inventory("duel"), Code.OUTCOME_UNKNOWN, resent), "a read").toBe(resent);
+  client.close();
+});
+
+test("a purchase in flight is unknown when the client is closed", async () => {
+  const { client } = await online();
+  const buying = client.changeInventory("duel", 1);
+  client.close();
+  await expect(buying).rejects.toMatchObject({ code: Code.OUTCOME_UNKNOWN });
 });
 
 test("inventories, and the rating pools of queues", async () => {

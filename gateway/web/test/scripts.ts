@@ -7,6 +7,7 @@ import {
 } from "@bufbuild/protobuf";
 import { expect } from "vitest";
 import * as matches from "../src/proto/matches";
+import * as inventory from "../src/proto/pkg/wire/wirepb/inventory_pb";
 import * as wire from "../src/proto/wire";
 import {
   CancelRequestSchema, Code, EnvelopeSchema, JoinRequestSchema, LoginReplySchema, MoveRequestSchema, NoticeSchema, Push_Kind,
@@ -110,6 +111,8 @@ export function scripts(): Script[] {
 
 /** The messages of a method. They are named after it, but that several log in; the page has no list of the services. */
 export function method(name: string): { input: DescMessage; output: DescMessage } {
+  if (name === "inventory.get") return { input: inventory.InventoryRequestSchema, output: inventory.InventoryReplySchema };
+  if (name === "inventory.change") return { input: inventory.InventoryChangeRequestSchema, output: inventory.InventoryReplySchema };
   const called = (name.startsWith("match.") ? "Match" : "") + name.split(".")[1]!.replace(/^./, (c) => c.toUpperCase());
   const logsIn = ["auth.guest", "auth.resume", "auth.return"].includes(name);
   const schemas = { ...wire, ...matches } as unknown as Record<string, DescMessage | undefined>;

@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -73,6 +74,8 @@ func (s *Service) endTable(c service.Call[linkpb.EndTable]) {
 		}
 		r, err := s.cfg.Shards.Call(ctx, id.Shard(), &linkpb.Request{Method: link.MethodAbort, Table: uint64(id), Payload: payload})
 		switch {
+		case errors.Is(err, game.ErrOutcomeUnknown):
+			return nil, game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "the answer of shard %d was lost, so table %v may have ended: try again", id.Shard(), id)
 		case err != nil:
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "shard %d has not confirmed that table %v has ended: try again", id.Shard(), id)
 		case r.Code == wirepb.Code_TABLE_GONE && match && s.hasLeft(game.TableID(c.Body.Table), table):

@@ -100,6 +100,9 @@ func (r *Request) answered(reply *wirepb.Reply, err error) {
 	}
 	if r.once || !again(err) {
 		r.replied = reply != nil && (err == nil || game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_OK)
+		if r.unknown && wire.KeepsDoubt(r.method, game.CodeOf(err, wirepb.Code_OK)) {
+			err = r.abandoned(err)
+		}
 		r.end(err)
 		return
 	}

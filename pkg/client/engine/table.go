@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -239,8 +240,8 @@ func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered 
 			t.moves.next = max(t.moves.next, req.Number+1)
 		case r.replied && numberIsWrong(code), !r.replied && t.err == nil && e.err == nil:
 			r.doubt()
-		case r.replied && r.unknown && code == wirepb.Code_TABLE_GONE: // an earlier attempt may have ended the round
-			r.replied, err = false, r.abandoned(err)
+		case wire.SendAgain(code): // the reply was not about this move
+			r.replied = false
 		}
 		e.later(func() { done(req.Number, r.replied, err) })
 	}

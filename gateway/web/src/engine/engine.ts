@@ -182,6 +182,7 @@ export class Engine {
   end(err: unknown): void {
     this.online = false;
     this.err = err;
+    for (const r of this.open.filter((r) => r.isPlainWrite && r.isOf(this.calls))) r.lost(new Refused(Code.OUTCOME_UNKNOWN, "the session has ended"));
     for (const s of [...this.seats.values()]) s.wake();
     this.changed();
   }
@@ -344,7 +345,7 @@ export class Engine {
     method: string, table: bigint, payload: Uint8Array<ArrayBuffer>, reply: D, done: (err: unknown, reply?: MessageShape<D>) => void, once: boolean,
   ): Request {
     return this.ask({
-      method, table, reply, once, payload: () => payload, ready: () => this.online, done: (err, r) => this.later(() => done(err, r)),
+      method, table, reply, once, plain: true, payload: () => payload, ready: () => this.online, done: (err, r) => this.later(() => done(err, r)),
     });
   }
 

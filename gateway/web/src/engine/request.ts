@@ -1,5 +1,6 @@
 import { create, fromBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import { CallSchema, Code, type Reply } from "../proto/wire";
+import { afterDoubt, stillUnknown, writes } from "./doubt";
 import type { Engine } from "./engine";
 import { again, codeOf, inDoubt, Refused } from "./outcome";
 
@@ -15,6 +16,7 @@ export interface Asked<D extends DescMessage = DescMessage> {
   /** Whether to send now; an error that it throws ends the request. */
   ready: () => boolean;
   once?: boolean; // the first answer counts, even if it is not definite
+  plain?: boolean; // the engine does not interpret it
   lane?: Lane;
   open?: (err: unknown) => void; // gets each answer that is not definite
   doubt?: () => void; // called if it is given up after an attempt
@@ -33,7 +35,7 @@ export class Request {
   private flying = false;
   private pausing = false;
   private ended = false;
-  unknown = false; // an attempt may have taken effect
+  private unknown = false; // an attempt may have taken effect
   private tries = 0;
   private withdrawing = false;
   withdrawn = false; // it has ended without effect after withdraw
@@ -64,7 +66,7 @@ export class Request {
       payload = q.payload();
     } catch (cause) {
       // Not a refusal, whatever code the end of the client or table carries.
-      if (this.unknown) this.end(new Refused(Code.OUTCOME_UNKNOWN, `${q.method} was given up`, { cause }));
+      if (this.unknown) this.end(stillUnknown(q.method, cause));
       else this.end(cause instanceof Refused ? cause : new Refused(Code.NOT_SENT, `${q.method}: ${cause instanceof Error ? cause.message : cause}`, { cause }));
       return;
     }
@@ -77,6 +79,11 @@ export class Request {
   /** Whether it was sent and nobody knows yet what became of it. */
   get unsure(): boolean {
     return this.tries > 0 && !this.ended;
+  }
+
+  /** Whether it changes something that the client does not track, so that only its result tells the caller. */
+  get isPlainWrite(): boolean {
+    return !!this.q.plain && writes(this.q.method);
   }
 
   /** Whether the attempt in flight is this call. */
@@ -105,7 +112,8 @@ export class Request {
     this.flying = false;
     if (this.q.once || !again(err)) {
       this.replied = replied && (err === undefined || codeOf(err) !== Code.OK);
-      this.end(err, resp);
+      const numbered = !!this.q.lane;
+      this.end(this.unknown ? afterDoubt(this.q.method, err, numbered) : err, resp);
       return;
     }
     this.unknown ||= inDoubt(codeOf(err));

@@ -250,8 +250,6 @@ export class SeatAt {
           if (q.number >= moves.next) moves.next = q.number + 1n;
         } else if (r.replied ? miscounted.has(codeOf(err)) : !this.err && !this.e.err) {
           doubt();
-        } else if (r.replied && r.unknown && codeOf(err) === Code.TABLE_GONE) { // an earlier attempt may have ended the round
-          err = new Refused(Code.OUTCOME_UNKNOWN, "table.move was given up", { cause: err });
         }
         this.e.later(() => done(q.number, err));
       },

@@ -2,6 +2,7 @@
 
 import { create, fromBinary, toBinary, type DescMessage, type MessageInitShape, type MessageShape } from "@bufbuild/protobuf";
 import { Farewell } from "../engine/engine";
+import { afterDoubt, stillUnknown, writes } from "../engine/doubt";
 import { codeOf, inDoubt, isNobody, Refused, Undecodable } from "../engine/outcome";
 import type { Request } from "../engine/request";
 import type { RoomAsk, RoomWords } from "../engine/room";
@@ -983,7 +984,7 @@ class Playing implements Client {
       await this.repeat("table.report", ReportRequestSchema, { seat, hand: table.hand, text }, ReportReplySchema, table.id);
       return Code.OK;
     } catch (err) {
-      return codeOf(err) || Code.UNAVAILABLE;
+      return outcome(err);
     }
   }
 
@@ -992,18 +993,20 @@ class Playing implements Client {
   ): Promise<MessageShape<R>> {
     const payload = encoded(request, about);
     const player = this.state.player?.id;
+    let doubt = false;
     for (let tries = 1; ; tries++) {
       if (this.readsOverHTTP(method)) return read(this.api, method, request, about, reply);
       if (this.sharing?.waits) await this.sharing.demand();
-      const { session } = this;
-      if (!session) throw new Refused(this.sessionless);
+      const session = this.sessionFor(method, player, doubt);
       try {
         return await new Promise<MessageShape<R>>((done, refused) => {
           session.do((e) => e.call(method, table, payload, reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
         });
       } catch (err) {
+        const lost = inDoubt(codeOf(err));
+        doubt ||= lost && writes(method);
         if (this.replaced(session, player) || this.readsOverHTTP(method)) continue;
-        if (!inDoubt(codeOf(err)) || tries === mostTries) throw err;
+        if (!lost || tries >= mostTries) throw doubt ? failureInDoubt(method, err, session) : err;
       }
     }
   }
@@ -1017,21 +1020,35 @@ class Playing implements Client {
   private async repeat<Q extends DescMessage, R extends DescMessage>(
     method: string, request: Q, about: MessageInitShape<Q>, reply: R, table = 0n, signal?: AbortSignal,
   ): Promise<MessageShape<R>> {
-    if (this.readsOverHTTP(method)) return read(this.api, method, request, about, reply);
-    if (this.sharing?.waits) await this.sharing.demand();
-    const { session } = this;
-    if (!session) throw new Refused(this.sessionless);
-    const player = this.state.player?.id;
-    try {
-      return await new Promise<MessageShape<R>>((done, refused) => {
-        const call = session.do((e) =>
-          e.repeat(method, table, encoded(request, about), reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
-        signal?.addEventListener("abort", () => session.do((e) => e.queue.withdraw(call)));
-      });
-    } catch (err) {
-      if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table, signal);
-      throw err;
+    let player: bigint | undefined;
+    let doubt = false; // from an earlier session
+    for (;;) {
+      if (this.readsOverHTTP(method)) return read(this.api, method, request, about, reply);
+      if (this.sharing?.waits) await this.sharing.demand();
+      const session = this.sessionFor(method, player, doubt);
+      player = this.state.player?.id;
+      try {
+        return await new Promise<MessageShape<R>>((done, refused) => {
+          const call = session.do((e) =>
+            e.repeat(method, table, encoded(request, about), reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
+          signal?.addEventListener("abort", () => session.do((e) => e.queue.withdraw(call)));
+        });
+      } catch (err) {
+        const resends = this.replaced(session, player) || this.readsOverHTTP(method);
+        if (!resends) throw doubt ? failureInDoubt(method, err, session) : err;
+        doubt ||= inDoubt(codeOf(err)) && writes(method);
+      }
     }
+  }
+
+  /** Returns the session for a call's next attempt, or throws. A call in doubt continues only as the same player. */
+  private sessionFor(method: string, player: bigint | undefined, doubt: boolean): Session {
+    const { session } = this;
+    const otherPlayer = player !== undefined && this.state.player?.id !== player;
+    const cannotResend = !session || otherPlayer;
+    if (doubt && cannotResend) throw stillUnknown(method, new Refused(this.sessionless));
+    if (!session) throw new Refused(this.sessionless);
+    return session;
   }
 
   private readsOverHTTP(method: string): boolean {
@@ -1051,6 +1068,11 @@ class Playing implements Client {
     this.session?.close();
     this.runs.clear();
   }
+}
+
+/** Returns what to throw for a write in doubt. The end of its session is no answer, whatever code that has. */
+function failureInDoubt(method: string, err: unknown, session: Session): unknown {
+  return session.engine.err ? stillUnknown(method, err) : afterDoubt(method, err);
 }
 
 /** Waits for work, but at most for ms. */

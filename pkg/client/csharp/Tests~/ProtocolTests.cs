@@ -71,8 +71,11 @@ namespace Teahouse.Tests
             var first = rig.Call("inventory.change")["payload"];
             rig.Reply("inventory.change", "{'json':{'coins':6}}");
             Equal(("duel", 4, 6), (first["game"].AsString(), first["json"]["buy"].AsInt32(), Rig.Result(buying)["coins"].AsInt32()));
-            rig.Client.ChangeInventoryAsync("duel", JsonValue.Map(("buy", 4)));
+            rig.Client.ChangeInventoryAsync("duel", JsonValue.Map(("buy", 4)), default);
             Equal(false, first["idempotencyKey"].AsString() == rig.Call("inventory.change")["payload"]["idempotencyKey"].AsString());
+            rig.Reply("inventory.change", "{'json':{'coins':2}}");
+            rig.Client.ChangeInventoryAsync("duel", JsonValue.Map(("buy", 4)), "order-17");
+            Equal("order-17", rig.Call("inventory.change")["payload"]["idempotencyKey"].AsString());
         }
 
         public static void FriendsAndInvitations()

@@ -124,7 +124,8 @@ namespace Teahouse.Engine
             id = 0;
             if (Once || !Reply.Indefinite(error))
             {
-                End(() => Complete(error));
+                bool unknown = Doubts > 0 && error != null && Doubt.Remains(method, error.Code, numbered: Lane != null);
+                End(() => Complete(unknown ? GivenUp(error!) : error));
                 return;
             }
             if (error!.Code == Code.OutcomeUnknown) Doubts++;
@@ -147,8 +148,10 @@ namespace Teahouse.Engine
         public void Fail(TeahouseException why) => End(() =>
         {
             if (Sent) Abandoned?.Invoke();
-            Complete(Doubts > 0 ? new OutcomeUnknownException($"{method} was given up: {why.Message}", why) : why);
+            Complete(Doubts > 0 ? GivenUp(why) : why);
         });
+
+        private OutcomeUnknownException GivenUp(TeahouseException why) => new OutcomeUnknownException($"{method} was given up: {why.Message}", why);
 
         private void End(Action report)
         {

@@ -136,7 +136,6 @@ namespace Teahouse.Engine
                     resigned |= move["resign"].AsBool();
                 }
                 if (error?.Code is Code.NumberReused or Code.AlreadyDecided or Code.NumberGap) Recount();
-                if (error?.Code == Code.TableGone && request.Doubts > 0) error = new OutcomeUnknownException("the table has closed", error);
                 done(error, number ?? 0);
             };
             return request.Start();
