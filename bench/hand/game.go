@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
 	"teahouse/pkg/textfile"
@@ -84,7 +85,7 @@ func checkOperands(line []byte) error {
 			Suit, T *int
 		}
 	}
-	if err := json.Unmarshal(line, &rec); err != nil {
+	if err := jsonint.Unmarshal(line, &rec); err != nil {
 		return err
 	}
 	for i, in := range rec.Inputs {

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
 	"teahouse/pkg/textfile"
@@ -29,7 +30,7 @@ func (m *recordedMeld) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	var name string
-	if len(pair) != 2 || string(pair[1]) == "null" || json.Unmarshal(pair[0], &name) != nil || json.Unmarshal(pair[1], &m.Kind) != nil {
+	if len(pair) != 2 || string(pair[1]) == "null" || json.Unmarshal(pair[0], &name) != nil || jsonint.Unmarshal(pair[1], &m.Kind) != nil {
 		return fmt.Errorf("a meld is [type, kind], not %.40s", data)
 	}
 	for t := mahjong.Peng; t <= mahjong.AnGang; t++ {

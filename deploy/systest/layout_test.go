@@ -28,8 +28,8 @@ var directions = []struct {
 }{
 	{from: "pkg", never: []string{"gateway", "node", "bench", "deploy"}, tests: true,
 		why: "pkg serves every role and knows none"},
-	{from: "pkg/game", never: []string{""}, except: []string{"pkg/game", "pkg/wire/wirepb", "pkg/utf8json", "pkg/gamecase"}, tests: true,
-		why: "nouns and contracts import nothing local but the generated messages, a JSON helper and test cases, and know no game"},
+	{from: "pkg/game", never: []string{""}, except: []string{"pkg/game", "pkg/wire/wirepb", "pkg/utf8json", "pkg/jsonint", "pkg/gamecase"}, tests: true,
+		why: "nouns and contracts import nothing local but the generated messages, JSON helpers and test cases, and know no game"},
 	{from: "deploy/cluster", never: []string{"deploy/internal/playground"},
 		why: "an author's production node links this package, and the playground reveals hidden state"},
 	{from: "pkg/mahjong", never: []string{"registry", "pkg/link", "pkg/raftgroup", "pkg/client"}, tests: true,

@@ -15,6 +15,7 @@ import (
 	"fmt"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/jsonint"
 )
 
 // Caller is the authenticated player who makes a call.
@@ -43,7 +44,7 @@ type Handlers map[string]Handler
 func Func[Request, Result any](f func(context.Context, Caller, Request) (Result, error)) Handler {
 	return func(ctx context.Context, caller Caller, raw json.RawMessage) (any, error) {
 		var request Request
-		if err := json.Unmarshal(raw, &request); err != nil {
+		if err := jsonint.Unmarshal(raw, &request); err != nil {
 			return nil, &Refusal{Message: err.Error(), BadRequest: true}
 		}
 		return f(ctx, caller, request)

@@ -1,6 +1,7 @@
 package buckets
 
 import (
+	"bytes"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
@@ -14,6 +15,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/jsonint"
 )
 
 const (
@@ -77,7 +79,11 @@ func (s *Server) keys(a *request) ([]game.BucketKey, error) {
 
 // decode reads a JSON body, and rejects unknown fields.
 func (a *request) decode(to any) error {
-	d := json.NewDecoder(io.LimitReader(a.r.Body, mostMeta))
+	body, err := io.ReadAll(io.LimitReader(a.r.Body, mostMeta))
+	if err != nil {
+		return invalid(err.Error())
+	}
+	d := json.NewDecoder(bytes.NewReader(jsonint.Normalize(body)))
 	d.DisallowUnknownFields()
 	if err := d.Decode(to); err != nil {
 		return invalid(err.Error())

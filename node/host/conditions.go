@@ -23,6 +23,9 @@ const (
 // stands out too.
 const slowCalls = 100 * time.Millisecond
 
+// skipShown is how long a skipped change to an inventory remains a problem.
+const skipShown = time.Hour
+
 // observe implements health.Config.Observe.
 func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	s := n.figures()
@@ -36,6 +39,8 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	observeJobs(c, &n.jobs)
 	limit := n.store.ConnectionLimit()
 	c.When(limit != nil, health.DatabaseConnectionLimit, "gets no further database connections: %v", limit)
+	skipped := n.store.SkippedChange(time.Now().Add(-skipShown))
+	c.When(skipped != nil, health.InventoryChangeSkipped, "has skipped a hand's change to an inventory: %v", skipped)
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
 	down := n.gamesDown()
 	c.When(len(down) > 0, health.GameUnavailable, "cannot start a worker of %s", strings.Join(down, ", "))

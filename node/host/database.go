@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
+	"teahouse/node/internal/inventory"
 	"teahouse/node/internal/samedb"
 	"teahouse/node/internal/watermark"
 	"teahouse/pkg/game"
@@ -47,6 +48,7 @@ func (n *node) openStore(ctx context.Context) (*gormstore.Store, error) {
 	return awaitDatabase(ctx, n.log, func() (*gormstore.Store, error) {
 		return gormstore.Open(ctx, gormstore.Config{
 			DSN: n.cfg.Database, Pool: n.cfg.Pool, TimeZone: n.cfg.timeZone, Packed: n.packed, Driver: n.cfg.Machine.Database, Logger: n.cfg.Logger,
+			Inventory: func(name string) *game.Inventory { return inventory.Declared(n.games[name]) },
 		})
 	})
 }

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 
@@ -14,6 +15,7 @@ import (
 	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/utf8json"
 	"teahouse/pkg/versions"
@@ -48,6 +50,7 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 	if len(m.Move) > s.cfg.maxMove() && json.Valid(m.Move) { // the limit counts UTF-8, not the escapes of the client's encoder
 		m.Move = utf8json.Unescape(m.Move)
 	}
+	m.Move = s.withPlainIntegers(game.TableID(req.GetTable()), m.Move)
 	if most := s.cfg.maxMove(); len(m.GetMove()) > most {
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move of %d bytes, at most %d", len(m.GetMove()), most)
 	}
@@ -88,6 +91,22 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 		return refused(s.putMove(key, open, nil))
 	}
 	return refused(s.putMove(key, open, movecodec.Encode(c.GetTable(), c.GetMove())))
+}
+
+// withPlainIntegers rewrites 2.0 as 2 in a JSON move for rules in Go, whose integer types refuse the former. It runs before the move is
+// logged, so that replicas of every release agree. A script gets the move as it was sent.
+func (s *Shard) withPlainIntegers(id game.TableID, move []byte) []byte {
+	plain := jsonint.Normalize(move)
+	if bytes.Equal(plain, move) || !s.cfg.allows(versions.PlainIntegers) {
+		return move
+	}
+	s.known.mu.RLock()
+	name := s.known.facts(id).Game
+	s.known.mu.RUnlock()
+	if g := describeGame(s.cfg.game(name)); !g.JSON || g.Scripted {
+		return move
+	}
+	return plain
 }
 
 func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) error {

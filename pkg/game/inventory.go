@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
 )
 
@@ -32,6 +33,26 @@ type Inventory struct {
 	Initial []byte // the inventory of a new player, and of every bot
 	// HostedChanges lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents.
 	HostedChanges bool
+	// Fill gives an inventory the top-level keys of Initial that it lacks, for every reader and change.
+	Fill bool
+}
+
+// Complete returns a stored inventory as its readers get it: with integers in plain digits, and filled if the declaration asks for
+// that. The result may exceed MaxInventory. i may be nil.
+func (i *Inventory) Complete(stored []byte) []byte {
+	stored = jsonint.Normalize(stored)
+	if i == nil || !i.Fill {
+		return stored
+	}
+	var own, all map[string]json.RawMessage
+	if json.Unmarshal(stored, &own) != nil || json.Unmarshal(i.Initial, &all) != nil || all == nil {
+		return stored
+	}
+	maps.Copy(all, own)
+	if len(all) == len(own) {
+		return stored
+	}
+	return marshalMembers(all)
 }
 
 func (i *Inventory) check() error {
@@ -86,8 +107,13 @@ func CompactInventory(text []byte) ([]byte, error) {
 	return encodeInventory(members)
 }
 
-func encodeInventory(members map[string]json.RawMessage) ([]byte, error) {
+func marshalMembers(members map[string]json.RawMessage) []byte {
 	text, _ := utf8json.Marshal(members) // cannot fail: the values were decoded from JSON
+	return jsonint.Normalize(text)
+}
+
+func encodeInventory(members map[string]json.RawMessage) ([]byte, error) {
+	text := marshalMembers(members)
 	if err := checkSize("the inventory", text); err != nil {
 		return nil, err
 	}
@@ -161,6 +187,6 @@ func ApplyInventoryChange(inventory, change []byte) ([]byte, error) {
 }
 
 func safeInteger(text []byte) (n int64, ok bool) {
-	n, err := strconv.ParseInt(string(text), 10, 64)
+	n, err := strconv.ParseInt(string(jsonint.Normalize(text)), 10, 64)
 	return n, err == nil && -maxSum <= n && n <= maxSum
 }

@@ -26,7 +26,8 @@ func nested(depth int) string {
 func TestCompactInventory(t *testing.T) {
 	for text, want := range map[string]string{
 		"{ \"b\": [1, 2],\n\"a\": \"\\u00e9<\" }": `{"a":"é<","b":[1,2]}`, `{"n":9007199254740993}`: `{"n":9007199254740993}`, "{}": "{}",
-		" " + filled(4096): filled(4096), filled(4097): "the inventory has 4097 bytes, and the limit is 4096",
+		`{"n":[505.0,9007199254740993.0,0.50]}`: `{"n":[505,9007199254740993,0.50]}`,
+		" " + filled(4096):                      filled(4096), filled(4097): "the inventory has 4097 bytes, and the limit is 4096",
 		nested(64): nested(64), nested(65): "the inventory is more than 64 levels deep",
 	} {
 		if got := outcome(game.CompactInventory([]byte(text))); got != want {
@@ -54,11 +55,12 @@ func TestCompactInventoryRequest(t *testing.T) {
 }
 
 func TestApplyInventoryChange(t *testing.T) {
-	const before = `{"coins":5,"half":0.5,"hat":"cap"}`
+	const before = `{"coins":5.0,"half":0.5,"hat":"cap"}`
 	padded := func(size int) string { return "{" + strings.Repeat(" ", size-2) + "}" }
 	for change, want := range map[string]string{
 		`{"add":{"coins":-7,"gems":2}}`:                  `{"coins":-2,"gems":2,"half":0.5,"hat":"cap"}`,
 		`{"add":{"coins":1},"set":{"coins":9,"hat":[]}}`: `{"coins":10,"half":0.5,"hat":[]}`,
+		`{"add":{"coins":2e1}}`:                          `{"coins":25,`,
 		`{"set":{"hat":null}}`:                           `{"coins":5,"half":0.5,"hat":null}`,
 		`{"add":{"coins":9007199254740986}}`:             `{"coins":9007199254740991,`,
 		`{"add":{"gems":-9007199254740991}}`:             `{"coins":5,"gems":-9007199254740991,`,
@@ -72,7 +74,7 @@ func TestApplyInventoryChange(t *testing.T) {
 		`{"add":[1]}`:                                    "a change must be",
 		`{} {}`:                                          "a change must be",
 		fmt.Sprintf(`{"set":%s}`, filled(4090)):          "the inventory has 4123 bytes",
-		padded(game.MaxInventoryChange):                  before,
+		padded(game.MaxInventoryChange):                  `{"coins":5,"half":0.5,"hat":"cap"}`,
 		padded(game.MaxInventoryChange + 1):              "the change exceeds",
 	} {
 		if got := outcome(game.ApplyInventoryChange([]byte(before), []byte(change))); !strings.HasPrefix(got, want) {

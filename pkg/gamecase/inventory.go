@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// FillInventories gives the initial inventory to each player who has none, as a queue's table does before it deals.
+// FillInventories gives the initial inventory to each player who has none and completes the others, as a queue's table does.
 func FillInventories(g game.Game, s *game.Setup) {
 	policy := game.TraitsOf(g).Policy
 	if policy == nil || policy.Inventory == nil {
@@ -17,6 +17,7 @@ func FillInventories(g game.Game, s *game.Setup) {
 	}
 	s.Origin, s.Players = cmp.Or(s.Origin, game.FromQueue), slices.Clone(s.Players)
 	for seat, p := range s.Players {
+		s.Players[seat].Inventory = policy.Inventory.Complete(p.Inventory)
 		if p.Inventory == nil {
 			s.Players[seat].Inventory = policy.Inventory.Initial
 		}

@@ -1,6 +1,7 @@
 package gormstore
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -38,6 +39,15 @@ func (i *inventory) set(data []byte) {
 	}
 }
 
+// completed returns a row's inventory as game.Inventory.Complete does.
+func (s *Store) completed(row inventory) []byte {
+	var declared *game.Inventory
+	if s.cfg.Inventory != nil {
+		declared = s.cfg.Inventory(row.Game)
+	}
+	return declared.Complete(row.Data)
+}
+
 // versionOf includes the generation, so that no version from before a restore matches after it.
 func (s *Store) versionOf(row inventory) string {
 	return fmt.Sprintf("%x-%x", s.Restores().Last().Generation, row.Revision)
@@ -61,7 +71,7 @@ func (s *Store) InventoriesOf(ctx context.Context, player game.PlayerID) (map[st
 	}
 	all := make(map[string]string)
 	for _, row := range rows {
-		all[row.Game] = string(row.Data)
+		all[row.Game] = string(s.completed(row))
 	}
 	return all, nil
 }
@@ -103,6 +113,21 @@ func (s *Store) WriteInventory(ctx context.Context, v game.StoredInventory) (ver
 	return s.versionOf(row), nil
 }
 
+// ConfirmInventory waits for a write that is in progress, and returns INVENTORY_CHANGED unless the inventory still has v.Version.
+func (s *Store) ConfirmInventory(ctx context.Context, v game.StoredInventory) error {
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		row, err := s.lockInventory(tx, v.Player, v.Game)
+		if err == nil && s.versionOf(row) != v.Version {
+			return errInventoryChanged
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("gormstore: confirm the inventory of player %d: %w", v.Player, err)
+	}
+	return nil
+}
+
 // SeatInventories implements game.Inventories. A deleted account gets initial, but no row.
 func (s *Store) SeatInventories(ctx context.Context, name string, players []game.PlayerID, initial []byte) (map[game.PlayerID][]byte, error) {
 	all := make(map[game.PlayerID][]byte)
@@ -128,16 +153,48 @@ func (s *Store) SeatInventories(ctx context.Context, name string, players []game
 			return err
 		}
 		var rows []inventory
-		err = tx.Where("player IN ? AND game = ?", signed(players), name).Find(&rows).Error
-		for _, row := range rows {
-			all[game.PlayerID(row.Player)] = row.Data
+		if err := tx.Where("player IN ? AND game = ?", signed(players), name).Order("player").Find(&rows).Error; err != nil {
+			return err
 		}
-		return err
+		for _, row := range rows {
+			data := s.completed(row)
+			all[game.PlayerID(row.Player)] = data
+			if err := keepCompleted(tx, row, data); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: read the inventories for a table: %w", err)
 	}
 	return all, nil
+}
+
+// keepCompleted stores the value that a table gets in place of a row's, unless another write has come first. The table's changes then
+// apply to that value even on a node with another version of the game.
+func keepCompleted(tx *gorm.DB, row inventory, data []byte) error {
+	if bytes.Equal(data, row.Data) || len(data) > game.MaxInventory {
+		return nil
+	}
+	read := row.Revision
+	row.set(data)
+	return inventoryOf(tx.Model(&inventory{}), game.PlayerID(row.Player), row.Game).Where("revision = ?", read).
+		Updates(map[string]any{"data": row.Data, "revision": row.Revision, "changed_ms": row.ChangedMs}).Error
+}
+
+// skippedChange is a hand's change that did not fit its inventory.
+type skippedChange struct {
+	at  time.Time
+	why error
+}
+
+// SkippedChange describes the last change to an inventory that a settlement has skipped after a time, or returns nil. It quotes no value.
+func (s *Store) SkippedChange(after time.Time) error {
+	if last := s.skipped.Load(); last != nil && last.at.After(after) {
+		return last.why
+	}
+	return nil
 }
 
 // changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips. It locks the
@@ -176,13 +233,14 @@ func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identitie
 	}
 	for _, c := range changes {
 		row, exists := stored[c.key]
-		data, misfit := game.ApplyInventoryChange(row.Data, c.json)
+		data, misfit := game.ApplyInventoryChange(s.completed(row), c.json)
 		if !exists {
 			misfit = errors.New("the player has no inventory")
 		}
 		if misfit != nil {
 			s.cfg.Logger.Warn("skipped a hand's change to an inventory",
 				"game", c.game, "table", c.hand.Table.String(), "hand", c.hand.Hand, "player", uint64(c.player), "why", misfit)
+			s.skipped.Store(&skippedChange{time.Now(), fmt.Errorf("game %s, player %d: %w", c.game, uint64(c.player), misfit)})
 			continue
 		}
 		row.set(data)

@@ -82,6 +82,9 @@ func testInventories(t *testing.T, dsn string) {
 			t.Errorf("the next table reads %s and %s", got[1], got[2])
 		}
 		s.want(3, "")
+		if why := fmt.Sprint(s.SkippedChange(time.Time{})); why != "game duel, player 3: the player has no inventory" || s.SkippedChange(time.Now()) != nil {
+			t.Errorf("the last skipped change: %s", why)
+		}
 		skipped := strings.Count(log.String(), "skipped a hand's change")
 		if skipped != 2 || !strings.Contains(log.String(), "has no inventory") || strings.Contains(log.String(), "secret") || s.read(4).Version != untouched {
 			t.Errorf("the log has\n%s", &log)
@@ -90,6 +93,42 @@ func testInventories(t *testing.T, dsn string) {
 		must(t, err)
 		if all, err := s.InventoriesOf(ctx, 1); len(all) != 2 || all["Duel"] != "{}" || err != nil {
 			t.Errorf("two games: %q, %v", all, err)
+		}
+	})
+	t.Run("Fill", func(t *testing.T) {
+		declared := &game.Inventory{Initial: []byte(`{"coins":0,"lamps":5}`), Fill: true}
+		upgraded, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn, Inventory: func(string) *game.Inventory { return declared }})
+		must(t, err)
+		defer upgraded.Close()
+		old, s := inventories{t, store}, inventories{t, upgraded}
+		const burn = `{"add":{"lamps":-1}}`
+		full := `{"a":"` + strings.Repeat("x", game.MaxInventory-8) + `"}`
+		old.seat(5, 6)
+		old.write(old.read(7), `{"coins":505.0}`, wirepb.Code_OK)
+		old.write(old.read(8), full, wirepb.Code_OK)
+		if all, err := s.InventoriesOf(ctx, 5); all["duel"] != string(declared.Initial) {
+			t.Errorf("an operator reads %q, %v", all, err)
+		}
+		must(t, s.Settle(ctx, changing(4, 5, burn))) // of a table that has read before the upgrade
+		if got := s.seat(6, 8); string(got[6]) != string(declared.Initial) || !strings.HasSuffix(string(got[8]), `"lamps":5}`) {
+			t.Errorf("a table reads %s and %.20s", got[6], got[8])
+		}
+		must(t, old.Settle(ctx, changing(5, 6, burn))) // on a node that has yet to be upgraded
+		s.want(5, `{"coins":0,"lamps":4}`)
+		s.want(6, `{"coins":0,"lamps":4}`)
+		s.want(8, full)
+		if got := old.seat(7)[7]; string(got) != `{"coins":505}` {
+			t.Errorf("without fill, a table reads %s", got)
+		}
+	})
+	t.Run("Confirm", func(t *testing.T) {
+		s := inventories{t, store}
+		missing := s.read(9)
+		must(t, s.ConfirmInventory(ctx, missing))
+		s.write(missing, `{}`, wirepb.Code_OK)
+		must(t, s.ConfirmInventory(ctx, s.read(9)))
+		if err := s.ConfirmInventory(ctx, missing); game.CodeOf(err, 0) != wirepb.Code_INVENTORY_CHANGED {
+			t.Errorf("an outdated version: %v", err)
 		}
 	})
 	t.Run("Versions", func(t *testing.T) {

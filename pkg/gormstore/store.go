@@ -65,6 +65,10 @@ type Config struct {
 	// Driver wraps the driver of a SQLite database, so that a simulation can put a network in front of it. May be nil.
 	Driver func(driver.Connector) driver.Connector
 
+	// Inventory returns a game's current declaration, or nil. It completes the inventories of tables, settlements and InventoriesOf.
+	// May be nil.
+	Inventory func(name string) *game.Inventory
+
 	// Logger gets retried transactions, migrations and skipped inventory changes; default none.
 	Logger *slog.Logger
 }
@@ -118,6 +122,7 @@ type Store struct {
 	turnsAfter                         atomic.Int64                  // see pendingTurns
 	restores                           atomic.Pointer[game.Restores] // see Restores
 	suspended                          atomic.Pointer[suspension]    // nil = calls may use the database
+	skipped                            atomic.Pointer[skippedChange] // the latest; nil = none
 	noted                              sync.Map                      // see trimDue
 }
 

@@ -38,6 +38,7 @@ const (
 	GroupDegraded             = "GroupDegraded"
 	HandUnsettled             = "HandUnsettled"
 	IdentityProviderDown      = "IdentityProviderDown"
+	InventoryChangeSkipped    = "InventoryChangeSkipped"
 	JobFailing                = "JobFailing"
 	LinkUnsteady              = "LinkUnsteady"
 	MatchClocksPaused         = "MatchClocksPaused"
@@ -150,6 +151,7 @@ var kinds = []kind{
 	{name: GroupDegraded, severity: ticket, after: time.Minute, source: symptom},
 	{name: RevocationsUnsaved, severity: ticket, after: 5 * time.Minute, causes: byDatabase},
 	{name: WebhooksDelayed, severity: ticket, causes: byDatabase},
+	{name: InventoryChangeSkipped, severity: ticket},
 	{name: JobFailing, severity: ticket, after: time.Minute, causes: byDatabase},
 	{name: MatchClocksPaused, severity: ticket, after: time.Hour},
 	{name: ObjectsThin, severity: ticket, after: time.Hour},

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
+
+	"teahouse/pkg/jsonint"
 )
 
 // option describes one key of a rule set: where it is stored and which values it takes. Exactly one
@@ -217,7 +219,7 @@ func (o *option) parse(value json.RawMessage) error {
 	default:
 		target, want = o.number, "a whole number"
 	}
-	if string(value) == "null" || json.Unmarshal(value, target) != nil {
+	if string(value) == "null" || jsonint.Unmarshal(value, target) != nil {
 		return &OptionError{o.key, fmt.Sprintf("%.40s is not %s", value, want)}
 	}
 	return o.check()

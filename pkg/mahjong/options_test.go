@@ -18,7 +18,7 @@ func TestParseRules(t *testing.T) {
 	if r := mustRules(t, `{"mode":"xueliu"}`); r.Cap != 6 {
 		t.Errorf("xueliu has the default cap %d", r.Cap)
 	}
-	for _, text := range []string{`{"mode":"xueliu","cap":3}`, `{"cap":3,"mode":"xueliu"}`} {
+	for _, text := range []string{`{"mode":"xueliu","cap":3}`, `{"cap":3,"mode":"xueliu"}`, `{"cap":3.0}`} {
 		if r := mustRules(t, text); r.Cap != 3 {
 			t.Errorf("%s: cap %d", text, r.Cap)
 		}

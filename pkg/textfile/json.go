@@ -8,6 +8,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"teahouse/pkg/jsonint"
 )
 
 // MaxDepth is how deeply lists and objects may be nested.
@@ -54,8 +56,9 @@ func decodeJSON(name string, firstLine int, text []byte, v any, options JSONOpti
 	if _, err := c.value("", reflect.TypeOf(v), 0); err != nil || v == nil {
 		return err
 	}
-	err := json.Unmarshal(text, v)
+	err := jsonint.Unmarshal(text, v)
 	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		c.text = jsonint.Normalize(text) // to which the offset refers
 		field := wrong.Field
 		if field != "" {
 			field += ": "

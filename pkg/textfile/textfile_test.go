@@ -164,3 +164,11 @@ func FuzzJSON(f *testing.F) {
 		}
 	})
 }
+
+func TestJSONReadsIntegersByValue(t *testing.T) {
+	var v struct{ A, B int }
+	err := JSON("", []byte("{\"A\": 2.000000000,\n\"B\":\n2.5\n}"), &v, JSONOptions{})
+	if v.A != 2 || err == nil || !strings.Contains(err.Error(), "line 3: B: expected a 64-bit integer") {
+		t.Errorf("got %+v, %v", v, err)
+	}
+}

@@ -97,6 +97,8 @@ const (
 	Balancing Feature = 16
 	// DelayedEnds tells the players when the end of their round waits for the database.
 	DelayedEnds Feature = Balancing
+	// PlainIntegers lets a leader log the integers of a move in plain digits. An earlier leader would not recognize that move's resend.
+	PlainIntegers Feature = Balancing
 )
 
 const (

@@ -7,6 +7,7 @@ package poker
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"time"
 
 	"teahouse/pkg/game"
@@ -87,14 +88,14 @@ func New() game.Game {
 // buyIn returns the chips with which a seat's player has arrived.
 func buyIn(t typed.Table, seat int) (int64, error) {
 	data := struct {
-		BuyIn int64 `json:"buy_in"`
-	}{int64(t.Int("buy_in"))}
+		BuyIn float64 `json:"buy_in"` // a backend may write 500.0
+	}{float64(t.Int("buy_in"))}
 	given := t.Players[seat].Data
 	malformed := given != nil && json.Unmarshal(given, &data) != nil
-	if malformed || data.BuyIn < 1 || data.BuyIn > maxBuyIn {
+	if malformed || data.BuyIn != math.Trunc(data.BuyIn) || data.BuyIn < 1 || data.BuyIn > maxBuyIn {
 		return 0, fmt.Errorf("the data of seat %d must be an object whose buy_in is a whole number from 1 to %d", seat, maxBuyIn)
 	}
-	return data.BuyIn, nil
+	return int64(data.BuyIn), nil
 }
 
 func validate(t typed.Table) error {

@@ -16,7 +16,7 @@ import (
 )
 
 func TestPoker(t *testing.T) {
-	typedtest.Run(t, New(), typedtest.Data{Seats: []any{map[string]int{"buy_in": 30}, nil, map[string]int{"buy_in": 1}}})
+	typedtest.Run(t, New(), typedtest.Data{Seats: []any{json.RawMessage(`{"buy_in":30.0}`), nil, map[string]int{"buy_in": 1}}})
 }
 
 // dealt returns a hand with the blinds 1 and 2, which seat 0 deals. A lower seat has the better cards.

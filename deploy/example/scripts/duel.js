@@ -1,9 +1,10 @@
 // A card game for two. The higher card takes the trick, tricks earn coins, and coins buy higher cards.
 import { Reject, serve } from "teahouse-client/worker";
 
-/** @type {import("teahouse-client/worker").Inventory} */
+/** @type {import("teahouse-client/worker").Inventory<{ coins: number, cards: number[], deck: number[] }>} */
 const inventory = {
   initial: { coins: 5, cards: [1, 2, 3], deck: [1, 2, 3] },
+  fill: true, // existing players also get the keys that a later version adds to initial
   // A request is any JSON that a client sends, so check all of it.
   change(own, { buy, deck }) {
     if (buy !== undefined) {
@@ -20,7 +21,7 @@ const inventory = {
 serve({
   name: "duel", minSeats: 2, hands: 1, inventory,
   setup: ({ players }) => ({
-    hands: players.map((player) => Array.from(player.inventory.deck, Number)),
+    hands: players.map((player) => player.inventory.deck),
     coins: players.map((player) => player.inventory.coins),
     played: [0, 0], tricks: [0, 0],
   }),
@@ -39,4 +40,4 @@ serve({
   afterHand: (_table, _state, { scores, resigned }) => ({
     changes: scores.map((score, seat) => (resigned.includes(seat) ? null : { add: { coins: 2 + 3 * score } })),
   }),
-}, { api: 2 });
+}, { api: 3 });

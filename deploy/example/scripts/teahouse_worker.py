@@ -75,6 +75,8 @@ class Inventory:
     initial: Mapping[str, Any]  # the inventory of a new player, and of every bot
     change: Callable[[dict[str, Any], Any], Mapping[str, Any]] | None = None
     hosted_changes: bool = False  # the hands of rooms and challenges change inventories too
+    # Missing top-level keys come from initial, for every reader and change.
+    fill: bool = field(default=False, kw_only=True)
 
 
 @dataclass(frozen=True)
@@ -340,8 +342,8 @@ _NEWER = ("prompt", "phase", "expire", "validate", "unrated")
 _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "title": ("a str", lambda value: isinstance(value, str)),
     "help": ("a str", lambda value: isinstance(value, str)),
-    "hands": ("an int", lambda value: type(value) is int),
-    "teams": ("lists of seats", lambda v: _all(v, lambda t: _all(t, lambda s: type(s) is int))),
+    "hands": ("an int", lambda value: _is_whole(value)),
+    "teams": ("lists of seats", lambda teams: _all(teams, lambda team: _all(team, _is_whole))),
     "bot_strength": ('"weak", "middle" or "strong"', lambda v: v in ("weak", "middle", "strong")),
 }
 
@@ -349,6 +351,11 @@ _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
 # A game written for release 0.4.0 may have helpers and constants of these names.
 _OF_ROUND = ("carry", "round_over", "finished")
 _ROUND_SETTINGS = ("open_seats", "draw_offers", "perfect_information")
+
+
+def _is_whole(value: object) -> bool:
+    """Judge a number by its value, because division yields a float."""
+    return value.is_integer() if isinstance(value, float) else type(value) is int
 
 
 def _all(items: object, fits: Callable[[Any], bool]) -> bool:
@@ -520,7 +527,7 @@ def _description(game: Game[S, M], found: _Functions) -> str:
         ignored.append('"inventory" is ignored; it needs Inventory(initial=...)')
     return _dumps(
         {
-            "protocol": 2 if inventory else 1,
+            "protocol": _protocol(inventory),
             **({"inventory": _declaration(inventory)} if inventory else {}),
             "check": True,
             **_present(settings),
@@ -537,11 +544,19 @@ def _inventory(game: Game[S, M]) -> Inventory | None:
     return game.inventory if isinstance(game.inventory, Inventory) else None
 
 
+def _protocol(inventory: Inventory | None) -> int:
+    """Return the lowest protocol whose nodes honor the declaration."""
+    if inventory is None:
+        return 1
+    return 3 if inventory.fill else 2
+
+
 def _declaration(inventory: Inventory) -> dict[str, Any]:
     return {
         "initial": json.loads(_encode("inventory.initial", inventory.initial)),
         "change": inventory.change is not None,
         "hosted_changes": inventory.hosted_changes,
+        **({"fill": True} if inventory.fill else {}),
     }
 
 
@@ -647,7 +662,7 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
         # The table may be older than an option.
         options={o.key: o.default for o in game.options} | (request.get("options") or {}),
         seed=request["seed"],
-        players=[_player(p, chair) for chair, p in enumerate(players, 1)],
+        players=[_player(game, p, chair) for chair, p in enumerate(players, 1)],
         data=request.get("data"),
         untimed=request.get("untimed", False),
         elapsed_ms=request.get("elapsed_ms", 0),
@@ -660,8 +675,11 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
     )
 
 
-def _player(p: dict[str, Any], chair: int) -> Player:
+def _player(game: Game[S, M], p: dict[str, Any], chair: int) -> Player:
     data, chair, inventory = p.get("data"), p.get("chair", chair), p.get("inventory")
+    declared = _inventory(game)
+    if declared and declared.fill and inventory is not None:  # the table may be older than a key
+        inventory = json.loads(_dumps(declared.initial)) | inventory
     return Player(p.get("id", ""), p.get("name", ""), p["team"], data, chair, inventory)
 
 
@@ -685,7 +703,7 @@ def _outcome(game: Game[S, M], seats: int, returned: Outcome | None) -> str:
     places = outcome.places
     if places is not None and not _are_scores(places, seats):
         raise TypeError(f"places must be None or {seats} ints, not {places!r}")
-    ends, listed = _dumps(bool(outcome.round_over)), _dumps(places and list(places))
+    ends, listed = _dumps(bool(outcome.round_over)), _dumps(places and list(map(int, places)))
     reply = f'"ends_round":{ends},"carry":{_encode("carry", outcome.carry)},"places":{listed}'
     changes = outcome.changes
     if changes is None:
@@ -698,7 +716,7 @@ def _outcome(game: Game[S, M], seats: int, returned: Outcome | None) -> str:
 
 
 def _are_scores(value: object, seats: int) -> bool:
-    return isinstance(value, Sequence) and [type(score) for score in value] == [int] * seats
+    return isinstance(value, Sequence) and len(value) == seats and all(map(_is_whole, value))
 
 
 def _conclusion(
@@ -737,7 +755,7 @@ def _position(game: Game[S, M], found: _Functions, seats: int, state: S) -> str:
             raise TypeError(f"result must return None or {seats} ints, not {result!r}")
         if "unrated" in found.has and game.unrated(current):
             reply += ',"unrated":true'
-        return f'{reply},"active":[],"result":{_dumps(list(result))}'
+        return f'{reply},"active":[],"result":{_dumps(list(map(int, result)))}'
 
     active = [seat for seat in range(seats) if game.active(current, seat)]
     phase = game.phase(current) if "phase" in found.has else None
@@ -756,9 +774,9 @@ def _position(game: Game[S, M], found: _Functions, seats: int, state: S) -> str:
         reply += f',"moves":{_encode("moves", moves)}'
     if "stage" in found.has:
         stage = game.stage(current)
-        if type(stage) is not int:
+        if not _is_whole(stage):
             raise TypeError(f"stage must return an int, not {stage!r}")
-        reply += f',"stage":{stage}'
+        reply += f',"stage":{int(stage)}'
     return reply
 
 
@@ -766,13 +784,14 @@ def _terms(value: Prompt | Phase, kind: type) -> str:
     """Check and encode a prompt or a phase."""
     if type(value) is not kind:
         raise TypeError(f"{kind.__name__.lower()} must return None or a {kind.__name__}")
-    if type(value.limit_ms) is not int and (kind is Phase or value.limit_ms is not None):
+    if not _is_whole(value.limit_ms) and (kind is Phase or value.limit_ms is not None):
         raise TypeError(f"limit_ms of a {kind.__name__} must be an int, not {value.limit_ms!r}")
+    limit_ms = None if value.limit_ms is None else int(value.limit_ms)
     if isinstance(value, Prompt):
         flags = {"optional": bool(value.optional), "secret": bool(value.secret)}
-        return _dumps({"limit_ms": value.limit_ms, **flags})
+        return _dumps({"limit_ms": limit_ms, **flags})
     keep = bool(value.keep_prompts)
-    return _dumps({"key": str(value.key), "limit_ms": value.limit_ms, "keep_prompts": keep})
+    return _dumps({"key": str(value.key), "limit_ms": limit_ms, "keep_prompts": keep})
 
 
 def _encode(name: str, value: object) -> str:

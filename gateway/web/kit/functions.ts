@@ -2,8 +2,11 @@
 
 import { calls, isHelper, takesStateFirst } from "./mistakes";
 
-/** How a script's names are read. With 2, a documented name always means its function. With 1, it may be a helper of the game. */
-export type Api = 1 | 2;
+/**
+ * How a script's names are read. With 2, a documented name always means its function. With 1, it may be a helper of the game. 3 adds Inventory.fill.
+ * A new member gets its meaning only under a new number, because a released game may have one of that name.
+ */
+export type Api = 1 | 2 | 3;
 
 /** The functions that came after release 0.3.0, with their parameters. An older script may have helpers of these names. */
 export const PARAMETERS = {
@@ -19,6 +22,8 @@ export interface Functions {
   promptMayBeHelper: boolean;
   /** The game declares inventories. An older script may have a constant or a helper named inventory. */
   inventory?: true;
+  /** The declaration asks for Inventory.fill. */
+  fill?: true;
   warnings: string[];
 }
 
@@ -27,9 +32,9 @@ const DECLARE = "call serve(game, { api: 2 })";
 
 /** Returns the functions of PARAMETERS that a game has. */
 export function findFunctions(game: Members, api: Api = 1): Functions {
-  if (api === 2) return declared(game);
+  if (api === 2 || api === 3) return declared(game, api);
   if (api === 1) return inferred(game);
-  throw new TypeError(`this version of teahouse-client supports api 1 and 2, not ${JSON.stringify(api)}`);
+  throw new TypeError(`this version of teahouse-client supports api 1 to 3, not ${JSON.stringify(api)}`);
 }
 
 export const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null && !Array.isArray(value);
@@ -46,16 +51,26 @@ function callable(game: Members, name: Name): boolean {
   return group(name).every((each) => typeof game[each] === "function" && game[each].length <= PARAMETERS[each].length);
 }
 
-function declared(game: Members): Functions {
+function declared(game: Members, api: Api): Functions {
   const found: Functions = { has: {}, promptMayBeHelper: false, warnings: [] };
   for (const name of NAMES.filter((each) => game[each])) {
     if (!callable(game, name)) throw new TypeError(`"${name}" needs ${needs(name)}; if it is your own, rename it`);
     found.has[name] = true;
     if (PARAMETERS[name][0] === "table" && takesStateFirst(game[name])) found.warnings.push(`"${name}" gets the table first; it needs ${needs(name)}`);
   }
-  if (isRecord(game.inventory) && isRecord(game.inventory.initial)) found.inventory = true;
+  if (isRecord(game.inventory) && isRecord(game.inventory.initial)) declareInventory(found, game.inventory, api);
   if (found.has.afterHand && (found.has.carry || found.has.roundOver)) throw new TypeError('"afterHand" replaces "carry" and "roundOver", so the game cannot have both');
   return found;
+}
+
+function declareInventory(found: Functions, { fill }: Record<string, unknown>, api: Api): void {
+  found.inventory = true;
+  if (api < 3) {
+    if (fill === true) found.warnings.push('inventory: "fill" is ignored; it needs serve(game, { api: 3 })');
+    return;
+  }
+  if (fill !== undefined && typeof fill !== "boolean") throw new TypeError('inventory: "fill" must be true or false; if it is your own, rename it');
+  if (fill) found.fill = true;
 }
 
 /** Reads a script as release 0.5.0 did, and warns wherever its source text decides. Later functions need api 2. */

@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
 import { findFunctions } from "./functions";
 import { answer, description, PUBLIC, Reject, type Game } from "./rules";
+import type { Inventory, InventoryChange, serve } from "./worker";
 
 type State = { hands: string[]; extra?: unknown };
 
@@ -201,7 +202,7 @@ test("with api 2, a member that cannot be its function stops the script", () => 
   expect(() => findFunctions({ phase: () => "day" }, 2)).toThrow("expire(table, state)");
   expect(() => findFunctions({ prompt: "Guess!" }, 2)).toThrow("rename it");
   expect(() => findFunctions({ validate: (a: number, b: number) => a + b }, 2)).toThrow("validate(table)");
-  expect(() => findFunctions({}, 3 as never)).toThrow("not 3");
+  expect(() => findFunctions({}, 4 as never)).toThrow("not 4");
   expect(findFunctions({ carry: (state: State) => state, unrated: (state: State) => !state }, 2).warnings).toEqual([expect.stringContaining('"carry" gets the table first')]);
 });
 
@@ -257,6 +258,49 @@ test("a game with an inventory declares protocol 2, and answers requests and rew
   const ended = { op: "conclude", hand: 1, origin: "room", players: [{ inventory: { coins: 3 } }, {}] };
   expect((await call(ended)).inventory_changes).toEqual([{ set: { origin: "room", had: { coins: 3 } } }, null]);
   expect((await call({ ...ended, hand: 2 })).error).toContain("each of the 2 seats");
+});
+
+test("fill declares protocol 3, and completes the copies of an older table", async () => {
+  const initial = { coins: 1, lamps: [5] };
+  for (const fill of [true, undefined]) {
+    const game: typeof base = { ...base, inventory: { initial, fill }, afterHand: ({ players }) => ({ carry: players.map((p) => p.inventory.lamps?.pop() ?? p.inventory.coins) }) };
+    const found = findFunctions(game, 3);
+    const { protocol, inventory, warnings } = JSON.parse(description(game, found));
+    const request = { id: 1, op: "conclude", seats: 2, players: [{ inventory: { coins: 3 } }, { inventory: { lamps: [2] } }] };
+    const { carry } = JSON.parse(await answer(game, JSON.stringify(request), found));
+    expect([protocol, inventory.fill, warnings, carry, initial.lamps]).toEqual([fill ? 3 : 2, fill, undefined, [fill ? 5 : 3, 2], [5]]);
+  }
+});
+
+test("fill has no meaning under api 2, where it may be the game's own member", async () => {
+  for (const fill of [true, 20, () => ({})]) {
+    const game: typeof base = { ...base, inventory: { initial: { lamps: 5 }, fill: fill as true }, afterHand: ({ players }) => ({ carry: players[0]!.inventory }) };
+    const found = findFunctions(game, 2);
+    const { protocol, inventory, warnings } = JSON.parse(description(game, found));
+    const { carry } = JSON.parse(await answer(game, JSON.stringify({ id: 1, op: "conclude", seats: 1, players: [{ inventory: { coins: 3 } }] }), found));
+    expect([protocol, inventory, carry]).toEqual([2, { initial: { lamps: 5 }, change: false }, { coins: 3 }]);
+    expect(warnings).toEqual(fill === true ? [expect.stringContaining("api: 3")] : undefined);
+    if (fill !== true) expect(() => findFunctions(game, 3)).toThrow("true or false");
+  }
+});
+
+// The type checker runs this test.
+test("a declaration that names its type passes it to the rules, and any other leaves them untyped", () => {
+  interface Wallet { coins: number; hat: string }
+  const accept: typeof serve = () => {};
+  const rules = { name: "g", active: () => true, move() {}, view: () => ({}), result: () => null };
+  const inventory: Inventory<Wallet> = { initial: { coins: 1, hat: "cap" }, change: (own) => (expectTypeOf(own).toEqualTypeOf<Wallet>(), own) };
+  accept({
+    ...rules, inventory,
+    setup: ({ players }) => [expectTypeOf(players[0]!.inventory).toEqualTypeOf<Wallet>()],
+    afterHand: () => ({ changes: [{ add: { coins: 1 }, set: { hat: "fez" } }] }),
+  });
+  expectTypeOf<keyof NonNullable<InventoryChange<Wallet>["add"]>>().toEqualTypeOf<"coins">();
+  accept({
+    ...rules, inventory: { initial: { cards: [] }, change: (own: Wallet) => ({ ...own, shoes: 2 }) },
+    setup: ({ players }) => [expectTypeOf(players[0]!.inventory).toBeAny()],
+    afterHand: () => ({ changes: [{ add: { gems: 1 } }] }),
+  });
 });
 
 test("a script's own member named inventory declares nothing", () => {

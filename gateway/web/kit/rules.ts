@@ -29,7 +29,7 @@ export interface Random {
 }
 
 /** Describes a seat. */
-export interface Player {
+export interface Player<I = Untyped> {
   /** Empty for a bot. */
   id: string;
   name: string;
@@ -40,30 +40,43 @@ export interface Player {
   /** A position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1. */
   chair: number;
   /** With Settings.inventory: the player's, as the table has read it before the player's first hand. It is absent in Game.validate. */
-  inventory?: Untyped;
+  inventory?: I;
 }
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- JSON whose shape the game knows; JavaScript rules cannot cast it
-type Untyped = any;
+export type Untyped = any;
 
-/** Gives each player a JSON object of at most 4 KiB, which the database keeps. It needs api 2 and cluster level 15. */
-export interface Inventory {
+/**
+ * Typed once a game has named the type I of its inventories, and otherwise Plain. It is no source of inference, because a game that
+ * names no type may read keys that its initial inventory lacks.
+ */
+type Named<I, Typed, Plain> = [unknown extends I ? Plain : Typed][I extends unknown ? 0 : never];
+
+type NumericKey<I> = { [K in keyof I]-?: NonNullable<I[K]> extends number ? K : never }[keyof I];
+
+/**
+ * Gives each player a JSON object of at most 4 KiB, which the database keeps. It needs api 2 and cluster level 15.
+ * A declaration of the type `Inventory<Wallet>` also types Player.inventory and Outcome.changes. R is the type of a request.
+ */
+export interface Inventory<I = Untyped, R = Untyped> {
   /** The inventory of a new player, and of every bot. */
-  initial: object;
+  initial: Named<I, I, object>;
   /**
    * Returns the inventory after a player's request, which may be any JSON, or throws Reject. It may run several times for one request.
    * Without it, players can only read their inventories.
    */
-  change?(inventory: Untyped, request: Untyped): Awaitable<object>;
+  change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I, object>>;
   /** Lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents. */
   hostedChanges?: boolean;
+  /** Missing top-level keys come from initial, for every reader and change. It needs api 3. */
+  fill?: boolean;
 }
 
 /** What a hand does to one seat's inventory, by top-level key. */
-export interface InventoryChange {
-  set?: Record<string, unknown>;
-  /** Whole numbers. A missing key counts as 0. */
-  add?: Record<string, number>;
+export interface InventoryChange<I = Untyped> {
+  set?: Named<I, Partial<I>, Record<string, unknown>>;
+  /** Whole numbers. Without Inventory.fill, a missing key counts as 0. */
+  add?: Named<I, Partial<Record<NumericKey<I>, number>>, Record<string, number>>;
 }
 
 /** The terms on which a seat moves. By default its prompt is public, and must be answered within Settings.limitMs. */
@@ -99,7 +112,7 @@ export interface Ending {
 }
 
 /** What the end of a hand means for its round. */
-export interface Outcome {
+export interface Outcome<I = Untyped> {
   /** Private JSON, which the next hand gets as Table.carried. If it is absent or null, the earlier value stays. */
   carry?: unknown;
   /** This hand is the round's last. */
@@ -110,11 +123,11 @@ export interface Outcome {
    */
   places?: readonly number[] | null;
   /** By seat. The hand's settlement applies them, once. It needs Settings.inventory. */
-  changes?: readonly (InventoryChange | Nothing)[] | null;
+  changes?: readonly (InventoryChange<I> | Nothing)[] | null;
 }
 
 /** What a function knows besides the state. */
-export interface Table<O extends Options = Options> {
+export interface Table<O extends Options = Options, I = Untyped> {
   seats: number;
   /** A seat that is random in the first hand and advances with each hand. */
   dealer: number;
@@ -123,7 +136,7 @@ export interface Table<O extends Options = Options> {
   options: OptionValues<O>;
   random: Random;
   /** By seat. */
-  players: Player[];
+  players: Named<I, Player<I> & { inventory: I }, Player>[];
   /** Private JSON from the backend or a room's host. */
   data?: unknown;
   /** Prompts have no visible limit at this table. Phases keep theirs. */
@@ -149,7 +162,7 @@ export interface Table<O extends Options = Options> {
 }
 
 /** The properties of a game that are not functions. */
-export interface Settings<O extends Options = Options> {
+export interface Settings<O extends Options = Options, I = Untyped> {
   /** 1 to 32 letters, digits, hyphens and underscores. It also names the default queue. */
   name: string;
   /** The game's name for players. Default: name. */
@@ -189,7 +202,7 @@ export interface Settings<O extends Options = Options> {
   perfectInformation?: boolean;
   /** How well the bot plays, where "middle" is an average player. Without it, a round with bots changes no rating. */
   botStrength?: "weak" | "middle" | "strong";
-  inventory?: Inventory;
+  inventory?: Inventory<I>;
   options?: O;
 }
 
@@ -197,13 +210,13 @@ type Awaitable<T> = T | Promise<T>;
 type Nothing = undefined | null | false;
 
 /** A game with the state S, the move M and the view V, which must all be plain JSON. Any function may be async. */
-export interface Game<S extends object, M = unknown, V extends object = object, O extends Options = Options> extends Settings<O> {
+export interface Game<S extends object, M = unknown, V extends object = object, O extends Options = Options, I = Untyped> extends Settings<O, I> {
   /** Returns the state at the start of a hand. */
-  setup(table: Table<O>): Awaitable<S>;
+  setup(table: Table<O, I>): Awaitable<S>;
   /** Reports whether a seat may move now. Several may. Until the hand is over, one must, unless there is a phase. */
   active(state: S, seat: number): Awaitable<boolean>;
   /** Applies the move of an active seat by changing the state in place, or throws Reject. Its return value is ignored. */
-  move(table: Table<O>, state: S, seat: number, move: M): Awaitable<void>;
+  move(table: Table<O, I>, state: S, seat: number, move: M): Awaitable<void>;
   /** Returns all that a seat, or PUBLIC, may know. It gets a copy of the state, which it may redact in place. */
   view(state: S, seat: number): Awaitable<V>;
   /** Returns the scores by seat once the hand is over, and until then undefined, null or false. */
@@ -216,9 +229,9 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   /** Chooses a move from what its seat may know. Default: one of moves at random. */
   bot?(view: V, moves: M[], random: Random): Awaitable<M>;
   /** Acts for a seat that ran out of time or is on auto-play. Default: the bot's move; without a bot, or on a chess clock, the seat forfeits. */
-  timeout?(table: Table<O>, state: S, seat: number): Awaitable<void>;
+  timeout?(table: Table<O, I>, state: S, seat: number): Awaitable<void>;
   /** Reacts to a resignation, to a seat that forfeits while the others play on, and at an open table to every seat that forfeits or leaves. */
-  resign?(table: Table<O>, state: S, seat: number): Awaitable<void>;
+  resign?(table: Table<O, I>, state: S, seat: number): Awaitable<void>;
   /** Numbers the steps in which a seat can stay active without moving. A change gives every active seat a new prompt. */
   stage?(state: S): Awaitable<number>;
   /** Returns the terms on which an active seat moves. When they change, the seat gets a new prompt. */
@@ -226,7 +239,7 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   /** Returns the current timed phase, if there is one. It needs expire. */
   phase?(state: S): Awaitable<Phase | Nothing>;
   /** Changes the state in place when the time of a phase is up. */
-  expire?(table: Table<O>, state: S): Awaitable<void>;
+  expire?(table: Table<O, I>, state: S): Awaitable<void>;
   /** Throws Reject if a table cannot start with these seats, options and data. Without it, only a backend can pass data. */
   validate?(table: Table<O>): Awaitable<void>;
   /**
@@ -238,11 +251,11 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
    * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only
    * a limit, 10,000 by default. It needs api 2 and cluster level 13.
    */
-  afterHand?(table: Table<O>, state: S, ending: Ending): Awaitable<Outcome | Nothing | void>;
+  afterHand?(table: Table<O, I>, state: S, ending: Ending): Awaitable<Outcome<I> | Nothing | void>;
   /** Outcome.carry for a game without afterHand. It is called only when result has ended a hand; otherwise the earlier value stays. */
-  carry?(table: Table<O>, state: S): unknown;
+  carry?(table: Table<O, I>, state: S): unknown;
   /** Outcome.roundOver for a game without afterHand, which makes Settings.hands a limit too. After a forfeit or a draw, the state has no result. */
-  roundOver?(table: Table<O>, state: S): Awaitable<boolean>;
+  roundOver?(table: Table<O, I>, state: S): Awaitable<boolean>;
   /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
   finished?(state: S, seat: number): Awaitable<boolean>;
 
@@ -320,25 +333,37 @@ export function description<S extends object, M, V extends object, O extends Opt
     return !ignored;
   });
   return JSON.stringify({
-    protocol: found.inventory ? 2 : 1, check: true, ...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
+    protocol: protocolOf(found), check: true, ...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
     ...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
     carries: found.has.carry ?? found.has.afterHand, ends_round: found.has.roundOver ?? found.has.afterHand, after_hand: found.has.afterHand,
-    inventory: found.inventory && declaration(game.inventory!),
+    inventory: found.inventory && declaration(game.inventory!, found.fill),
     validate: found.has.validate, warnings: warnings.length > 0 ? warnings : undefined,
   });
+}
+
+/** Returns the lowest protocol whose nodes honor the game's declaration. */
+function protocolOf(found: Functions): number {
+  if (!found.inventory) return 1;
+  return found.fill ? 3 : 2;
+}
+
+/** Completes a player's inventory, which the table may have read before the game gained a key. */
+function filled(player: Partial<Player> | undefined, initial: object | undefined): Partial<Player> | undefined {
+  if (!player?.inventory || !initial) return player;
+  return { ...player, inventory: { ...structuredClone(initial), ...player.inventory } };
 }
 
 function inventoryWarnings(inventory: unknown, found: Functions): string[] {
   if (inventory === undefined || typeof inventory === "function") return [];
   if (!found.inventory) return ['"inventory" is ignored; it needs serve(game, { api: 2 }) and an object such as { initial: { coins: 0 } }'];
-  return misspelt(inventory as object, ["change"], ["initial", "hostedChanges"]).map((warning) => `inventory: ${warning}`);
+  return misspelt(inventory as object, ["change"], ["initial", "hostedChanges", "fill"]).map((warning) => `inventory: ${warning}`);
 }
 
-function declaration({ initial, change, hostedChanges }: Inventory): object {
-  return { initial: JSON.parse(encode("inventory.initial", initial)), change: !!change, hosted_changes: hostedChanges };
+function declaration({ initial, change, hostedChanges }: Inventory, fill: true | undefined): object {
+  return { initial: JSON.parse(encode("inventory.initial", initial)), change: !!change, hosted_changes: hostedChanges, fill };
 }
 
 /** Returns the reply to a request line. An exception in the game becomes an error reply. */
@@ -366,7 +391,7 @@ async function perform<S extends object, M, V extends object, O extends Options>
   let noIncrement = false;
   const table: Table<O> = {
     seats, dealer, version, options: options as OptionValues<O>, random: seeded(request.seed),
-    players: Array.from({ length: seats }, (_, seat) => ({ id: "", name: "", team: seat, chair: seat + 1, ...request.players?.[seat] })),
+    players: Array.from({ length: seats }, (_, seat) => ({ id: "", name: "", team: seat, chair: seat + 1, ...filled(request.players?.[seat], found.fill && game.inventory!.initial) })),
     data: request.data, untimed: !!request.untimed, elapsedMs: request.elapsed_ms ?? 0, late: request.late ?? (op === "timeout" ? [seat] : []),
     forfeit() {
       if (op !== "timeout") throw new Error("only timeout may call table.forfeit");

@@ -2,7 +2,7 @@
 
 import { Socket } from "node:net";
 import { findFunctions, type Api } from "./functions";
-import { answer, description, type Game, type Options } from "./rules";
+import { answer, description, type Game, type Options, type Untyped } from "./rules";
 
 export { PUBLIC, Reject } from "./rules";
 export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionValues, Outcome, Phase, Player, Prompt, Random, Settings, Table } from "./rules";
@@ -11,9 +11,10 @@ const [REQUESTS, REPLIES] = [3, 4]; // file descriptors
 
 /**
  * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
- * Pass `{ api: 2 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
+ * Pass `{ api: 3 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
  */
-export function serve<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, { api }: { api?: Api } = {}): void {
+export function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, { api }: { api?: Api } = {}): void {
+  const game = typed as Game<S, M, V, O>;
   const found = findFunctions(game, api);
   const first = description(game, found);
   if (!process.env.TEAHOUSE_WORKER) {

@@ -6,6 +6,7 @@
 package inventory
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -52,6 +53,7 @@ var errTooMany = game.Errorf(wirepb.Code_BUSY, "too many inventory requests in p
 type Store interface {
 	Inventory(ctx context.Context, player game.PlayerID, name string) (game.StoredInventory, error)
 	WriteInventory(context.Context, game.StoredInventory) (version string, err error)
+	ConfirmInventory(context.Context, game.StoredInventory) error
 }
 
 // Config describes a Service. All fields are required.
@@ -113,13 +115,21 @@ func (s *Service) handleChange(_ string, req *linkpb.Request, reply service.Repl
 	})
 }
 
-// read returns a player's inventory, which is the initial one unless stored is true.
-func (s *Service) read(ctx context.Context, player game.PlayerID, name string) (v game.StoredInventory, stored bool, err error) {
-	g := s.cfg.Games[name]
+// Declared returns a game's current declaration, or nil if it has no inventories. g may be nil.
+func Declared(g game.Game) *game.Inventory {
 	if scripted, is := g.(*script.Game); is {
 		g = scripted.Current()
 	}
 	if g == nil || !policy.HasInventories(game.TraitsOf(g).Policy) {
+		return nil
+	}
+	return game.TraitsOf(g).Policy.Inventory
+}
+
+// read returns a player's inventory, which is the initial one unless stored is true.
+func (s *Service) read(ctx context.Context, player game.PlayerID, name string) (v game.StoredInventory, stored bool, err error) {
+	declared := Declared(s.cfg.Games[name])
+	if declared == nil {
 		return v, false, game.Errorf(wirepb.Code_NOT_FOUND, "there is no game %.64q with inventories", name)
 	}
 	if !versions.Inventories.At(s.cfg.Level()) {
@@ -127,9 +137,10 @@ func (s *Service) read(ctx context.Context, player game.PlayerID, name string) (
 	}
 	v, err = s.cfg.Store.Inventory(ctx, player, name)
 	if err != nil || v.JSON != nil {
+		v.JSON = declared.Complete(v.JSON)
 		return v, err == nil, err
 	}
-	v.JSON = game.TraitsOf(g).Policy.Inventory.Initial
+	v.JSON = declared.Initial
 	return v, false, nil
 }
 
@@ -159,16 +170,28 @@ func (s *Service) change(ctx context.Context, player game.PlayerID, m *wirepb.In
 		if slices.ContainsFunc(v.Requests, func(other uint64) bool { return other>>requestBits == id>>requestBits }) {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "this idempotency key was used for another request")
 		}
-		v.JSON, err = s.askRules(m.Game, v.JSON, request)
-		if err != nil {
-			return nil, err
-		}
-		v.Requests = append(v.Requests[max(len(v.Requests)-keptRequests+1, 0):], id)
-		if _, err := s.cfg.Store.WriteInventory(ctx, v); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_INVENTORY_CHANGED {
-			return v.JSON, err
+		changed, err := s.attempt(ctx, m.Game, v, id, request)
+		if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_INVENTORY_CHANGED {
+			return changed, err
 		}
 	}
 	return nil, game.Errorf(wirepb.Code_BUSY, "the inventory keeps changing; retry shortly")
+}
+
+// attempt applies a request to the inventory that was read. Its error is INVENTORY_CHANGED if that one is out of date.
+func (s *Service) attempt(ctx context.Context, name string, v game.StoredInventory, id uint64, request []byte) ([]byte, error) {
+	changed, err := s.askRules(name, v.JSON, request)
+	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_APP_REFUSED {
+		// A rejection ends the client's doubt, but the read may have missed an earlier attempt that was still committing.
+		return nil, cmp.Or(s.cfg.Store.ConfirmInventory(ctx, v), err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	v.JSON = changed
+	v.Requests = append(v.Requests[max(len(v.Requests)-keptRequests+1, 0):], id)
+	_, err = s.cfg.Store.WriteInventory(ctx, v)
+	return changed, err
 }
 
 // requestBits is how many low bits of a request's id depend on its text. The others depend only on its idempotency key.
@@ -224,11 +247,20 @@ func (s *Service) askRules(name string, inventory, request []byte) (changed []by
 	case err != nil:
 		return nil, err
 	}
-	changed, err = game.CompactInventory(changed)
+	changed, err = s.storedForm(name, changed)
 	if err != nil {
 		return nil, game.Errorf(wirepb.Code_APP_REFUSED, "%v", err)
 	}
 	return changed, nil
+}
+
+// storedForm completes a new inventory, and checks it against the limits.
+func (s *Service) storedForm(name string, text []byte) ([]byte, error) {
+	compact, err := game.CompactInventory(text)
+	if err != nil {
+		return nil, err
+	}
+	return game.CompactInventory(Declared(s.cfg.Games[name]).Complete(compact))
 }
 
 // Read returns a player's inventory to a backend.
@@ -249,7 +281,7 @@ func (s *Service) Write(ctx context.Context, player game.PlayerID, name string, 
 	if version == "" {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "the version that was read is required")
 	}
-	v.JSON, err = game.CompactInventory(text)
+	v.JSON, err = s.storedForm(name, text)
 	if err != nil {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}

@@ -23,11 +23,24 @@ type oneRow struct {
 	writes    int
 	intrusion int   // how many of the next writes another writer precedes
 	lostReply error // the result of the next write, which takes effect
+	// outdated is the result of the next read, as from a replica or during a commit.
+	outdated *game.StoredInventory
 }
 
 func (o *oneRow) Inventory(context.Context, game.PlayerID, string) (game.StoredInventory, error) {
+	if old := o.outdated; old != nil {
+		o.outdated = nil
+		return *old, nil
+	}
 	o.row.Version = fmt.Sprint(o.writes)
 	return o.row, nil
+}
+
+func (o *oneRow) ConfirmInventory(_ context.Context, v game.StoredInventory) error {
+	if v.Version != fmt.Sprint(o.writes) {
+		return game.Errorf(wirepb.Code_INVENTORY_CHANGED, "")
+	}
+	return nil
 }
 
 func (o *oneRow) WriteInventory(_ context.Context, v game.StoredInventory) (string, error) {
@@ -258,4 +271,43 @@ func TestReloadedScriptGivesTheInitialInventory(t *testing.T) {
 	if v, err := s.Read(t.Context(), 1, "shop"); string(v.JSON) != `{"gems":1}` {
 		t.Errorf("got %s, %v", v.JSON, err)
 	}
+}
+
+func TestFillServesPlayersAndBackends(t *testing.T) {
+	s, store := start(t)
+	s.cfg.Games["shop"] = filling{}
+	store.row.JSON = []byte(`{"coins":505.0}`)
+	expect(t, s, "a", `{"add":{"lamps":-1}}`, `{"coins":505,"lamps":4}`)
+	written, err := s.Write(t.Context(), 1, "shop", []byte(`{"lamps":null}`), "1")
+	if string(written.JSON) != `{"coins":5,"lamps":null}` {
+		t.Errorf("a write gives %s, %v", written.JSON, err)
+	}
+	for _, text := range []string{"null", `{"a":"` + strings.Repeat("x", game.MaxInventory-8) + `"}`} {
+		if _, err := s.Write(t.Context(), 1, "shop", []byte(text), "2"); game.CodeOf(err, 0) != wirepb.Code_BAD_REQUEST {
+			t.Errorf("writing %.20s: %v", text, err)
+		}
+	}
+}
+
+// filling is a shop that has gained lamps.
+type filling struct{ shop }
+
+func (filling) Traits() game.Traits {
+	return game.Traits{Policy: &game.Policy{Inventory: &game.Inventory{Initial: []byte(`{"coins":5,"lamps":5}`), Fill: true}}}
+}
+
+func TestARepeatIsNotRejectedOnAnOutdatedRead(t *testing.T) {
+	s, store := start(t)
+	const buy = `{"add":{"coins":-1}}`
+	expect(t, s, "a", buy, `{"coins":4}`)
+	s.cfg.Games["shop"] = soldOut{}
+	store.outdated = &game.StoredInventory{Version: "0"}
+	expect(t, s, "a", buy, `{"coins":4}`)
+}
+
+// soldOut is a shop that rejects every request.
+type soldOut struct{ shop }
+
+func (s soldOut) ChangeInventory(inventory, _ []byte) ([]byte, error) {
+	return s.shop.ChangeInventory(inventory, []byte(`"no"`))
 }

@@ -89,3 +89,14 @@ func FuzzWorkerOutput(f *testing.F) {
 		}
 	})
 }
+
+func TestWorkersMayWriteIntegersAsFloats(t *testing.T) {
+	d, err := parseDescription([]byte(`{"protocol":1.0,"name":"quiz","min_seats":1.0,"options":[{"key":"n","default":3.0,"min":1.0,"max":2e1}]}`))
+	if err != nil || string(d.Options[0].Default) != "3" {
+		t.Fatalf("got %+v, %v", d, err)
+	}
+	line := []byte(`{"id":7.0,"state":{},"public":{},"active":[],"result":[5e2]}`)
+	if reply, err := parseReply(line, 7, d, &script.Request{Op: script.Move, Seats: 1}); err != nil || reply.Result[0] != 500 {
+		t.Errorf("got %+v, %v", reply, err)
+	}
+}

@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
 )
 
@@ -49,7 +50,7 @@ func readLine(in *bufio.Reader) ([]byte, error) {
 
 func parseDescription(line []byte) (*script.Description, error) {
 	d := new(script.Description)
-	err := json.Unmarshal(line, d)
+	err := json.Unmarshal(jsonint.Normalize(line), d)
 	if wrong, is := errors.AsType[*json.UnmarshalTypeError](err); is && wrong.Field != "" {
 		return nil, violation{fmt.Errorf("the setting %s cannot hold this %s, want %s", strings.TrimPrefix(wrong.Field, "Declaration."), wrong.Value, kindOf(wrong.Type))}
 	} else if err != nil {
@@ -114,7 +115,7 @@ func parseReply(line []byte, id uint64, d *script.Description, r *script.Request
 		ID    uint64  `json:"id"`
 		Error *string `json:"error"`
 	}
-	switch err := json.Unmarshal(line, &reply); {
+	switch err := jsonint.Unmarshal(line, &reply); {
 	case err != nil:
 		return nil, violation{fmt.Errorf("malformed reply: %w", err)}
 	case reply.ID != id:

@@ -29,6 +29,7 @@ func inventories(g *script.Game, cfg Config, print func(string)) (all [][]byte, 
 		if err != nil {
 			return nil, fmt.Errorf("--inventory: %w", err)
 		}
+		inventory = declared.Complete(inventory)
 		for _, request := range cfg.Requests {
 			changed, err := change(g, inventory, request)
 			result := string(changed)
@@ -59,5 +60,5 @@ func change(g *script.Game, inventory []byte, text string) ([]byte, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	return game.CompactInventory(changed)
+	return game.CompactInventory(g.Traits().Policy.Inventory.Complete(changed))
 }

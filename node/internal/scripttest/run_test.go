@@ -25,12 +25,21 @@ serve(Counting())`
 
 func TestRunFindsMistakes(t *testing.T) {
 	const listed = "def moves(self, state, seat): return [1, 2]\n    "
+	lamps := func(fill string) string { // its change fails unless it gets the key and an int
+		return "inventory = Inventory({'lamps': 5}, lambda own, n: {'lamps': range(own['lamps'])[n]}" + fill + ")"
+	}
 	for _, c := range []struct {
 		members string
 		cfg     Config
 		want    string // text expected in the output or the error
 	}{
 		{listed, Config{}, "counting: ok"},
+		{listed + "hands, teams, max_seats, limit_ms, options = 4 / 2, [[0.0], [1.0]], 2.0, 1e4, [Option('n', 2.0, 1.0, 3.0)]", Config{}, "counting: ok"},
+		{listed + "def result(self, state): return [4 / 2] * state['seats'] if state['sum'] > 5 else None", Config{}, "counting: ok"},
+		{listed + "def result(self, state): return [1 / 2] * state['seats'] if state['sum'] > 5 else None", Config{}, "result must return"},
+		{listed + "def stage(self, state): return 2 / 2\n    def prompt(self, state, seat): return Prompt(limit_ms=5e3)", Config{}, "counting: ok"},
+		{listed + lamps(", fill=True"), Config{Inventories: []string{"{}"}, Requests: []string{"4.0"}}, "counting: ok"},
+		{listed + lamps(""), Config{Inventories: []string{"{}"}, Requests: []string{"4"}}, "KeyError"},
 		{"", Config{}, "--move"},
 		{"def moves(self, state, seat): return []", Config{}, "moves returns an empty list"},
 		{listed + "def carry(self, table, state): return 1 / 0", Config{}, "counting: carry or roundOver/round_over failed"},

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -138,7 +139,7 @@ func Value(o *game.Option, text json.RawMessage) (json.RawMessage, error) {
 
 func number(o *game.Option, text json.RawMessage) (json.RawMessage, error) {
 	var n *int64
-	if json.Unmarshal(text, &n) != nil || n == nil {
+	if jsonint.Unmarshal(text, &n) != nil || n == nil {
 		return nil, fmt.Errorf("%.40s is not a whole number", text)
 	}
 	if *n < o.Range.Min || *n > o.Range.Max {

@@ -66,7 +66,7 @@ func TestComplete(t *testing.T) {
 		`{"turns":21}`:                   `option "turns": 21 is not in 0 to 20`,
 		`{"turns":-1}`:                   `option "turns": -1 is not in 0 to 20`,
 		`{"turns":1.5}`:                  `option "turns": 1.5 is not a whole number`,
-		`{"turns":1e1}`:                  `option "turns": 1e1 is not a whole number`,
+		`{"turns":1e-1}`:                 `option "turns": 1e-1 is not a whole number`,
 		`{"turns":null}`:                 `option "turns": null is not a whole number`,
 		`{"turns":99999999999999999999}`: `option "turns": 99999999999999999999 is not a whole number`,
 		`{"double":1}`:                   `option "double": 1 is not true or false`,
@@ -290,4 +290,11 @@ func FuzzCanonical(f *testing.F) {
 			t.Errorf("%s is read as %s, %v; want %s, %v", text, got, gotErr, want, wantErr)
 		}
 	})
+}
+
+func TestNumbersAreReadByValue(t *testing.T) {
+	o := &game.Option{Kind: game.OptionNumbers, Length: 2, Range: game.Range{Max: 20}}
+	if got, err := rulebook.Value(o, []byte("[9.0,2e1]")); string(got) != "[9,20]" {
+		t.Errorf("got %s, %v", got, err)
+	}
 }

@@ -60,9 +60,9 @@ func Decode(encoded []byte) (*Game, error) {
 func build(d Description) (g *Game, err error) {
 	const day = 24 * 60 * 60 * 1000
 	switch {
-	case d.Protocol != 1 && d.Protocol != inventoryProtocol:
-		return nil, fmt.Errorf("script: the worker speaks protocol %d, and this node speaks 1 and 2", d.Protocol)
-	case d.Inventory != nil && d.Protocol != inventoryProtocol:
+	case d.Protocol < 1 || d.Protocol > fillProtocol:
+		return nil, fmt.Errorf("script: the worker speaks protocol %d, and this node speaks 1 to %d", d.Protocol, fillProtocol)
+	case d.Inventory != nil && d.Protocol < inventoryProtocol:
 		return nil, fmt.Errorf("script: a worker with an inventory must declare protocol %d", inventoryProtocol)
 	case d.LimitMS < 0 || d.LimitMS > day || d.ReserveMS < 0 || d.ReserveMS > day:
 		return nil, fmt.Errorf("script: limit_ms is %d and reserve_ms is %d, want at most %d each", d.LimitMS, d.ReserveMS, day)
@@ -70,6 +70,7 @@ func build(d Description) (g *Game, err error) {
 		return nil, fmt.Errorf("script: increment_ms is %d, want 0 to %d", d.IncrementMS, day)
 	}
 	d.Warnings, d.Checks = nil, false
+	d.Protocol = min(d.Protocol, inventoryProtocol) // a replica of release 0.8.0 must be able to decode the description
 	type none = struct{}
 	def := typed.Game[none, none, none]{
 		Name: d.Name, Version: d.Version, MinSeats: d.MinSeats, MaxSeats: d.MaxSeats, Scoring: d.scoring(),
@@ -92,7 +93,9 @@ func build(d Description) (g *Game, err error) {
 		d.BotStrength = ""
 	}
 	if d.Inventory != nil {
-		def.Inventory = &typed.Inventory{Initial: d.Inventory.Initial, HostedChanges: d.Inventory.HostedChanges}
+		def.Inventory = &typed.Inventory{Initial: d.Inventory.Initial, HostedChanges: d.Inventory.HostedChanges, Fill: d.Inventory.Fill}
+		d.Inventory = new(*d.Inventory)
+		d.Inventory.Fill = false
 	}
 	if d.Moves || d.Bot {
 		def.Moves = func(*none, int) []none { return nil }

@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -15,11 +16,16 @@ import (
 // worker, instead of dealing without its inventories.
 const inventoryProtocol = 2
 
+// fillProtocol does the same for Inventory.Fill, which nodes up to release 0.8.0 would ignore.
+const fillProtocol = 3
+
 // Inventory declares a game's inventories; see typed.Inventory.
 type Inventory struct {
 	Initial       json.RawMessage `json:"initial"`
 	Change        bool            `json:"change,omitempty"` // the worker supports the operation ChangeInventory
 	HostedChanges bool            `json:"hosted_changes,omitempty"`
+	// Fill takes effect outside the log. A table's copy of the description omits it, because release 0.8.0 would drop the key.
+	Fill bool `json:"fill,omitempty"`
 }
 
 // ChangeInventory implements game.InventoryChanger. It waits for a worker.
@@ -32,6 +38,7 @@ func (g *Game) ChangeInventory(inventory, request []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), validateWait)
 	defer cancel()
 	r, err := (&Task{description: d}).start(ctx, g.worker)
+	request = jsonint.Normalize(request)
 	var reply *Reply
 	if err == nil {
 		reply, err = r.call(Request{Build: d.Build, Op: ChangeInventory, Version: g.Version(), Inventory: inventory, Change: request})

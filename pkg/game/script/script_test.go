@@ -64,7 +64,7 @@ func dealt(t testing.TB, setup string) (*canned, *Hand) {
 func TestDescription(t *testing.T) {
 	for fields, want := range map[string]string{
 		`"options":[{"key":"n","default":3,"min":0,"max":5},{"key":"b","default":true},{"key":"c","default":"y","choices":["x","y"]}]`: "",
-		`"protocol":3`: "protocol 3", `"inventory":{"initial":{}}`: "protocol 2", `"name":"a b"`: "Name", `"max_seats":17`: "17 seats", `"scoring":"x"`: "scoring", `"limit_ms":-1`: "limit_ms",
+		`"protocol":4`: "protocol 4", `"inventory":{"initial":{}}`: "protocol 2", `"name":"a b"`: "Name", `"max_seats":17`: "17 seats", `"scoring":"x"`: "scoring", `"limit_ms":-1`: "limit_ms",
 		`"options":[{"key":"n","default":9,"min":0,"max":5}]`: `"n"`, `"options":[{"key":"n","default":1.5,"min":0,"max":5}]`: "whole number",
 		`"options":[{"key":"c","default":"z","choices":["x"]}]`: "choices", `"options":[{"key":"c"}]`: "required",
 	} {
@@ -239,4 +239,17 @@ func FuzzRestore(f *testing.F) {
 			restored.View(seat)
 		}
 	})
+}
+
+// Replicas of release 0.8.0 must decode a table's description, and encode it to the same bytes.
+func TestFillStaysOutOfTheLog(t *testing.T) {
+	declared := &Inventory{Initial: []byte(`{}`), Fill: true}
+	g, err := build(Description{Protocol: 3, Name: "g", MinSeats: 1, Declaration: Declaration{Inventory: declared}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = `{"protocol":2,"name":"g","min_seats":1,"inventory":{"initial":{}}}`
+	if string(g.Encoded()) != want || !g.Traits().Policy.Inventory.Fill || !declared.Fill {
+		t.Errorf("got %s with %+v", g.Encoded(), g.Traits().Policy.Inventory)
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"maps"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -19,8 +20,9 @@ type Inventory struct {
 	// Change returns the inventory after a player's request, or an error whose text the player is shown. It may run several times
 	// for one request. Without it, players can only read their inventories. See ChangeFunc.
 	Change func(inventory, request json.RawMessage) (json.RawMessage, error)
-	// HostedChanges is as in game.Inventory.
+	// HostedChanges and Fill are as in game.Inventory.
 	HostedChanges bool
+	Fill          bool
 }
 
 // InventoryChange is what a hand does to one seat's inventory, by top-level key.
@@ -34,12 +36,12 @@ type InventoryChange struct {
 func ChangeFunc[I, R any](change func(inventory *I, request R) error) func(inventory, request json.RawMessage) (json.RawMessage, error) {
 	return func(stored, text json.RawMessage) (json.RawMessage, error) {
 		var request R
-		in := json.NewDecoder(bytes.NewReader(text))
+		in := json.NewDecoder(bytes.NewReader(jsonint.Normalize(text)))
 		in.DisallowUnknownFields()
 		if err := in.Decode(&request); err != nil {
 			return nil, refusal(wirepb.Code_BAD_REQUEST, err)
 		}
-		inventory, err := decode[I]("inventory", stored)
+		inventory, err := decode[I]("inventory", jsonint.Normalize(stored))
 		if err != nil {
 			return nil, game.Errorf(wirepb.Code_INTERNAL, "%v", err)
 		}
@@ -75,8 +77,17 @@ func (i *Inventory) declare(g *adapter) error {
 	if err != nil {
 		return fmt.Errorf("the initial inventory: %w", err)
 	}
-	g.policy.Inventory, g.changeInventory = &game.Inventory{Initial: initial, HostedChanges: i.HostedChanges}, i.Change
+	g.policy.Inventory = &game.Inventory{Initial: initial, HostedChanges: i.HostedChanges, Fill: i.Fill}
+	g.changeInventory = i.Change
 	return nil
+}
+
+// inventoryOf returns a copy of a player's inventory for the rules. The table may have read it before the game gained a key.
+func (g *adapter) inventoryOf(read []byte) []byte {
+	if declared := g.policy.Inventory; declared != nil && declared.Fill {
+		read = declared.Complete(read)
+	}
+	return bytes.Clone(read)
 }
 
 // ChangeInventory implements game.InventoryChanger.

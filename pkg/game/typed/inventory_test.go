@@ -73,6 +73,7 @@ func TestChangeFunc(t *testing.T) {
 	for _, c := range []struct{ inventory, request, want string }{
 		{`{"coins":2,"order":17}`, `{"hat":"cap"}`, `{"coins":1,"hat":"cap","order":17} OK`},
 		{`{"coins":2,"hat":"cap"}`, `{}`, `{"coins":1} OK`},
+		{`{"coins":2.0,"order":1234567890123456789}`, `{}`, `{"coins":1,"order":1234567890123456789} OK`},
 		{`{"coins":0}`, `{}`, " APP_REFUSED"},
 		{`{"coins":2}`, `{"shoes":1}`, " BAD_REQUEST"},
 		{`{"coins":"many"}`, `{}`, " INTERNAL"},
@@ -84,5 +85,19 @@ func TestChangeFunc(t *testing.T) {
 	}
 	if _, err := tipping(&typed.Inventory{Initial: purse{}}).(game.InventoryChanger).ChangeInventory(nil, nil); !errors.Is(err, errors.ErrUnsupported) {
 		t.Errorf("without a function: %v", err)
+	}
+}
+
+func TestChangeFuncReadsARequestByValue(t *testing.T) {
+	change := typed.ChangeFunc(func(own *purse, coins int) error { own.Coins = coins; return nil })
+	if changed, err := change([]byte(`{}`), []byte("7.0")); string(changed) != `{"coins":7}` {
+		t.Errorf("got %s, %v", changed, err)
+	}
+}
+
+func TestFillCompletesTheCopyOfAnOlderTable(t *testing.T) {
+	g := tipping(&typed.Inventory{Initial: purse{}, Fill: true})
+	if _, err := g.Deal(game.Setup{Seats: 1, Rules: []byte("{}"), Origin: game.FromQueue, Players: []game.Player{{Inventory: []byte("{}")}}}); err != nil {
+		t.Error(err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/jsonint"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
 )
@@ -34,7 +35,7 @@ func decodeWall(data []byte, dealer int) (mahjong.Deal, error) {
 func (g *sichuan) Read(record []byte) (game.Recorded, error) {
 	var none game.Recorded
 	var rec notation.Game
-	if err := json.Unmarshal(record, &rec); err != nil {
+	if err := jsonint.Unmarshal(record, &rec); err != nil {
 		return none, err
 	}
 	rules, deal, err := rec.Start()

@@ -7697,6 +7697,80 @@ var Queue = class {
 		});
 	}
 };
+/** The methods without side effects. */
+var reads = [
+	"challenge.show",
+	"match.list",
+	"match.result",
+	"inventory.get",
+	"auth.options",
+	"queue.binding",
+	"queue.list",
+	"table.hints",
+	"account.profile",
+	"account.hands",
+	"board.show",
+	"chat.lines",
+	"chat.said",
+	"chat.talks",
+	"chat.blocked",
+	"friend.list",
+	"player.profile",
+	"news.list",
+	"account.settings",
+	"bot.list",
+	"archive.hand",
+	"archive.events",
+	"archive.analyse",
+	"archive.again",
+	"archive.links",
+	"archive.shared",
+	"daily.get",
+	"ladder.show",
+	"bench.echo",
+	"room.list",
+	"room.invitation",
+	"room.show"
+];
+init_wire();
+/** The server has not looked at the request. */
+var unexamined = [
+	Code.INTERNAL,
+	Code.UNKNOWN_METHOD,
+	Code.LEVEL_LOW,
+	Code.SUPERSEDED,
+	Code.LOGGED_OUT,
+	Code.TABLE_GONE,
+	Code.NOT_SEATED
+];
+/** These may have become true since an earlier attempt, or through it. */
+var changeable = [
+	Code.NOT_FOUND,
+	Code.NO_ACCOUNT,
+	Code.LOGIN_WRONG,
+	Code.MUTED,
+	Code.AT_TABLE,
+	Code.NO_TICKET,
+	Code.NO_ROOM,
+	Code.CHALLENGE_GONE,
+	Code.QUEUE_UNKNOWN,
+	Code.HANDS_UNKNOWN,
+	Code.RULES_INVALID
+];
+/** Whether a method has an effect that outlasts the connection. */
+var writes = (method) => !reads.includes(method) && method !== "table.attach" && method !== "table.watch";
+/** Returns what to report for a call that has ended with err after an attempt in doubt. The server recognizes a numbered call's repeat first. */
+function afterDoubt(method, err, numbered = false) {
+	const code = codeOf(err);
+	const hasLeft = method === "table.leave" && code === Code.TABLE_GONE;
+	if (!writes(method) || inDoubt(code) || hasLeft) return err;
+	const overtaken = !numbered && changeable.includes(code);
+	return again(err) || unexamined.includes(code) || overtaken ? stillUnknown(method, err) : err;
+}
+/** The error for a call in doubt that has ended for another reason. */
+function stillUnknown(method, cause) {
+	return new Refused(Code.OUTCOME_UNKNOWN, `${method} was given up, and may have taken effect`, { cause });
+}
 init_esm();
 init_wire();
 var firstPause = 5;
@@ -7737,7 +7811,7 @@ var Request = class {
 			if (!ready || e.held && !this.sent) return;
 			payload = q.payload();
 		} catch (cause) {
-			if (this.unknown) this.end(new Refused(Code.OUTCOME_UNKNOWN, `${q.method} was given up`, { cause }));
+			if (this.unknown) this.end(stillUnknown(q.method, cause));
 			else this.end(cause instanceof Refused ? cause : new Refused(Code.NOT_SENT, `${q.method}: ${cause instanceof Error ? cause.message : cause}`, { cause }));
 			return;
 		}
@@ -7754,6 +7828,10 @@ var Request = class {
 	/** Whether it was sent and nobody knows yet what became of it. */
 	get unsure() {
 		return this.tries > 0 && !this.ended;
+	}
+	/** Whether it changes something that the client does not track, so that only its result tells the caller. */
+	get isPlainWrite() {
+		return !!this.q.plain && writes(this.q.method);
 	}
 	/** Whether the attempt in flight is this call. */
 	isOf(calls) {
@@ -7778,7 +7856,8 @@ var Request = class {
 		this.flying = false;
 		if (this.q.once || !again(err)) {
 			this.replied = replied && (err === void 0 || codeOf(err) !== Code.OK);
-			this.end(err, resp);
+			const numbered = !!this.q.lane;
+			this.end(this.unknown ? afterDoubt(this.q.method, err, numbered) : err, resp);
 			return;
 		}
 		this.unknown ||= inDoubt(codeOf(err));
@@ -8339,7 +8418,6 @@ var SeatAt = class {
 				if (err === void 0) {
 					if (q.number >= moves.next) moves.next = q.number + 1n;
 				} else if (r.replied ? miscounted.has(codeOf(err)) : !this.err && !this.e.err) doubt();
-				else if (r.replied && r.unknown && codeOf(err) === Code.TABLE_GONE) err = new Refused(Code.OUTCOME_UNKNOWN, "table.move was given up", { cause: err });
 				this.e.later(() => done(q.number, err));
 			}
 		});
@@ -8563,6 +8641,7 @@ var Engine = class {
 	end(err) {
 		this.online = false;
 		this.err = err;
+		for (const r of this.open.filter((r) => r.isPlainWrite && r.isOf(this.calls))) r.lost(new Refused(Code.OUTCOME_UNKNOWN, "the session has ended"));
 		for (const s of [...this.seats.values()]) s.wake();
 		this.changed();
 	}
@@ -8716,6 +8795,7 @@ var Engine = class {
 			table,
 			reply,
 			once,
+			plain: true,
 			payload: () => payload,
 			ready: () => this.online,
 			done: (err, r) => this.later(() => done(err, r))
@@ -12790,24 +12870,26 @@ var Playing = class {
 			}, ReportReplySchema, table.id);
 			return Code.OK;
 		} catch (err) {
-			return codeOf(err) || Code.UNAVAILABLE;
+			return outcome(err);
 		}
 	}
 	async ask(method, request, about, reply, table = 0n) {
 		const payload = encoded(request, about);
 		const player = this.state.player?.id;
+		let doubt = false;
 		for (let tries = 1;; tries++) {
 			if (this.readsOverHTTP(method)) return read$2(this.api, method, request, about, reply);
 			if (this.sharing?.waits) await this.sharing.demand();
-			const { session } = this;
-			if (!session) throw new Refused(this.sessionless);
+			const session = this.sessionFor(method, player, doubt);
 			try {
 				return await new Promise((done, refused) => {
 					session.do((e) => e.call(method, table, payload, reply, (err, r) => r && err === void 0 ? done(r) : refused(err)));
 				});
 			} catch (err) {
+				const lost = inDoubt(codeOf(err));
+				doubt ||= lost && writes(method);
 				if (this.replaced(session, player) || this.readsOverHTTP(method)) continue;
-				if (!inDoubt(codeOf(err)) || tries === mostTries) throw err;
+				if (!lost || tries >= mostTries) throw doubt ? failureInDoubt(method, err, session) : err;
 			}
 		}
 	}
@@ -12817,20 +12899,31 @@ var Playing = class {
 	}
 	/** Asks until the answer is definite. */
 	async repeat(method, request, about, reply, table = 0n, signal) {
-		if (this.readsOverHTTP(method)) return read$2(this.api, method, request, about, reply);
-		if (this.sharing?.waits) await this.sharing.demand();
-		const { session } = this;
-		if (!session) throw new Refused(this.sessionless);
-		const player = this.state.player?.id;
-		try {
-			return await new Promise((done, refused) => {
-				const call = session.do((e) => e.repeat(method, table, encoded(request, about), reply, (err, r) => r && err === void 0 ? done(r) : refused(err)));
-				signal?.addEventListener("abort", () => session.do((e) => e.queue.withdraw(call)));
-			});
-		} catch (err) {
-			if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table, signal);
-			throw err;
+		let player;
+		let doubt = false;
+		for (;;) {
+			if (this.readsOverHTTP(method)) return read$2(this.api, method, request, about, reply);
+			if (this.sharing?.waits) await this.sharing.demand();
+			const session = this.sessionFor(method, player, doubt);
+			player = this.state.player?.id;
+			try {
+				return await new Promise((done, refused) => {
+					const call = session.do((e) => e.repeat(method, table, encoded(request, about), reply, (err, r) => r && err === void 0 ? done(r) : refused(err)));
+					signal?.addEventListener("abort", () => session.do((e) => e.queue.withdraw(call)));
+				});
+			} catch (err) {
+				if (!(this.replaced(session, player) || this.readsOverHTTP(method))) throw doubt ? failureInDoubt(method, err, session) : err;
+				doubt ||= inDoubt(codeOf(err)) && writes(method);
+			}
 		}
+	}
+	/** Returns the session for a call's next attempt, or throws. A call in doubt continues only as the same player. */
+	sessionFor(method, player, doubt) {
+		const { session } = this;
+		const otherPlayer = player !== void 0 && this.state.player?.id !== player;
+		if (doubt && (!session || otherPlayer)) throw stillUnknown(method, new Refused(this.sessionless));
+		if (!session) throw new Refused(this.sessionless);
+		return session;
 	}
 	readsOverHTTP(method) {
 		return !!this.sharing?.waits && isRead(method);
@@ -12848,6 +12941,10 @@ var Playing = class {
 		this.runs.clear();
 	}
 };
+/** Returns what to throw for a write in doubt. The end of its session is no answer, whatever code that has. */
+function failureInDoubt(method, err, session) {
+	return session.engine.err ? stillUnknown(method, err) : afterDoubt(method, err);
+}
 /** Waits for work, but at most for ms. */
 async function within(ms, work) {
 	let timer;
@@ -14049,7 +14146,8 @@ var GameClient = class {
 	}
 	/**
 	* Sends a request, such as a purchase, to the game's change function, and returns the new inventory. The game's rejection has the code
-	* APP_REFUSED. The request takes effect at most once. To repeat a call that has thrown, give both calls the same idempotencyKey.
+	* APP_REFUSED. The request takes effect at most once. After OUTCOME_UNKNOWN, repeat it with the same idempotencyKey until it succeeds
+	* or is rejected.
 	*/
 	async changeInventory(game, request, options) {
 		const idempotencyKey = options?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join();

@@ -4838,9 +4838,40 @@ var pl = class {
 			done: (e, t) => r(o, e, t)
 		});
 	}
-};
+}, ml = /* @__PURE__ */ "challenge.show,match.list,match.result,inventory.get,auth.options,queue.binding,queue.list,table.hints,account.profile,account.hands,board.show,chat.lines,chat.said,chat.talks,chat.blocked,friend.list,player.profile,news.list,account.settings,bot.list,archive.hand,archive.events,archive.analyse,archive.again,archive.links,archive.shared,daily.get,ladder.show,bench.echo,room.list,room.invitation,room.show".split(",");
+I();
+var hl = [
+	r.INTERNAL,
+	r.UNKNOWN_METHOD,
+	r.LEVEL_LOW,
+	r.SUPERSEDED,
+	r.LOGGED_OUT,
+	r.TABLE_GONE,
+	r.NOT_SEATED
+], gl = [
+	r.NOT_FOUND,
+	r.NO_ACCOUNT,
+	r.LOGIN_WRONG,
+	r.MUTED,
+	r.AT_TABLE,
+	r.NO_TICKET,
+	r.NO_ROOM,
+	r.CHALLENGE_GONE,
+	r.QUEUE_UNKNOWN,
+	r.HANDS_UNKNOWN,
+	r.RULES_INVALID
+], _l = (e) => !ml.includes(e) && e !== "table.attach" && e !== "table.watch";
+function vl(e, t, n = !1) {
+	let i = R(t), a = e === "table.leave" && i === r.TABLE_GONE;
+	if (!_l(e) || Xc(i) || a) return t;
+	let o = !n && gl.includes(i);
+	return Zc(t) || hl.includes(i) || o ? yl(e, t) : t;
+}
+function yl(e, t) {
+	return new L(r.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
+}
 z(), I();
-var ml = 5, hl = 500, gl = 250, _l = class {
+var bl = 5, xl = 500, Sl = 250, Cl = class {
 	e;
 	q;
 	id = 0n;
@@ -4869,7 +4900,7 @@ var ml = 5, hl = 500, gl = 250, _l = class {
 			if (!r || e.held && !this.sent) return;
 			n = t.payload();
 		} catch (e) {
-			this.unknown ? this.end(new L(r.OUTCOME_UNKNOWN, `${t.method} was given up`, { cause: e })) : this.end(e instanceof L ? e : new L(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
+			this.unknown ? this.end(yl(t.method, e)) : this.end(e instanceof L ? e : new L(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 			return;
 		}
 		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(x(Gi, {
@@ -4881,6 +4912,9 @@ var ml = 5, hl = 500, gl = 250, _l = class {
 	}
 	get unsure() {
 		return this.tries > 0 && !this.ended;
+	}
+	get isPlainWrite() {
+		return !!this.q.plain && _l(this.q.method);
 	}
 	isOf(e) {
 		return this.flying && e.get(this.id) === this;
@@ -4899,12 +4933,14 @@ var ml = 5, hl = 500, gl = 250, _l = class {
 	}
 	outcome(e, t, n) {
 		if (this.flying = !1, this.q.once || !Zc(e)) {
-			this.replied = n && (e === void 0 || R(e) !== r.OK), this.end(e, t);
+			this.replied = n && (e === void 0 || R(e) !== r.OK);
+			let i = !!this.q.lane;
+			this.end(this.unknown ? vl(this.q.method, e, i) : e, t);
 			return;
 		}
 		if (this.unknown ||= Xc(R(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
-		let i = Math.min(ml * 2 ** Math.min(this.tries, 10), hl);
-		if (this.tries++, this.e.out.changed = !0, R(e) === r.TOO_OFTEN) i = Math.max(i, gl);
+		let i = Math.min(bl * 2 ** Math.min(this.tries, 10), xl);
+		if (this.tries++, this.e.out.changed = !0, R(e) === r.TOO_OFTEN) i = Math.max(i, Sl);
 		else if (this.tries === 1) {
 			this.advance();
 			return;
@@ -4932,15 +4968,15 @@ var ml = 5, hl = 500, gl = 250, _l = class {
 		this.ended || (this.leave(), this.sent && this.q.doubt?.(), this.q.lane?.[0]?.advance());
 	}
 	leave() {
-		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, vl(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && vl(this.q.lane, this), this.q.ended?.();
+		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, wl(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && wl(this.q.lane, this), this.q.ended?.();
 	}
 };
-function vl(e, t) {
+function wl(e, t) {
 	let n = e.indexOf(t);
 	n >= 0 && e.splice(n, 1);
 }
 z(), I();
-var yl = {
+var Tl = {
 	create: [Ea, [r.IN_ROOM]],
 	enter: [Da, [r.IN_ROOM]],
 	rematch: [Ba, [r.IN_ROOM]],
@@ -4952,7 +4988,7 @@ var yl = {
 	kick: [Ra, [r.NOT_FOUND]],
 	start: [za, [r.ALREADY_QUEUED, r.AT_TABLE]],
 	sit: [Ua, [r.ALREADY_QUEUED, r.AT_TABLE]]
-}, bl = class {
+}, El = class {
 	e;
 	known;
 	removal;
@@ -4978,7 +5014,7 @@ var yl = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [i, a] = yl[e], o = x(i, t), s = (e) => (o.number = e, S(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
+		let [i, a] = Tl[e], o = x(i, t), s = (e) => (o.number = e, S(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
 		return this.e.out.changed = !0, l.command(`room.${e}`, s, Ta, (t, i, s) => {
 			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), s?.room && this.take(s.room), R(i) === r.ROOM_UNKNOWN && this.removal?.code === o.code && this.removal && (this.removal = {
 				...this.removal,
@@ -4991,24 +5027,24 @@ var yl = {
 	}
 };
 D(), Ja(), us();
-var B = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, M]), xl = /*@__PURE__*/ C(B, 0), Sl = /* @__PURE__ */ function(e) {
+var B = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, M]), Dl = /*@__PURE__*/ C(B, 0), Ol = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
-}({}), Cl = /*@__PURE__*/ w(B, 0, 0), wl = /*@__PURE__*/ C(B, 1), Tl = /*@__PURE__*/ C(B, 2), El = /*@__PURE__*/ C(B, 3), Dl = /*@__PURE__*/ C(B, 4), Ol = /*@__PURE__*/ C(B, 5);
+}({}), kl = /*@__PURE__*/ w(B, 0, 0), Al = /*@__PURE__*/ C(B, 1), jl = /*@__PURE__*/ C(B, 2), Ml = /*@__PURE__*/ C(B, 3), Nl = /*@__PURE__*/ C(B, 4), Pl = /*@__PURE__*/ C(B, 5);
 D(), to(), us();
 var V = /*@__PURE__*/ E("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
 	B,
 	j,
 	M
-]), kl = /*@__PURE__*/ C(V, 0), H = /* @__PURE__ */ function(e) {
+]), Fl = /*@__PURE__*/ C(V, 0), H = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), Al = /*@__PURE__*/ w(V, 0, 0), jl = /*@__PURE__*/ C(V, 1), Ml = /*@__PURE__*/ C(V, 2), Nl = /*@__PURE__*/ C(V, 3), Pl = /*@__PURE__*/ C(V, 4), Fl = /*@__PURE__*/ C(V, 5), Il = /*@__PURE__*/ C(V, 6), Ll = /*@__PURE__*/ C(V, 7), Rl = /*@__PURE__*/ C(V, 8), zl = /*@__PURE__*/ C(V, 9), Bl = /*@__PURE__*/ C(V, 10), Vl = /*@__PURE__*/ C(V, 11), Hl = /*@__PURE__*/ C(V, 12), Ul = /*@__PURE__*/ Fi(V, 0);
+}({}), Il = /*@__PURE__*/ w(V, 0, 0), Ll = /*@__PURE__*/ C(V, 1), Rl = /*@__PURE__*/ C(V, 2), zl = /*@__PURE__*/ C(V, 3), Bl = /*@__PURE__*/ C(V, 4), Vl = /*@__PURE__*/ C(V, 5), Hl = /*@__PURE__*/ C(V, 6), Ul = /*@__PURE__*/ C(V, 7), Wl = /*@__PURE__*/ C(V, 8), Gl = /*@__PURE__*/ C(V, 9), Kl = /*@__PURE__*/ C(V, 10), ql = /*@__PURE__*/ C(V, 11), Jl = /*@__PURE__*/ C(V, 12), Yl = /*@__PURE__*/ Fi(V, 0);
 z(), I();
-var Wl = class extends Error {}, Gl = class extends L {
+var Xl = class extends Error {}, Zl = class extends L {
 	constructor() {
 		super(r.BAD_REQUEST, "the client has detached from the table");
 	}
-}, Kl = -1;
-function ql({ kind: e, payload: t }) {
+}, Ql = -1;
+function $l({ kind: e, payload: t }) {
 	try {
 		if (e === Ji.SNAPSHOT) return T(ns, t);
 		let { body: n } = T(wo, t);
@@ -5017,11 +5053,11 @@ function ql({ kind: e, payload: t }) {
 		return {};
 	}
 }
-var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
+var eu = 100, [tu, nu] = [2, 4], ru = 2n ** 63n, iu = /* @__PURE__ */ new Set([
 	r.NUMBER_REUSED,
 	r.ALREADY_DECIDED,
 	r.NUMBER_GAP
-]), $l = class {
+]), au = class {
 	e;
 	id;
 	wakeUp;
@@ -5073,7 +5109,7 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 		let i = this.e;
 		if (this.pending === e && (this.pending = 0), e === i.gen && i.online && i.seats.get(this.id) === this) {
 			if (t === void 0 || R(t) === r.RESUME_INVALID) {
-				if (this.reseats || (this.seat = n?.watching ? Kl : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(x(no, { body: {
+				if (this.reseats || (this.seat = n?.watching ? Ql : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(x(no, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -5083,14 +5119,14 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 					this.attach();
 					return;
 				}
-				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new Gl());
+				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new Zl());
 				this.behind && this.wake(), i.changed();
 			} else Zc(t) ? (this.behind ||= this.attached === e, this.match !== 0n && R(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
 		}
 	}
 	attachLater() {
 		this.e.out.timers.push({
-			after: Jl,
+			after: eu,
 			fire: () => this.attach()
 		});
 	}
@@ -5098,7 +5134,7 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 		this.e.ask({
 			method: "match.list",
 			table: 0n,
-			reply: Nl,
+			reply: zl,
 			once: !0,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			ready: () => this.e.online,
@@ -5127,8 +5163,8 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 	}
 	accept(e) {
 		this.events.push(e), this.last = e.number, this.faults = 0;
-		let { seating: t, release: n } = ql(e);
-		n?.ticket && this.e.queue.moved(this.id, n.ticket), t && (this.seat = t.seat ?? Kl, this.reseats = this.moves.open = !0);
+		let { seating: t, release: n } = $l(e);
+		n?.ticket && this.e.queue.moved(this.id, n.ticket), t && (this.seat = t.seat ?? Ql, this.reseats = this.moves.open = !0);
 	}
 	receive() {
 		let e = this.events.shift();
@@ -5138,31 +5174,31 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 		this.behind && this.attach();
 	}
 	fault(e) {
-		this.faults++, this.faults >= Xl ? this.end(new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= Yl && (this.last = Zl);
+		this.faults++, this.faults >= nu ? this.end(new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= tu && (this.last = ru);
 	}
 	startOver() {
-		this.events = [], this.last = Zl, this.behind = !0, this.attach();
+		this.events = [], this.last = ru, this.behind = !0, this.attach();
 	}
 	move(e, t) {
-		let n = Vr(mc, e), i, { e: a, moves: o } = this, s = () => void (o.over || a.seats.get(this.id)?.doubt()), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
-		this.err || a.moves.set(this.id, o);
-		let l = new _l(a, {
+		let n = Vr(mc, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
+		this.err || i.moves.set(this.id, a);
+		let c = new Cl(i, {
 			method: "table.move",
 			table: this.id,
 			reply: hc,
-			lane: o.lane,
-			ended: c,
+			lane: a.lane,
+			ended: s,
 			ready: () => {
-				if (o.over) throw new Gl();
-				return l.sent && this.err instanceof Gl ? a.online : this.ready();
+				if (a.over) throw new Zl();
+				return c.sent && this.err instanceof Zl ? i.online : this.ready();
 			},
-			payload: () => (i ||= (n.number = o.next, S(mc, n)), i),
-			doubt: s,
+			payload: () => (r ||= (n.number = a.next, S(mc, n)), r),
+			doubt: o,
 			done: (e) => {
-				e === void 0 ? n.number >= o.next && (o.next = n.number + 1n) : (l.replied ? Ql.has(R(e)) : !this.err && !this.e.err) ? s() : l.replied && l.unknown && R(e) === r.TABLE_GONE && (e = new L(r.OUTCOME_UNKNOWN, "table.move was given up", { cause: e })), this.e.later(() => t(n.number, e));
+				e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? iu.has(R(e)) : !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
 			}
 		});
-		return l.start();
+		return c.start();
 	}
 	doubt() {
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
@@ -5176,24 +5212,24 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 			payload: () => t,
 			ended: () => this.e.leaving.delete(this),
 			ready: () => {
-				if (this.moves.over) throw new Gl();
+				if (this.moves.over) throw new Zl();
 				return this.e.online;
 			},
 			done: (t) => {
-				this.end(new Wl("the table was left")), this.e.later(() => e(this.moves.over || R(t) === r.TABLE_GONE ? void 0 : t));
+				this.end(new Xl("the table was left")), this.e.later(() => e(this.moves.over || R(t) === r.TABLE_GONE ? void 0 : t));
 			}
 		});
 	}
 	detach() {
 		let { e } = this, { gen: t } = e;
-		e.seats.get(this.id) === this && (this.close(new Gl()), e.ask({
+		e.seats.get(this.id) === this && (this.close(new Zl()), e.ask({
 			method: "table.detach",
 			table: this.id,
 			reply: pc,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			done: () => void 0,
 			ready: () => {
-				if (!e.online || e.gen !== t || e.seats.size > 0) throw new Gl();
+				if (!e.online || e.gen !== t || e.seats.size > 0) throw new Zl();
 				return !0;
 			}
 		}));
@@ -5215,18 +5251,18 @@ var Jl = 100, [Yl, Xl] = [2, 4], Zl = 2n ** 63n, Ql = /* @__PURE__ */ new Set([
 	}
 };
 z(), I();
-var eu = () => ({
+var ou = () => ({
 	calls: [],
 	timers: [],
 	done: [],
 	changed: !1,
 	notices: []
-}), tu = class extends Error {
+}), su = class extends Error {
 	bye;
 	constructor(e) {
 		super(`the gateway said goodbye: ${r[e.code] ?? e.code} ${e.detail}`), this.bye = e;
 	}
-}, nu = class {
+}, cu = class {
 	cfg;
 	stats = {
 		disconnects: 0,
@@ -5237,7 +5273,7 @@ var eu = () => ({
 		overflows: 0
 	};
 	queue = new pl(this);
-	rooms = new bl(this);
+	rooms = new El(this);
 	err;
 	online = !1;
 	held = !1;
@@ -5247,7 +5283,7 @@ var eu = () => ({
 	seats = /* @__PURE__ */ new Map();
 	moves = /* @__PURE__ */ new Map();
 	leaving = /* @__PURE__ */ new Set();
-	out = eu();
+	out = ou();
 	late = !1;
 	login;
 	logins = 0n;
@@ -5257,7 +5293,7 @@ var eu = () => ({
 	}
 	take() {
 		let e = this.out;
-		return this.out = eu(), e;
+		return this.out = ou(), e;
 	}
 	loginCall() {
 		this.logins++;
@@ -5328,6 +5364,7 @@ var eu = () => ({
 	}
 	end(e) {
 		this.online = !1, this.err = e;
+		for (let e of this.open.filter((e) => e.isPlainWrite && e.isOf(this.calls))) e.lost(new L(r.OUTCOME_UNKNOWN, "the session has ended"));
 		for (let e of [...this.seats.values()]) e.wake();
 		this.changed();
 	}
@@ -5390,7 +5427,7 @@ var eu = () => ({
 		}
 	}
 	comeBack(e) {
-		if (e instanceof tu) {
+		if (e instanceof su) {
 			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye;
 			return r ? { wait: i } : {
 				wait: 0,
@@ -5433,7 +5470,7 @@ var eu = () => ({
 		return this.login.token;
 	}
 	use(e, t, n = 0n) {
-		let r = this.seats.get(e) ?? new $l(this, e, t, n), i = this.current !== r;
+		let r = this.seats.get(e) ?? new au(this, e, t, n), i = this.current !== r;
 		return this.seats.delete(e), this.seats.set(e, r), i ? r.doubt() : r.attach(), r;
 	}
 	get current() {
@@ -5451,13 +5488,14 @@ var eu = () => ({
 			table: t,
 			reply: r,
 			once: a,
+			plain: !0,
 			payload: () => n,
 			ready: () => this.online,
 			done: (e, t) => this.later(() => i(e, t))
 		});
 	}
 	ask(e) {
-		return new _l(this, e).start();
+		return new Cl(this, e).start();
 	}
 	nextID() {
 		return ++this.lastID;
@@ -5470,7 +5508,7 @@ var eu = () => ({
 		].filter((e) => e?.open);
 		if (r.length !== 0) {
 			for (let e of r) e.over = !0;
-			this.moves.delete(e), t?.close(new Wl("the player has returned to the table"));
+			this.moves.delete(e), t?.close(new Xl("the player has returned to the table"));
 		}
 	}
 	unbind(e) {
@@ -5483,17 +5521,17 @@ var eu = () => ({
 	later(e) {
 		this.out.done.push(e);
 	}
-}, ru = Date.now(), iu = 1e3, U = () => ru + Math.round(performance.now()), au = (e) => e + Date.now() - U(), ou = class {
+}, lu = Date.now(), uu = 1e3, U = () => lu + Math.round(performance.now()), du = (e) => e + Date.now() - U(), fu = class {
 	jumped;
-	lead = au(0);
+	lead = du(0);
 	offset;
 	jump;
 	constructor(e) {
 		this.jumped = e;
 	}
 	check() {
-		let e = au(0) - this.lead;
-		return this.lead += e, Math.abs(e) < iu ? !1 : (this.jump ??= {
+		let e = du(0) - this.lead;
+		return this.lead += e, Math.abs(e) < uu ? !1 : (this.jump ??= {
 			by: 0,
 			correct: this.jumped()
 		}, this.jump.by += e, !0);
@@ -5503,7 +5541,7 @@ var eu = () => ({
 		this.offset = e, this.jump = void 0, t && (t.by > 0 && n > t.by / 2 || t.correct(t.by));
 	}
 };
-function su(e, t) {
+function pu(e, t) {
 	return (e) => t({
 		opened: () => {
 			e.opened();
@@ -5516,7 +5554,7 @@ function su(e, t) {
 	});
 }
 I();
-var cu = class {
+var mu = class {
 	base;
 	constructor(e) {
 		this.base = e;
@@ -5525,14 +5563,14 @@ var cu = class {
 		return this.login("guest", { name: e });
 	}
 	async enter(e, t) {
-		let n = await this.ask(`auth/${e}`, pu(t));
+		let n = await this.ask(`auth/${e}`, yu(t));
 		return {
-			player: await fu(n),
+			player: await vu(n),
 			live: n.headers.has("Teahouse-Live")
 		};
 	}
 	async mine(e, t) {
-		return (await this.ask(`me/${e}`, t ? pu(t) : {})).json();
+		return (await this.ask(`me/${e}`, t ? yu(t) : {})).json();
 	}
 	async resume() {
 		let e = await this.ask("auth/resume", {
@@ -5540,10 +5578,10 @@ var cu = class {
 			headers: { Accept: "application/json; login=optional" }
 		});
 		if (e.status === 204) throw new L(r.NOT_LOGGED_IN, "log in first");
-		return fu(e);
+		return vu(e);
 	}
 	async logout() {
-		await this.ask("auth/logout", pu({}));
+		await this.ask("auth/logout", yu({}));
 	}
 	queues() {
 		return this.read("queues");
@@ -5556,15 +5594,15 @@ var cu = class {
 		return (await this.ask(e, {})).json();
 	}
 	async change(e, t) {
-		return (await this.ask(e, pu(t))).json();
+		return (await this.ask(e, yu(t))).json();
 	}
 	async login(e, t) {
-		return fu(await this.ask(`auth/${e}`, pu(t)));
+		return vu(await this.ask(`auth/${e}`, yu(t)));
 	}
 	async ask(e, t) {
 		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? r.OUTCOME_UNKNOWN : r.UNAVAILABLE, i = (t) => {
 			throw new L(n, e, { cause: t });
-		}, a = await du(`${this.base}/api/v1/${e}`, {
+		}, a = await _u(`${this.base}/api/v1/${e}`, {
 			...t,
 			credentials: "include",
 			cache: "no-store"
@@ -5573,13 +5611,13 @@ var cu = class {
 		let o = await a.json().catch(() => ({})), s = r[o.code];
 		throw s ? new L(s, o.detail) : a.status === 401 ? new L(r.TOKEN_INVALID) : (a.status === 403 && o.detail && o.detail, new L(a.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${a.status}`));
 	}
-}, lu = 15e3, uu = 3;
-async function du(e, t) {
+}, hu = 15e3, gu = 3;
+async function _u(e, t) {
 	let n = new AbortController(), r, i = (e) => {
 		clearTimeout(r), r = setTimeout(() => n.abort(new DOMException("the gateway is silent", "TimeoutError")), e);
 	};
 	try {
-		i(lu + new Blob([t.body ?? ""]).size / uu);
+		i(hu + new Blob([t.body ?? ""]).size / gu);
 		let r = await fetch(e, {
 			...t,
 			signal: n.signal
@@ -5587,7 +5625,7 @@ async function du(e, t) {
 		if (r.status === 204 || !r.body) return r;
 		let a = r.body.getReader(), o = [];
 		for (;;) {
-			i(lu);
+			i(hu);
 			let { done: e, value: t } = await a.read();
 			if (e) return new Response(new Blob(o), {
 				status: r.status,
@@ -5599,20 +5637,20 @@ async function du(e, t) {
 		clearTimeout(r);
 	}
 }
-async function fu(e) {
+async function vu(e) {
 	let t = await e.json();
 	return {
 		...t,
 		id: BigInt(t.player)
 	};
 }
-var pu = (e) => ({
+var yu = (e) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
 I();
-var mu = () => ({
+var bu = () => ({
 	connection: {
 		stage: "starting",
 		since: Date.now(),
@@ -5626,79 +5664,79 @@ var mu = () => ({
 	notices: []
 });
 to(), I();
-var hu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, gu = class {
+var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, Su = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
 		this.repeat = e;
 	}
 	async list() {
-		let e = new Set(this.dismissed), t = await this.repeat("match.list", Ml, {}, Nl);
+		let e = new Set(this.dismissed), t = await this.repeat("match.list", Rl, {}, zl);
 		return {
 			...t,
 			matches: t.matches.filter((t) => !e.has(t.id) && !this.dismissed.has(t.id))
 		};
 	}
 	async finished(e) {
-		let { matches: t } = await this.repeat("match.list", Ml, {
+		let { matches: t } = await this.repeat("match.list", Rl, {
 			finished: !0,
 			before: e
-		}, Nl), n = t.filter((e) => e.state === H.FINISHED);
+		}, zl), n = t.filter((e) => e.state === H.FINISHED);
 		return n.slice(1 + n.findIndex((t) => t.id === e));
 	}
 	async summary(e) {
-		return (await this.repeat("match.result", Rl, { id: e }, zl)).match;
+		return (await this.repeat("match.result", Wl, { id: e }, Gl)).match;
 	}
 	async join({ queue: e, mode: t, hands: n }, i) {
-		let { ticket: a } = await this.repeat("match.join", Pl, {
-			key: hu(),
+		let { ticket: a } = await this.repeat("match.join", Bl, {
+			key: xu(),
 			queue: e,
 			mode: t,
 			hands: n
-		}, Fl, i);
+		}, Vl, i);
 		if (!i?.aborted) return a;
 		throw await this.cancel(a), new L(r.NO_TICKET, "match.join: canceled");
 	}
 	async cancel(e) {
-		await this.repeat("match.cancel", Il, { ticket: e }, Ll);
+		await this.repeat("match.cancel", Hl, { ticket: e }, Ul);
 	}
 	sendChallenge(e) {
-		return this.challengeCall("challenge.send", Tl, {
+		return this.challengeCall("challenge.send", jl, {
 			...e,
-			key: hu()
+			key: xu()
 		});
 	}
 	challengeRematch(e) {
-		return this.challengeCall("match.rematch", El, {
+		return this.challengeCall("match.rematch", Ml, {
 			id: e,
-			key: hu()
+			key: xu()
 		});
 	}
 	challenge(e, t) {
-		return this.challengeCall(`challenge.${e}`, Dl, t);
+		return this.challengeCall(`challenge.${e}`, Nl, t);
 	}
 	async dismissChallenge(e) {
-		await this.repeat("challenge.dismiss", Dl, { id: e }, Ol);
+		await this.repeat("challenge.dismiss", Nl, { id: e }, Pl);
 	}
 	async challengeCall(e, t, n) {
-		let { challenge: i } = await this.repeat(e, t, n, Ol);
+		let { challenge: i } = await this.repeat(e, t, n, Pl);
 		if (!i) throw new L(r.BAD_FRAME, "the reply has no challenge");
 		return i;
 	}
 	talk(e, t) {
 		let n = !!(t.text || t.emote);
-		return this.repeat("match.talk", Hl, {
+		return this.repeat("match.talk", Jl, {
 			id: e,
 			talk: {
 				...t,
-				key: t.key || (n ? hu() : 0n)
+				key: t.key || (n ? xu() : 0n)
 			}
 		}, eo);
 	}
 	async dismiss(e, t = Promise.resolve(r.OK)) {
 		this.dismissed.add(e);
 		try {
-			await t === r.OK && await this.repeat("match.seen", Bl, { id: e }, Vl);
+			await t === r.OK && await this.repeat("match.seen", Kl, { id: e }, ql);
 		} finally {
 			this.dismissed.delete(e);
 		}
@@ -5706,7 +5744,7 @@ var hu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	async locate(e) {
 		let t = (await this.list()).matches.find((t) => t.id === e);
 		if (t && t.state !== H.FINISHED) return t.table;
-		let { view: n } = await this.repeat("match.result", Rl, { id: e }, zl);
+		let { view: n } = await this.repeat("match.result", Wl, { id: e }, Gl);
 		if (!n?.opened) throw new L(r.BAD_FRAME, "the result has no view");
 		return {
 			...n,
@@ -5719,7 +5757,7 @@ var hu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			released: !0
 		};
 	}
-}, _u = 5e3, vu = class {
+}, Cu = 5e3, wu = class {
 	id;
 	bound;
 	on;
@@ -5739,7 +5777,7 @@ var hu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, _u));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, Cu));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5749,7 +5787,7 @@ var hu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 };
 z();
-var yu = {
+var Tu = {
 	"account.hands": "me/hands",
 	"account.profile": "me",
 	"board.show": "boards",
@@ -5761,13 +5799,13 @@ var yu = {
 	"player.profile": "players",
 	"queue.list": "queues",
 	"room.list": "rooms"
-}, bu = (e) => Object.hasOwn(yu, e);
-async function xu(e, t, n, r, i) {
+}, Eu = (e) => Object.hasOwn(Tu, e);
+async function Du(e, t, n, r, i) {
 	let a = x(n, r), o = n.fields.filter((e) => Xt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
-	return T(i, await e.read(o.length > 0 ? `${yu[t]}?${s}` : yu[t]));
+	return T(i, await e.read(o.length > 0 ? `${Tu[t]}?${s}` : Tu[t]));
 }
 I();
-var Su = 1e3, Cu = class {
+var Ou = 1e3, ku = class {
 	s;
 	old;
 	line;
@@ -5788,7 +5826,7 @@ var Su = 1e3, Cu = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = nu.loggedIn(t);
+					n = cu.loggedIn(t);
 				} catch (t) {
 					e.close(), this.failed(t);
 					return;
@@ -5802,7 +5840,7 @@ var Su = 1e3, Cu = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, Su), this.changed());
+		}, Ou), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
@@ -5816,12 +5854,12 @@ var Su = 1e3, Cu = class {
 		else return this.stop(), this.reason(e);
 	}
 	reason(e) {
-		return this.doubt && e instanceof tu && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
+		return this.doubt && e instanceof su && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
 	}
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, wu = (e) => e.back - e.sent, Tu = (e) => e.sent + wu(e) / 2, Eu = 10, Du = 864e5, Ou = 2 ** 32, ku = 2 ** 43, Au = class {
+}, Au = (e) => e.back - e.sent, ju = (e) => e.sent + Au(e) / 2, Mu = 10, Nu = 864e5, Pu = 2 ** 32, Fu = 2 ** 43, Iu = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5834,35 +5872,35 @@ var Su = 1e3, Cu = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > ku) return;
+		if (r === 0 || r > Fu) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && ju(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && Lu(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || wu(t) <= wu(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || Au(t) <= Au(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && wu(e);
+		return e && Au(e);
 	}
 	offset() {
 		let e = this.best();
-		return e && Tu(e) - e.time;
+		return e && ju(e) - e.time;
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > ku || n - t.time > Du || t.time - n > Ou)) return Tu(t) + n - t.time;
+		if (!(!t || n === 0 || n > Fu || n - t.time > Nu || t.time - n > Pu)) return ju(t) + n - t.time;
 	}
 };
-function ju(e, t) {
-	return Math.abs(Tu(t) - Tu(e) - (t.time - e.time)) > (wu(e) + wu(t)) / 2 + Eu;
+function Lu(e, t) {
+	return Math.abs(ju(t) - ju(e) - (t.time - e.time)) > (Au(e) + Au(t)) / 2 + Mu;
 }
-var Mu = 16 << 20;
-function Nu(e, t) {
+var Ru = 16 << 20;
+function zu(e, t) {
 	let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 	function i(e) {
 		for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -5872,7 +5910,7 @@ function Nu(e, t) {
 		}
 		throw n();
 	}
-	let a = new Uint8Array(i(Mu)), o = 0;
+	let a = new Uint8Array(i(Ru)), o = 0;
 	function s(e) {
 		return a.set(e, o), o += e.length, e.length;
 	}
@@ -5888,9 +5926,9 @@ function Nu(e, t) {
 	return a;
 }
 z(), I();
-var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = class {
+var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = class {
 	owner;
-	clock = new Au();
+	clock = new Iu();
 	welcome;
 	away = 0;
 	socket;
@@ -5913,7 +5951,7 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: Pu,
+						version: Bu,
 						client: n,
 						openTables: !0,
 						tableMoves: !0,
@@ -5924,7 +5962,7 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 			received: (e) => this.received(e),
 			progressed: () => this.hear(),
 			closed: (e) => this.end(e)
-		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(Iu, r));
+		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(Hu, r));
 	}
 	login(e) {
 		this.ping(), this.call(e);
@@ -5932,7 +5970,7 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + zu, this.watched = !0, this.due = U(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Gu, this.watched = !0, this.due = U(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5944,21 +5982,21 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Bu, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - zu;
-		e >= r && !i && (this.open = r - zu, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Ku, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Gu;
+		e >= r && !i && (this.open = r - Gu, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= Lu && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= Lu && e - this.probed >= Ru) {
+		if (a >= Uu && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= Uu && e - this.probed >= Wu) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Ru - e) : this.open && this.lookIn(this.open + Lu - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Wu - e) : this.open && this.lookIn(this.open + Uu - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= U() - Lu, this.beat();
+		this.open ||= U() - Uu, this.beat();
 	}
 	lookIn(e) {
 		let t = U() + Math.max(e, 0);
@@ -5989,10 +6027,10 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 	}
 	send(e) {
 		let t = S(Bi, x(Bi, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || Fu)) return !1;
+		if (t.length > (this.welcome?.maxFrame || Vu)) return !1;
 		this.sent = U();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Lu)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Uu)), this.socket.send(t), !0;
 	}
 	hear() {
 		let { doubtful: e } = this;
@@ -6023,7 +6061,7 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 				this.clock.pong(t.value, this.heard), this.owner.measured?.(this);
 				return;
 			case "bye":
-				this.end(new tu(t.value));
+				this.end(new su(t.value));
 				return;
 			case "goingAway":
 				this.away === 0 && (this.away = this.heard + t.value.inMs, this.owner.goingAway(this));
@@ -6044,14 +6082,14 @@ var Pu = 2, Fu = 16384, Iu = 8e3, Lu = 3e3, Ru = 5e3, zu = 2e3, Bu = 3e4, Vu = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${t.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Xi.DELTA && (e.payload = Nu(this.base, e.payload)), e.coding && (this.base = e.payload);
+		e.coding === Xi.DELTA && (e.payload = zu(this.base, e.payload)), e.coding && (this.base = e.payload);
 	}
 	when(e) {
 		return Math.min(this.clock.local(e.timeMs) ?? this.heard, this.heard);
 	}
 };
 z(), I();
-var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
+var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -6066,7 +6104,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 	faults = 0;
 	times = /* @__PURE__ */ new WeakMap();
 	shownPing = 0;
-	steps = new ou(() => this.cfg.clockJumped?.() ?? (() => void 0));
+	steps = new fu(() => this.cfg.clockJumped?.() ?? (() => void 0));
 	clockTimer;
 	constructor(e) {
 		this.cfg = {
@@ -6075,7 +6113,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 			...e
 		};
 		let t = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
-		this.engine = new nu({
+		this.engine = new cu({
 			name: e.name,
 			password: e.password,
 			idToken: e.idToken,
@@ -6083,14 +6121,14 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 			cookie: e.cookie,
 			device: t,
 			maxEvents: e.maxEvents ?? 1024
-		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), Wu);
+		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), Xu);
 	}
 	do(e) {
 		let t = e(this.engine);
 		return this.settle(), t;
 	}
 	when(e) {
-		return au(this.times.get(e) ?? U());
+		return du(this.times.get(e) ?? U());
 	}
 	get ping() {
 		return this.line?.clock.roundTrip() ?? 0;
@@ -6124,7 +6162,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = nu.loggedIn(t);
+					n = cu.loggedIn(t);
 				} catch (t) {
 					e.close(), this.lost(e, t);
 					return;
@@ -6135,7 +6173,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new Vu((e) => this.cfg.open(e, this.failures), {
+		return new qu((e) => this.cfg.open(e, this.failures), {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
@@ -6145,12 +6183,12 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 			doubted: () => this.cfg.changed(),
 			measured: (e) => this.measured(e),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new Cu(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new ku(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new Cu(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new ku(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -6172,7 +6210,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 		this.stage = "connecting", this.nextTry = Date.now() + i, this.timer = setTimeout(() => this.connect(), i), this.settle(), this.cfg.changed();
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(Hu * 2 ** Math.min(e, 20), Uu);
+		return this.cfg.random() * Math.min(Ju * 2 ** Math.min(e, 20), Yu);
 	}
 	settle() {
 		if (this.settling) return;
@@ -6198,7 +6236,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, Ku = 1e3, qu = 3, Ju = 2e3, Yu = 6e4, Xu = class {
+}, Qu = 1e3, $u = 3, ed = 2e3, td = 6e4, nd = class {
 	holds = !1;
 	lost;
 	attended = !1;
@@ -6209,7 +6247,7 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 		return this.wish?.at;
 	}
 	opened(e, t) {
-		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, qu, t);
+		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, $u, t);
 	}
 	touched(e) {
 		this.attended = !0, this.needed(e);
@@ -6218,14 +6256,14 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 		this.attended && this.want(e, 1, !0);
 	}
 	abandoned(e, t, n) {
-		this.wish?.displaces || (this.wish = void 0), this.want(e + Ju + (t ? 0 : 1e3) + n * 1e3, qu, !1);
+		this.wish?.displaces || (this.wish = void 0), this.want(e + ed + (t ? 0 : 1e3) + n * 1e3, $u, !1);
 	}
 	checked(e, t, n) {
 		let { wish: r } = this;
 		if (!r) return !1;
 		let i = r.displaces && n.visible;
 		if (t === "nobody" || i && this.mayDisplace(t, n.needsSession)) return !0;
-		this.notBefore = e + Ku;
+		this.notBefore = e + Qu;
 		let a = t === "live" && this.lost === "live", o = t === "unknown" || a;
 		return this.wish = r.checks > 1 ? {
 			at: this.notBefore,
@@ -6241,8 +6279,8 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 	}
 	superseded(e, t, n) {
 		this.lost = t;
-		let r = e - this.returnedAt < (n ? Yu : Ku), { attended: i } = this;
-		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + Ku, r ? this.opened(e, !0) : i && this.want(e + Ku, qu, !1);
+		let r = e - this.returnedAt < (n ? td : Qu), { attended: i } = this;
+		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + Qu, r ? this.opened(e, !0) : i && this.want(e + Qu, $u, !1);
 	}
 	want(e, t, n) {
 		if (this.holds) return;
@@ -6255,13 +6293,13 @@ var Hu = 50, Uu = 5e3, Wu = 1e3, Gu = class {
 	}
 };
 D(), to(), ba();
-var W = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), Zu = /*@__PURE__*/ C(W, 0), Qu = /*@__PURE__*/ C(W, 1), $u = /*@__PURE__*/ C(W, 2), ed = /*@__PURE__*/ C(W, 3), td = /*@__PURE__*/ C(W, 4), nd = /*@__PURE__*/ C(W, 5), rd = /*@__PURE__*/ C(W, 6), id = /*@__PURE__*/ C(W, 7), ad = /*@__PURE__*/ C(W, 8), od = /*@__PURE__*/ C(W, 9), sd = /*@__PURE__*/ C(W, 10), cd = /*@__PURE__*/ C(W, 11), ld = /*@__PURE__*/ C(W, 12), ud = /*@__PURE__*/ C(W, 13), dd = /*@__PURE__*/ C(W, 14), fd = /*@__PURE__*/ C(W, 15), pd = /*@__PURE__*/ C(W, 16), md = /*@__PURE__*/ C(W, 17), hd = /*@__PURE__*/ C(W, 18), gd = /*@__PURE__*/ C(W, 19), _d = /*@__PURE__*/ C(W, 20), vd = /*@__PURE__*/ C(W, 21), yd = /*@__PURE__*/ C(W, 22), bd = /*@__PURE__*/ C(W, 23), xd = /*@__PURE__*/ C(W, 24), Sd = /*@__PURE__*/ C(W, 25), Cd = /*@__PURE__*/ C(W, 26), wd = /*@__PURE__*/ C(W, 27), Td = /*@__PURE__*/ C(W, 28), Ed = /*@__PURE__*/ C(W, 29), Dd = /*@__PURE__*/ C(W, 30), Od = /*@__PURE__*/ C(W, 31), kd = /*@__PURE__*/ C(W, 32), Ad = /*@__PURE__*/ C(W, 33), jd = /*@__PURE__*/ C(W, 34);
+var W = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), rd = /*@__PURE__*/ C(W, 0), id = /*@__PURE__*/ C(W, 1), ad = /*@__PURE__*/ C(W, 2), od = /*@__PURE__*/ C(W, 3), sd = /*@__PURE__*/ C(W, 4), cd = /*@__PURE__*/ C(W, 5), ld = /*@__PURE__*/ C(W, 6), ud = /*@__PURE__*/ C(W, 7), dd = /*@__PURE__*/ C(W, 8), fd = /*@__PURE__*/ C(W, 9), pd = /*@__PURE__*/ C(W, 10), md = /*@__PURE__*/ C(W, 11), hd = /*@__PURE__*/ C(W, 12), gd = /*@__PURE__*/ C(W, 13), _d = /*@__PURE__*/ C(W, 14), vd = /*@__PURE__*/ C(W, 15), yd = /*@__PURE__*/ C(W, 16), bd = /*@__PURE__*/ C(W, 17), xd = /*@__PURE__*/ C(W, 18), Sd = /*@__PURE__*/ C(W, 19), Cd = /*@__PURE__*/ C(W, 20), wd = /*@__PURE__*/ C(W, 21), Td = /*@__PURE__*/ C(W, 22), Ed = /*@__PURE__*/ C(W, 23), Dd = /*@__PURE__*/ C(W, 24), Od = /*@__PURE__*/ C(W, 25), kd = /*@__PURE__*/ C(W, 26), Ad = /*@__PURE__*/ C(W, 27), jd = /*@__PURE__*/ C(W, 28), Md = /*@__PURE__*/ C(W, 29), Nd = /*@__PURE__*/ C(W, 30), Pd = /*@__PURE__*/ C(W, 31), Fd = /*@__PURE__*/ C(W, 32), Id = /*@__PURE__*/ C(W, 33), Ld = /*@__PURE__*/ C(W, 34);
 z(), ba(), I();
-var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((t) => setTimeout(t, e)), Rd = class {
+var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((t) => setTimeout(t, e)), Wd = class {
 	tab;
 	api;
 	owner;
-	claim = new Xu();
+	claim = new nd();
 	player = 0n;
 	standby;
 	sibling;
@@ -6287,7 +6325,7 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 		}
 	}
 	giveWay(e) {
-		this.givesWayUntil = U() + Fd, this.reset(0n), this.begin(e, !0), this.announce("wait");
+		this.givesWayUntil = U() + Vd, this.reset(0n), this.begin(e, !0), this.announce("wait");
 	}
 	async demand() {
 		this.claim.needed(U()), this.claim.due !== void 0 && await this.nextCheck();
@@ -6312,7 +6350,7 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 		this.claim.holds && this.announce("closed"), this.reset(0n), this.deafen();
 	}
 	reset(e) {
-		this.stop(), this.player = e, this.claim = new Xu(), this.loginChanged = !1;
+		this.stop(), this.player = e, this.claim = new nd(), this.loginChanged = !1;
 	}
 	stop() {
 		clearTimeout(this.checkTimer);
@@ -6332,7 +6370,7 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 		this.claim.holds && (this.owner.stake() !== "unknown" && this.tab.bequeath(`${this.player}`), this.announce("closed"));
 	}
 	received(e) {
-		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + Fd + Ku / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
+		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + Vd + Qu / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
 	}
 	report() {
 		let e = this.owner.stake(), t = e === "live" && !this.tab.visible() ? "hidden" : e;
@@ -6372,7 +6410,7 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 	}
 	async askTabs() {
 		let { reports: e } = this;
-		return this.announce("who"), await Ld(Md), this.reports !== e;
+		return this.announce("who"), await Ud(Rd), this.reports !== e;
 	}
 	async rollCall() {
 		this.sibling && (await this.askTabs() ? await this.updateReason() : this.abandoned());
@@ -6381,15 +6419,15 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 		let { timers: e } = this;
 		if (!this.tab.visible() || U() < this.givesWayUntil) return;
 		let t = this.sibling ?? await this.askCluster("unknown");
-		this.standby && e === this.timers && this.standby.reason !== Bd[t] && this.show(t);
+		this.standby && e === this.timers && this.standby.reason !== Kd[t] && this.show(t);
 	}
 	askCluster(e = "nobody") {
-		let t = xu(this.api, "player.profile", Ed, { player: this.player }, Dd).then(({ friend: t }) => t ? zd[t.presence] ?? "live" : e, (t) => {
+		let t = Du(this.api, "player.profile", Md, { player: this.player }, Nd).then(({ friend: t }) => t ? Gd[t.presence] ?? "live" : e, (t) => {
 			let n = R(t);
 			return Yc(n) && this.owner.identify(), n === r.NOT_FOUND || n === r.UNKNOWN_METHOD ? e : "unknown";
 		});
 		return new Promise((e) => {
-			let n = setTimeout(() => e("unknown"), Nd);
+			let n = setTimeout(() => e("unknown"), zd);
 			t.then(e).finally(() => clearTimeout(n));
 		});
 	}
@@ -6398,13 +6436,13 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 		this.standby = {
 			turns: 0,
 			...this.standby,
-			reason: Bd[e]
-		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), Id), setInterval(() => void this.rollCall(), Pd)], this.list());
+			reason: Kd[e]
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), Hd), setInterval(() => void this.rollCall(), Bd)], this.list());
 	}
 	async list() {
 		let { timers: e } = this, t;
 		try {
-			t = await xu(this.api, "match.list", Ml, {}, Nl);
+			t = await Du(this.api, "match.list", Rl, {}, zl);
 		} catch (e) {
 			Yc(R(e)) && this.owner.identify();
 			return;
@@ -6414,21 +6452,21 @@ var Md = 150, Nd = 3e3, Pd = 3e3, Fd = 5e3, Id = 15e3, Ld = (e) => new Promise((
 		this.standby = {
 			...this.standby,
 			list: t,
-			turns: t.matches.filter(Vd).length
+			turns: t.matches.filter(qd).length
 		}, this.owner.show(this.standby);
-		for (let e of n ? Hd(n, t) : []) this.owner.tell(e);
+		for (let e of n ? Jd(n, t) : []) this.owner.tell(e);
 	}
-}, zd = {
+}, Gd = {
 	[ma.AWAY]: "nobody",
 	[ma.ONLINE]: "idle"
-}, Bd = {
+}, Kd = {
 	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",
 	unknown: "unknown"
-}, Vd = (e) => e.state === H.OPEN && e.yourTurn;
-function Hd(e, t) {
+}, qd = (e) => e.state === H.OPEN && e.yourTurn;
+function Jd(e, t) {
 	return t.matches.flatMap((t) => {
 		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
 			case: "matchChanged",
@@ -6439,25 +6477,25 @@ function Hd(e, t) {
 			})
 		}];
 		if (t.state === H.FINISHED) return n && n.state !== H.FINISHED ? r(N.FINISHED) : [];
-		let i = Vd(t) && !(n && Vd(n));
+		let i = qd(t) && !(n && qd(n));
 		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
 	});
 }
-var Ud = "teahouse.v1", Wd = 43, Gd = 46, Kd = 16 << 20;
-function qd(e) {
+var Yd = "teahouse.v1", Xd = 43, Zd = 46, Qd = 16 << 20;
+function $d(e) {
 	let t = [], n = 0;
 	return (r) => {
-		if (r[0] !== Wd && r[0] !== Gd) return e.received(r), !0;
-		if (n += r.length - 1, n > Kd) return !1;
-		if (t.push(r.subarray(1)), r[0] === Wd) return e.progressed?.(), !0;
+		if (r[0] !== Xd && r[0] !== Zd) return e.received(r), !0;
+		if (n += r.length - 1, n > Qd) return !1;
+		if (t.push(r.subarray(1)), r[0] === Xd) return e.progressed?.(), !0;
 		let i = new Uint8Array(n), a = 0;
 		for (let e of t) i.set(e, a), a += e.length;
 		return [t, n] = [[], 0], e.received(i), !0;
 	};
 }
-function Jd(e, t = (e, t) => new WebSocket(e, t)) {
+function ef(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, Ud), i = qd(n);
+		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, Yd), i = $d(n);
 		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
 			e.data instanceof ArrayBuffer && i(new Uint8Array(e.data)) || r.close();
 		};
@@ -6472,28 +6510,28 @@ function Jd(e, t = (e, t) => new WebSocket(e, t)) {
 		};
 	};
 }
-var Yd, Xd, Zd, Qd, $d = t((() => {
-	D(), Yd = /*@__PURE__*/ E("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), Xd = /*@__PURE__*/ C(Yd, 0), Zd = /*@__PURE__*/ C(Yd, 3), Qd = /*@__PURE__*/ C(Yd, 8);
-})), ef = t((() => {
-	$d();
-})), tf, nf, rf, G, af, of, sf, K, cf, lf, uf = t((() => {
-	D(), tf = /*@__PURE__*/ E("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), nf = /*@__PURE__*/ C(tf, 0), rf = /*@__PURE__*/ C(tf, 2), G = /* @__PURE__ */ function(e) {
+var tf, nf, rf, af, of = t((() => {
+	D(), tf = /*@__PURE__*/ E("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), nf = /*@__PURE__*/ C(tf, 0), rf = /*@__PURE__*/ C(tf, 3), af = /*@__PURE__*/ C(tf, 8);
+})), sf = t((() => {
+	of();
+})), cf, lf, uf, G, df, ff, pf, K, mf, hf, gf = t((() => {
+	D(), cf = /*@__PURE__*/ E("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), lf = /*@__PURE__*/ C(cf, 0), uf = /*@__PURE__*/ C(cf, 2), G = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), af = /* @__PURE__ */ function(e) {
+	}({}), df = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), of = /*@__PURE__*/ C(tf, 20), sf = /*@__PURE__*/ C(tf, 23), K = /* @__PURE__ */ function(e) {
+	}({}), ff = /*@__PURE__*/ C(cf, 20), pf = /*@__PURE__*/ C(cf, 23), K = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), cf = /*@__PURE__*/ C(tf, 24), lf = /*@__PURE__*/ C(tf, 25);
-})), df = t((() => {
-	uf();
+	}({}), mf = /*@__PURE__*/ C(cf, 24), hf = /*@__PURE__*/ C(cf, 25);
+})), _f = t((() => {
+	gf();
 }));
-function ff(e, t, n, r) {
-	if (t.body.case === "deal") return mf(t.body.value, n, r);
+function vf(e, t, n, r) {
+	if (t.body.case === "deal") return bf(t.body.value, n, r);
 	if (e?.seats.length !== 4) throw new q("an event before the deal");
-	let i = hf(e, t, n, r);
+	let i = xf(e, t, n, r);
 	if (t.items.length === 0) return i;
 	let a = i.seats.map((e) => e.score);
-	for (let e of t.items) a[pf(e.from)] -= e.points, a[pf(e.to)] += e.points;
+	for (let e of t.items) a[yf(e.from)] -= e.points, a[yf(e.to)] += e.points;
 	return {
 		...i,
 		seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -6502,28 +6540,28 @@ function ff(e, t, n, r) {
 		})
 	};
 }
-function pf(e) {
+function yf(e) {
 	if (e >= 4) throw new q(`no seat ${e}`);
 	return e;
 }
-function mf(e, t, n) {
-	return x(sf, {
+function bf(e, t, n) {
+	return x(pf, {
 		seat: t < 0 ? void 0 : t,
-		dealer: pf(e.dealer),
+		dealer: yf(e.dealer),
 		phase: n.swap === !1 ? K.VOID : K.SWAP,
 		wall: 55,
 		hand: e.hand,
-		seats: Array.from({ length: 4 }, (t, n) => x(cf, { concealed: n === e.dealer ? 14 : 13 }))
+		seats: Array.from({ length: 4 }, (t, n) => x(mf, { concealed: n === e.dealer ? 14 : 13 }))
 	});
 }
-function hf(e, t, n, r) {
+function xf(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
 		case "answered": {
 			let t = i.value.move?.answer;
 			return t?.case === "swap" ? {
 				...e,
-				given: Df(t.value.tiles)
+				given: Nf(t.value.tiles)
 			} : t?.case === "void" ? {
 				...e,
 				void: t.value
@@ -6540,7 +6578,7 @@ function hf(e, t, n, r) {
 		case "voids": {
 			let t = i.value.suits;
 			if (t.length !== 4) throw new q(`${t.length} void suits`);
-			return _f({
+			return Cf({
 				...e,
 				seats: e.seats.map((e, n) => ({
 					...e,
@@ -6548,19 +6586,19 @@ function hf(e, t, n, r) {
 				}))
 			}, e.dealer);
 		}
-		case "draw": return yf(e, i.value, n);
-		case "discard": return bf(e, i.value, n);
-		case "buGangDeclared": return vf(e, K.ROB, pf(i.value.seat), i.value.tile);
+		case "draw": return Tf(e, i.value, n);
+		case "discard": return Ef(e, i.value, n);
+		case "buGangDeclared": return wf(e, K.ROB, yf(i.value.seat), i.value.tile);
 		case "peng":
-		case "gang": return _f(Cf(e, i.value.seat, i.value.meld, n), i.value.seat);
-		case "win": return Tf(e, i.value, n, r.mode === "xueliu");
-		case "left": return gf(e, i.value.seat, () => ({ out: !0 }));
-		case "handOver": return Ef(e, i.value);
+		case "gang": return Cf(kf(e, i.value.seat, i.value.meld, n), i.value.seat);
+		case "win": return jf(e, i.value, n, r.mode === "xueliu");
+		case "left": return Sf(e, i.value.seat, () => ({ out: !0 }));
+		case "handOver": return Mf(e, i.value);
 	}
 	throw new q("an event of no kind");
 }
-function gf(e, t, n) {
-	return pf(t), {
+function Sf(e, t, n) {
+	return yf(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -6568,7 +6606,7 @@ function gf(e, t, n) {
 		} : e)
 	};
 }
-function _f(e, t) {
+function Cf(e, t) {
 	return {
 		...e,
 		phase: K.TURN,
@@ -6577,7 +6615,7 @@ function _f(e, t) {
 		drawn: void 0
 	};
 }
-function vf(e, t, n, r) {
+function wf(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6586,39 +6624,39 @@ function vf(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function yf(e, t, n) {
-	if (e = _f(gf(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+function Tf(e, t, n) {
+	if (e = Cf(Sf(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
 	if (t.tile === void 0) throw new q("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: Df([...e.hand, t.tile])
+		hand: Nf([...e.hand, t.tile])
 	};
 }
-function bf(e, t, n) {
+function Ef(e, t, n) {
 	let r = t.tile;
 	if (r === void 0) throw new q("a discard without a tile");
-	return e = gf(xf(e, t.seat, r, 1, n), t.seat, (e) => ({
+	return e = Sf(Df(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), vf(e, K.CLAIM, t.seat, r);
+	})), wf(e, K.CLAIM, t.seat, r);
 }
-function xf(e, t, n, r, i) {
-	if (e = gf(e, t, (e) => {
+function Df(e, t, n, r, i) {
+	if (e = Sf(e, t, (e) => {
 		if (e.concealed < r) throw new q(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = Sf(e.hand, n, r);
+	let a = Of(e.hand, n, r);
 	if (a.length !== e.hand.length - r) throw new q(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function Sf(e, t, n) {
+function Of(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function Cf(e, t, n, r) {
+function kf(e, t, n, r) {
 	let i = {
 		[G.TYPE_UNSPECIFIED]: 0,
 		[G.PENG]: 2,
@@ -6628,24 +6666,24 @@ function Cf(e, t, n, r) {
 	}, a = n && i[n.type];
 	if (!n || !a || n.kind === void 0 && n.type !== G.AN_GANG) throw new q("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = xf(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = gf(e, t, (e) => ({ hand: Sf(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = wf(e, n.from ?? 0, t)), gf(e, t, (e) => {
+	return e = Df(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = Sf(e, t, (e) => ({ hand: Of(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = Af(e, n.from ?? 0, t)), Sf(e, t, (e) => {
 		if (n.type !== G.BU_GANG) return { melds: [...e.melds, n] };
 		let t = e.melds.findIndex((e) => e.type === G.PENG && e.kind === o);
 		if (t < 0) throw new q("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function wf(e, t, n) {
-	return gf(e, t, (e) => {
+function Af(e, t, n) {
+	return Sf(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
 		if (r < 0) throw new q(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function Tf(e, t, n, r) {
+function jf(e, t, n, r) {
 	if (t.tile === void 0) throw new q("a win without a tile");
 	if (e.turn === void 0) throw new q("a win before the first turn");
-	return t.how === af.DIANPAO && (e = wf(e, t.from, t.seat)), t.how === af.QIANGGANG && e.phase === K.ROB && (e = xf(e, t.from, t.tile, 1, n)), t.how === af.ZIMO && r && (e = xf(e, t.seat, t.tile, 1, n)), gf(_f(e, e.turn), t.seat, (e) => ({
+	return t.how === df.DIANPAO && (e = Af(e, t.from, t.seat)), t.how === df.QIANGGANG && e.phase === K.ROB && (e = Df(e, t.from, t.tile, 1, n)), t.how === df.ZIMO && r && (e = Df(e, t.seat, t.tile, 1, n)), Sf(Cf(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6655,7 +6693,7 @@ function Tf(e, t, n, r) {
 		}]
 	}));
 }
-function Ef(e, t) {
+function Mf(e, t) {
 	if (t.hands.length !== 4 || t.melds.length !== 4) throw new q("an end without all hands");
 	return {
 		...e,
@@ -6671,16 +6709,16 @@ function Ef(e, t) {
 		}))
 	};
 }
-function Df(e) {
+function Nf(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var q, Of = t((() => {
-	z(), df(), q = class extends Error {};
+var q, Pf = t((() => {
+	z(), _f(), q = class extends Error {};
 }));
-function kf(e) {
-	return Promise.all(e.revealed.map((t) => Af(e, t, e.deals.find((e) => e.hand === t.hand))));
+function Ff(e) {
+	return Promise.all(e.revealed.map((t) => If(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function Af(e, t, n) {
+async function If(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6689,7 +6727,7 @@ async function Af(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!Lf(await Nf(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!Uf(await zf(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
@@ -6698,24 +6736,24 @@ async function Af(e, t, n) {
 	let i = e.chairs ? n?.seat ?? -1 : e.seat;
 	if (i < 0) return {
 		...r,
-		mixed: t.nonces.some((e) => !!n?.nonce && Lf(e, n.nonce))
+		mixed: t.nonces.some((e) => !!n?.nonce && Uf(e, n.nonce))
 	};
 	if (n?.nonce) {
-		if (!Lf(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!Uf(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
 		r.mixed = !0;
 	}
 	if (n?.tiles && e.game === "mahjong") {
-		let { wall: a, direction: o } = Ff(await Pf(t.seed, t.nonces));
-		return If(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
+		let { wall: a, direction: o } = Vf(await Bf(t.seed, t.nonces));
+		return Hf(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
-			...jf(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
+			...Lf(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
 		} : {
 			...r,
 			wrong: "tiles"
@@ -6723,8 +6761,8 @@ async function Af(e, t, n) {
 	}
 	return r;
 }
-function jf(e, t, n, r, i) {
-	let a = Array.from({ length: 4 }, (n, r) => If(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+function Lf(e, t, n, r, i) {
+	let a = Array.from({ length: 4 }, (n, r) => Hf(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 	for (let { body: t } of i) if (t.case === "draw") {
 		let n = Math.floor(e[c++] / 4);
 		if ((t.value.tile ?? n) !== n) return {
@@ -6732,46 +6770,46 @@ function jf(e, t, n, r, i) {
 			wrong: "draws"
 		};
 		o[t.value.seat].push(n);
-	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === af.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === df.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 	if (!u) return { whole: !1 };
 	for (let [e, t] of s.entries()) {
 		t.push(...u.hands[e].tiles);
 		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === G.AN_GANG ? 4 : n === G.ZHI_GANG ? 3 : 2).fill(r));
 	}
 	let d = (e, t) => {
-		let n = t && Mf([...o[e], ...t], s[e]);
-		return n && n.length === t.length && Mf(a[e], n) ? n : void 0;
+		let n = t && Rf([...o[e], ...t], s[e]);
+		return n && n.length === t.length && Rf(a[e], n) ? n : void 0;
 	}, f = (e, t) => {
 		let [n, r] = [e, t];
 		do
 			r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 		while (n !== e);
-		return r?.join() === Df(t).join();
+		return r?.join() === Nf(t).join();
 	};
-	return (l?.direction !== 2 || Bf(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+	return (l?.direction !== 2 || Kf(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 		whole: !1,
 		wrong: "hands"
 	};
 }
-function Mf(e, t) {
-	let n = t.reduce((e, t) => Sf(e, t, 1), Df(e));
+function Rf(e, t) {
+	let n = t.reduce((e, t) => Of(e, t, 1), Nf(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function Nf(e, t, n) {
+async function zf(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function Pf(e, t) {
+async function Bf(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function Ff(e) {
-	let t = Rf(e), n = (e) => {
+function Vf(e) {
+	let t = Wf(e), n = (e) => {
 		let n = 2n ** 64n % BigInt(e);
 		for (;;) {
 			let r = t.next().value;
@@ -6787,7 +6825,7 @@ function Ff(e) {
 		direction: 1 + n(3)
 	};
 }
-function If(e, t, n) {
+function Hf(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6798,24 +6836,24 @@ function If(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), Df(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), Nf(i.map((t) => Math.floor(e[t] / 4)));
 }
-function Lf(e, t) {
+function Uf(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* Rf(e) {
+function* Wf(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = zf(n, t), i = Math.floor(t / Vf) * Hf;
-			for (let n = 0; n < 16; n++) e[i + n * Vf + t % Vf] = r[n];
+			let r = Gf(n, t), i = Math.floor(t / qf) * Jf;
+			for (let n = 0; n < 16; n++) e[i + n * qf + t % qf] = r[n];
 		}
-		for (let t = 0; t < e.length - Uf; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - Yf; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function zf(e, t) {
+function Gf(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		1634760805,
@@ -6837,16 +6875,16 @@ function zf(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var Bf, Vf, Hf, Uf, Wf = t((() => {
-	df(), Of(), Bf = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var Kf, qf, Jf, Yf, Xf = t((() => {
+	_f(), Pf(), Kf = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), Vf = 4, Hf = 64, Uf = 8;
+	]))), qf = 4, Jf = 64, Yf = 8;
 }));
-function Gf(e, t, n) {
+function Zf(e, t, n) {
 	let r = t.body;
-	if (r.case === "begun") return x(Qd, {
+	if (r.case === "begun") return x(af, {
 		size: r.value.size,
 		black: r.value.black,
 		turn: r.value.black,
@@ -6865,14 +6903,14 @@ function Gf(e, t, n) {
 	};
 	throw new q("an event of no kind");
 }
-var Kf = t((() => {
-	z(), ef(), Of();
+var Qf = t((() => {
+	z(), sf(), Pf();
 }));
-function qf(e, t) {
+function $f(e, t) {
 	let n = (e) => !e || e.resigned ? -Infinity : e.total + e.score;
 	return e.places?.[t] ?? 1 + e.seats.filter((r) => n(r) > n(e.seats[t])).length;
 }
-function Jf({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
+function ep({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 	return {
 		moves: n,
 		autoMoves: r,
@@ -6884,15 +6922,15 @@ function Jf({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 		}
 	};
 }
-var Yf, Xf = t((() => {
-	I(), Yf = {
+var tp, np = t((() => {
+	I(), tp = {
 		[cs.PLAYED]: "played",
 		[cs.TIMEOUT]: "timeout",
 		[cs.RESIGNATION]: "resignation",
 		[cs.VOIDED]: "voided"
 	};
 }));
-function Zf(e, t) {
+function rp(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6916,17 +6954,17 @@ function Zf(e, t) {
 		released: !1
 	};
 }
-function Qf(e, t, n) {
-	return t.kind === Ji.SNAPSHOT ? Dp(e, T(ns, t.payload), n) : t.kind === Ji.EVENT ? $f(e, T(wo, t.payload), t.number, n) : e;
+function ip(e, t, n) {
+	return t.kind === Ji.SNAPSHOT ? Np(e, T(ns, t.payload), n) : t.kind === Ji.EVENT ? ap(e, T(wo, t.payload), t.number, n) : e;
 }
-function $f(e, t, n, r) {
-	return e = dp(e, t, n, r), t.turn ? {
+function ap(e, t, n, r) {
+	return e = _p(e, t, n, r), t.turn ? {
 		...e,
-		turn: gp(t.turn, r.at)
+		turn: Sp(t.turn, r.at)
 	} : e;
 }
-function ep(e, t) {
-	let n = t.rules.length > 0 ? jp(t.rules) : {};
+function op(e, t) {
+	let n = t.rules.length > 0 ? Lp(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -6948,10 +6986,10 @@ function ep(e, t) {
 			chairs: t.chairs,
 			minSeats: t.minSeats
 		},
-		seats: t.seats.map(tp)
+		seats: t.seats.map(sp)
 	};
 }
-function tp(e, t) {
+function sp(e, t) {
 	return {
 		seat: t,
 		player: e.player,
@@ -6968,11 +7006,11 @@ function tp(e, t) {
 		...e.chair > 0 && { chair: e.chair }
 	};
 }
-function np(e, t) {
+function cp(e, t) {
 	let n = (n, r) => {
 		let i = e.seats[r];
 		return {
-			...!t.reseated && i?.player === n.player ? i : tp(n, r),
+			...!t.reseated && i?.player === n.player ? i : sp(n, r),
 			total: Number(t.totals[r] ?? 0n)
 		};
 	};
@@ -6991,9 +7029,9 @@ function np(e, t) {
 		}] : [])
 	};
 }
-function rp(e, t, n) {
+function lp(e, t, n) {
 	let r = e;
-	return e = np(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
+	return e = cp(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
 		...e,
 		log: e.log.slice(-1),
 		view: void 0,
@@ -7003,9 +7041,9 @@ function rp(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		drawOffer: void 0
-	}), r.bystanders ? ip(r, e, n) : e;
+	}), r.bystanders ? up(r, e, n) : e;
 }
-function ip(e, t, n) {
+function up(e, t, n) {
 	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
 	for (let [e, r, o] of [[
 		"departed",
@@ -7022,29 +7060,29 @@ function ip(e, t, n) {
 	}));
 	return t;
 }
-function ap(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
-	return pp(e, t, {
+function dp(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return yp(e, t, {
 		finished: n || void 0,
 		left: r || void 0,
 		sitsOut: i || void 0,
 		moved: a || void 0
 	});
 }
-function op(e, t, n) {
+function fp(e, t, n) {
 	let r = e;
-	return e = ap(e, t), t.left && t.seat === e.seat && (e = {
+	return e = dp(e, t), t.left && t.seat === e.seat && (e = {
 		...e,
 		question: void 0
 	}), t.finished && !r.seats[t.seat].finished && (e = J(e, n, {
 		kind: "finished",
 		seat: t.seat
-	})), e.chairs ? ip(r, e, n) : e;
+	})), e.chairs ? up(r, e, n) : e;
 }
-function sp(e, t, n) {
+function pp(e, t, n) {
 	let r = e.drawOffer ? void 0 : t.seats[0];
 	return e = {
 		...e,
-		drawOffer: Np(t)
+		drawOffer: zp(t)
 	}, t.declinedBy === void 0 ? r === void 0 ? e : J(e, n, {
 		kind: "draw-offered",
 		seat: r
@@ -7053,29 +7091,29 @@ function sp(e, t, n) {
 		seat: t.declinedBy
 	});
 }
-function cp(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+function mp(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 	return {
 		hand: t,
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? T(lf, i) : void 0,
+		mahjong: e.game === "mahjong" ? T(hf, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
 }
-function lp(e, { ended: t, view: n }) {
+function hp(e, { ended: t, view: n }) {
 	if (!t) return;
-	let r = cp(e, t);
-	return n.length > 0 && e.json && (r.view = jp(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = T(Qd, n)), r;
+	let r = mp(e, t);
+	return n.length > 0 && e.json && (r.view = Lp(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = T(af, n)), r;
 }
-function up(e, t, n) {
+function gp(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
 		...r,
 		view: e.view,
 		gomoku: e.gomoku
 	} : void 0;
-	return e.chairs && (e = mp(e, t, () => ({ seat: e.seat }))), {
+	return e.chairs && (e = bp(e, t, () => ({ seat: e.seat }))), {
 		...e,
 		hand: t,
 		dealer: n,
@@ -7096,23 +7134,23 @@ function up(e, t, n) {
 		log: e.log.filter((e) => e.hand >= t - 1)
 	};
 }
-function dp(e, t, n, r) {
+function _p(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
-		case "opened": return ep(e, i.value);
-		case "handStarted": return up(e, i.value.hand, i.value.dealer);
-		case "seating": return rp(e, i.value, r);
-		case "seatStatus": return op(e, i.value, r);
-		case "drawOffer": return sp(e, i.value, r);
-		case "game": return bp(e, i.value, r);
+		case "opened": return op(e, i.value);
+		case "handStarted": return gp(e, i.value.hand, i.value.dealer);
+		case "seating": return lp(e, i.value, r);
+		case "seatStatus": return fp(e, i.value, r);
+		case "drawOffer": return pp(e, i.value, r);
+		case "game": return Ep(e, i.value, r);
 		case "prompt": return {
 			...e,
-			question: _p(e, n, i.value, r.at)
+			question: Cp(e, n, i.value, r.at)
 		};
-		case "closed": return e.question?.number === i.value.prompt ? Pp(e) : e;
+		case "closed": return e.question?.number === i.value.prompt ? Bp(e) : e;
 		case "resigned": {
 			let { seat: t } = i.value;
-			return e = pp(t === e.seat ? {
+			return e = yp(t === e.seat ? {
 				...e,
 				question: void 0
 			} : e, t, { resigned: !0 }), J(e, r, {
@@ -7122,7 +7160,7 @@ function dp(e, t, n, r) {
 		}
 		case "autoPlay": {
 			let { seat: t, on: n, reason: a } = i.value;
-			return e = pp(e, t, {
+			return e = yp(e, t, {
 				autoPlay: n,
 				autoPlayWhy: a
 			}), J(e, r, {
@@ -7133,7 +7171,7 @@ function dp(e, t, n, r) {
 			});
 		}
 		case "handEnded": {
-			let t = cp(e, i.value);
+			let t = mp(e, i.value);
 			return {
 				...e,
 				between: !0,
@@ -7163,7 +7201,7 @@ function dp(e, t, n, r) {
 				hand: t
 			});
 		}
-		case "roundEnded": return yp(e, i.value, r);
+		case "roundEnded": return Tp(e, i.value, r);
 		case "paused": return {
 			...e,
 			paused: !i.value.over || void 0
@@ -7171,7 +7209,7 @@ function dp(e, t, n, r) {
 		case "released": return {
 			...e,
 			released: !0,
-			...Mp(i.value)
+			...Rp(i.value)
 		};
 		case "committed": {
 			let { hand: t, commitment: n, waitMs: a } = i.value;
@@ -7182,7 +7220,7 @@ function dp(e, t, n, r) {
 					commitment: n,
 					dealBy: r.at + a
 				}
-			}, e = mp(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
+			}, e = bp(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
 		}
 		case "delayed": return J({
 			...e,
@@ -7193,23 +7231,23 @@ function dp(e, t, n, r) {
 		});
 		case "endDelayed": return {
 			...e,
-			...Ap
+			...Ip
 		};
 		case "seatChanged": {
 			let { seat: t, here: n } = i.value;
-			return e = pp(n ? e : fp(e, t), t, { here: n }), J(e, r, {
+			return e = yp(n ? e : vp(e, t), t, { here: n }), J(e, r, {
 				kind: "here",
 				seat: t,
 				here: n
 			});
 		}
-		case "ready": return J(pp(e, i.value.seat, { ready: !0 }), r, {
+		case "ready": return J(yp(e, i.value.seat, { ready: !0 }), r, {
 			kind: "ready",
 			seat: i.value.seat,
 			hand: i.value.hand
 		});
 		case "prolonged": {
-			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = hp(r.at, n, a);
+			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = xp(r.at, n, a);
 			return t === 0n ? e.turn ? {
 				...e,
 				turn: {
@@ -7229,7 +7267,7 @@ function dp(e, t, n, r) {
 	}
 	return t.turn ? e : J(e, r, { kind: "unknown" });
 }
-function fp(e, t) {
+function vp(e, t) {
 	if (!e.turn?.reconnecting?.includes(t)) return e;
 	let n = e.turn.reconnecting.filter((e) => e !== t);
 	return {
@@ -7240,7 +7278,7 @@ function fp(e, t) {
 		}
 	};
 }
-function pp(e, t, n) {
+function yp(e, t, n) {
 	if (t >= e.seats.length) throw new q(`no seat ${t}`);
 	return {
 		...e,
@@ -7250,7 +7288,7 @@ function pp(e, t, n) {
 		} : e)
 	};
 }
-function mp(e, t, n) {
+function bp(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -7282,10 +7320,10 @@ function J(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < kp ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < Fp ? e.log : e.log.slice(-399), i]
 	};
 }
-function hp(e, t, n) {
+function xp(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -7294,11 +7332,11 @@ function hp(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function gp(e, t) {
+function Sp(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...hp(t, e.limitMs, e.reserveMs)
+		...xp(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -7307,28 +7345,28 @@ function gp(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), e.reconnecting.length > 0 && (n.reconnecting = e.reconnecting), n;
 }
-function _p({ game: e, json: t }, n, r, i) {
+function Cp({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...hp(i, r.limitMs, r.reserveMs)
+		...xp(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = T(of, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = jp(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = T(ff, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Lp(r.game).moves), a;
 }
-function vp(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
+function wp(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
 	return {
-		...Yf[t] && { ending: Yf[t] },
+		...tp[t] && { ending: tp[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
 		...i && { unratedReason: i },
 		...a.length > 0 && { lostOnTime: a },
-		...o.length > 0 && { seatResults: o.map(Jf) },
+		...o.length > 0 && { seatResults: o.map(ep) },
 		...s && { drawn: s },
 		...c && { aborted: c },
-		...e.json && l.length > 0 && { finalView: jp(l) }
+		...e.json && l.length > 0 && { finalView: Lp(l) }
 	};
 }
-function yp(e, t, n) {
+function Tp(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -7344,7 +7382,7 @@ function yp(e, t, n) {
 		drawOffer: void 0,
 		drawn: void 0,
 		previous: void 0,
-		...vp(e, t, t.view),
+		...wp(e, t, t.view),
 		...t.voided && !e.between && { unfinished: !0 },
 		seats: e.seats.map((e, t) => ({
 			...e,
@@ -7357,15 +7395,15 @@ function yp(e, t, n) {
 		voided: t.voided
 	});
 }
-function bp(e, t, n) {
+function Ep(e, t, n) {
 	if (e.json) return J({
 		...e,
-		view: jp(t)
+		view: Lp(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = T(Zd, t), i = Gf(e.gomoku, r, e.rules.exact === !0);
+		let r = T(rf, t), i = Zf(e.gomoku, r, e.rules.exact === !0);
 		return J({
-			...Pp(e),
+			...Bp(e),
 			gomoku: i,
 			turn: void 0
 		}, n, {
@@ -7378,26 +7416,26 @@ function bp(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = T(rf, t), i = ff(e.mahjong, r, e.seat, e.rules);
-	if (e = xp({
-		...Pp(e),
+	let r = T(uf, t), i = vf(e.mahjong, r, e.seat, e.rules);
+	if (e = Dp({
+		...Bp(e),
 		mahjong: i
-	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Sp(e.lastDiscard, i, r), r.body.case === "deal") {
+	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Op(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = mp(e, e.hand, () => ({
+		e = bp(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = mp(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = bp(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = mp(e, e.hand, () => ({ direction: t }));
+		e = bp(e, e.hand, () => ({ direction: t }));
 	}
-	return J(e, n, wp(r), r.items);
+	return J(e, n, Ap(r), r.items);
 }
-function xp(e) {
+function Dp(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -7407,14 +7445,14 @@ function xp(e) {
 		})
 	};
 }
-function Sp(e, t, n) {
-	if (n.body.case === "discard") return Cp(t);
+function Op(e, t, n) {
+	if (n.body.case === "discard") return kp(t);
 	if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 		...e,
 		open: !1
 	} : e;
 }
-function Cp(e) {
+function kp(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
 	if (e.phase === K.CLAIM && t?.length) return {
 		seat: e.turn,
@@ -7423,7 +7461,7 @@ function Cp(e) {
 		open: !0
 	};
 }
-function wp(e) {
+function Ap(e) {
 	let t = e.body;
 	switch (t.case) {
 		case "deal": return {
@@ -7487,7 +7525,7 @@ function wp(e) {
 		event: e
 	};
 }
-function Tp(e, t, { finished: n, roundEnded: r }) {
+function jp(e, t, { finished: n, roundEnded: r }) {
 	let i = t.filter((t) => t.hand < e.hand || t.hand === e.hand && e.between).map((e) => e.settled ? e : {
 		...e,
 		settled: r,
@@ -7495,22 +7533,22 @@ function Tp(e, t, { finished: n, roundEnded: r }) {
 	});
 	if (!n?.ended) return i;
 	let a = {
-		...cp(e, n.ended),
+		...mp(e, n.ended),
 		settled: n.settled
 	};
 	return [...i.filter((e) => e.hand !== a.hand), a].slice(-16);
 }
-function Ep(e, t) {
+function Mp(e, t) {
 	let n = t.seats.every((t, n) => t.player === e.seats[n]?.player) ? t.log : [];
 	return {
 		log: n,
 		gapAfter: e.hand === 0 || t.hand === e.hand && t.between ? t.gapAfter : n.at(-1)?.id ?? 0
 	};
 }
-function Dp(e, t, n) {
+function Np(e, t, n) {
 	if (!t.opened) throw new q("a view of no table");
 	let r = e;
-	if (e = ep(Zf(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = np(e, t.seating)), e = t.statuses.reduce(ap, e), e = {
+	if (e = op(rp(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = cp(e, t.seating)), e = t.statuses.reduce(dp, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -7518,10 +7556,10 @@ function Dp(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
-		drawOffer: Np(t.drawOffer),
-		previous: t.previous && lp(e, t.previous),
+		drawOffer: zp(t.drawOffer),
+		previous: t.previous && hp(e, t.previous),
 		...r.places && { places: r.places },
-		...vp(e, t, t.finalView),
+		...wp(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -7530,10 +7568,10 @@ function Dp(e, t, n) {
 		voided: t.voided,
 		...t.reason && { reason: t.reason },
 		released: t.released,
-		...Mp(t.release),
+		...Rp(t.release),
 		revealed: t.revealed,
 		delayed: t.delayed?.code,
-		...t.endDelayed && Ap,
+		...t.endDelayed && Ip,
 		seats: e.seats.map((e, n) => ({
 			...e,
 			total: Number(t.totals[n] ?? e.total),
@@ -7549,76 +7587,76 @@ function Dp(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = mp(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = bp(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = T(sf, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = Cp(e.mahjong), e = xp(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = T(Qd, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = jp(t.game)), e = {
+	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = T(pf, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = kp(e.mahjong), e = Dp(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = T(af, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = Lp(t.game)), e = {
 		...e,
-		...Ep(e, r),
-		results: Tp(e, r.results, t)
+		...Mp(e, r),
+		results: jp(e, r.results, t)
 	};
 	let i = t.hand === 0 || t.finished !== void 0 || e.results.at(-1)?.hand === t.hand;
-	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = _p(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = gp(t.turn, n.at)), e;
+	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = Cp(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = Sp(t.turn, n.at)), e;
 }
-function Op(e, t) {
+function Pp(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var kp, Ap, jp, Mp, Np, Pp, Fp = t((() => {
-	z(), ef(), df(), I(), Kf(), Of(), Xf(), kp = 400, Ap = {
+var Fp, Ip, Lp, Rp, zp, Bp, Vp = t((() => {
+	z(), sf(), _f(), I(), Qf(), Pf(), np(), Fp = 400, Ip = {
 		delayed: r.SETTLEMENT_DELAYED,
 		endDelayed: !0
-	}, jp = (e) => JSON.parse(new TextDecoder().decode(e)), Mp = (e) => e?.reason ? {
+	}, Lp = (e) => JSON.parse(new TextDecoder().decode(e)), Rp = (e) => e?.reason ? {
 		unseated: e.reason,
 		moveOffered: void 0
-	} : {}, Np = (e) => e?.seats.length ? e.seats : void 0, Pp = (e) => e.question ? {
+	} : {}, zp = (e) => e?.seats.length ? e.seats : void 0, Bp = (e) => e.question ? {
 		...e,
 		question: void 0,
 		previous: void 0
 	} : e;
-})), Ip = /* @__PURE__ */ n({
-	answered: () => Lp,
-	dealt: () => mp,
+})), Hp = /* @__PURE__ */ n({
+	answered: () => Up,
+	dealt: () => bp,
 	mayLeave: () => nl,
-	paused: () => Op,
-	placed: () => Rp,
-	shown: () => Dp,
-	sitDown: () => Zf,
-	take: () => Qf,
-	verify: () => kf
-}), Lp, Rp, zp = t((() => {
-	z(), ef(), df(), Wf(), Fp(), Lp = (e) => S(nf, x(nf, { answer: e })), Rp = (e) => S(Xd, x(Xd, { answer: e ? {
+	paused: () => Pp,
+	placed: () => Wp,
+	shown: () => Np,
+	sitDown: () => rp,
+	take: () => ip,
+	verify: () => Ff
+}), Up, Wp, Gp = t((() => {
+	z(), sf(), _f(), Xf(), Vp(), Up = (e) => S(lf, x(lf, { answer: e })), Wp = (e) => S(nf, x(nf, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), Bp, Vp, Hp = t((() => {
-	D(), uf(), Bp = /*@__PURE__*/ E("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [tf]), Vp = /*@__PURE__*/ C(Bp, 0);
-})), Up, Wp, Gp, Kp = t((() => {
-	D(), Up = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Wp = /*@__PURE__*/ C(Up, 0), Gp = /*@__PURE__*/ C(Up, 1);
-})), qp = t((() => {
-	Hp(), Kp();
-})), Jp = /* @__PURE__ */ n({
-	HintsReplySchema: () => Gp,
-	HintsRequestSchema: () => Wp,
-	read: () => Yp
-}), Yp, Xp = t((() => {
-	z(), qp(), Yp = (e) => T(Vp, e);
+})), Kp, qp, Jp = t((() => {
+	D(), gf(), Kp = /*@__PURE__*/ E("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [cf]), qp = /*@__PURE__*/ C(Kp, 0);
+})), Yp, Xp, Zp, Qp = t((() => {
+	D(), Yp = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Xp = /*@__PURE__*/ C(Yp, 0), Zp = /*@__PURE__*/ C(Yp, 1);
+})), $p = t((() => {
+	Jp(), Qp();
+})), em = /* @__PURE__ */ n({
+	HintsReplySchema: () => Zp,
+	HintsRequestSchema: () => Xp,
+	read: () => tm
+}), tm, nm = t((() => {
+	z(), $p(), tm = (e) => T(qp, e);
 }));
 z(), I();
-var Zp = 1e3;
-function Qp(e) {
-	return new sm(e);
+var rm = 1e3;
+function im(e) {
+	return new pm(e);
 }
-var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ */ new Set([
+var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), om = {
+]), fm = {
 	offerDraw: F.OFFER_DRAW,
 	acceptDraw: F.ACCEPT_DRAW,
 	declineDraw: F.DECLINE_DRAW,
@@ -7626,12 +7664,12 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	sitOut: F.SIT_OUT,
 	sitIn: F.SIT_IN,
 	changeTable: F.MOVE_TABLE
-}, sm = class {
+}, pm = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new gu((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
+	correspondence = new Su((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
 	sharing;
 	match;
 	session;
@@ -7656,9 +7694,9 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	undecodable = 0n;
 	published = !1;
 	closed = !1;
-	state = mu();
+	state = bu();
 	constructor(e) {
-		this.options = e, this.api = new cu(e.url), e.tab && !e.socket && (this.sharing = new Rd(e.tab, this.api, {
+		this.options = e, this.api = new mu(e.url), e.tab && !e.socket && (this.sharing = new Wd(e.tab, this.api, {
 			stake: () => this.session?.stage === "online" ? this.stake(this.session) : "unknown",
 			start: () => this.start(),
 			show: (e) => this.showStandby(e),
@@ -7682,7 +7720,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		}));
 	}
 	notice(e, t, n = {}) {
-		if (am.has(e) || Xc(e)) return;
+		if (dm.has(e) || Xc(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7720,7 +7758,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		try {
 			({player: n, live: i} = await this.api.enter(e, {
 				...t,
-				device: lm()
+				device: gm()
 			}));
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
@@ -7829,7 +7867,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 			tableMoves: void 0,
 			leftRoom: void 0,
 			missedResult: void 0
-		}), t.superseded(n, !(e.lastEnd instanceof tu));
+		}), t.superseded(n, !(e.lastEnd instanceof su));
 	}
 	showStandby(e) {
 		this.state.standby || this.show({ connection: {
@@ -7852,7 +7890,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({
 			sending: void 0,
 			standby: void 0
-		}), this.session = new Gu({
+		}), this.session = new Zu({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7860,7 +7898,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 			idToken: e?.idToken,
 			token: e ? "" : t,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? su(this.options.url, Jd(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? pu(this.options.url, ef(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			changed: () => {
 				this.session && this.changed();
 			},
@@ -7912,7 +7950,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: fm(e.stage === "ended" ? t.err : e.lastEnd),
+			code: ym(e.stage === "ended" ? t.err : e.lastEnd),
 			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
@@ -7968,7 +8006,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, em);
+		}, om);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -8015,15 +8053,15 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let i = this.leaving?.done, a = new vu(e, this.session.engine.queue.table, {
+		let i = this.leaving?.done, a = new wu(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && cm(tm, i)
+				i && hm(sm, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = dm(e, t);
+				let n = vm(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -8063,7 +8101,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	}
 	sit(e) {
 		this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), !this.match && this.state.rematchOffer?.table !== e && this.show({ rematchOffer: void 0 }), this.session.do((t) => {
-			this.stopLeaving(), this.seat?.close(new Gl()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
+			this.stopLeaving(), this.seat?.close(new Zl()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
 		});
 	}
 	update(e) {
@@ -8079,7 +8117,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (zp(), Ip));
+			this.games = await Promise.resolve().then(() => (Gp(), Hp));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -8099,7 +8137,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 					table: void 0,
 					sending: void 0,
 					missedResult: this.missedResult()
-				}), i?.table === e.id && !this.leaving ? this.matchLost(i, R(t), n) : !(t instanceof Wl) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(r.OK);
+				}), i?.table === e.id && !this.leaving ? this.matchLost(i, R(t), n) : !(t instanceof Xl) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(r.OK);
 				return;
 			}
 			if (!n) return;
@@ -8107,7 +8145,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 			try {
 				let r = this.table?.id === e.id ? this.table : t.sitDown(e.id, e.seat), a = {
 					at: i,
-					late: Date.now() - i > $p,
+					late: Date.now() - i > am,
 					replayed: n.number <= e.newest
 				};
 				if (this.table = {
@@ -8116,7 +8154,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < im ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < um ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -8142,7 +8180,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
 				let a = t.move(x(mc, e), (e, t) => i({
-					code: t instanceof Gl ? r.NOT_SENT : dm(t),
+					code: t instanceof Zl ? r.NOT_SENT : vm(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
@@ -8189,7 +8227,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), a = await new Promise((t, n) => {
-			r.do((r) => r.call(`app.${e}`, 0n, i, ws, (e, r) => r && e === void 0 ? t(r.json) : n(new L(dm(e), Y(e), { cause: e }))));
+			r.do((r) => r.call(`app.${e}`, 0n, i, ws, (e, r) => r && e === void 0 ? t(r.json) : n(new L(vm(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(a || "null");
 	}
@@ -8210,7 +8248,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (Xp(), Jp)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (nm(), em)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {
 			return;
@@ -8225,7 +8263,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: om[e] });
+		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: fm[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
@@ -8240,7 +8278,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		let { seat: t, session: n, table: i } = this;
 		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
-		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), Zp), a.done;
+		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), rm), a.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -8250,7 +8288,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(dm(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(vm(e, r))));
 			}
 		};
 		return this.leaving = o, this.show(i ? {
@@ -8284,7 +8322,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 	pollLater() {
 		clearTimeout(this.polling), this.watching === 0 || this.closed || (this.polling = setTimeout(() => {
 			!this.session && this.options.tab?.visible() === !1 ? this.pollLater() : this.poll();
-		}, nm));
+		}, cm));
 	}
 	async join(e, t) {
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
@@ -8298,7 +8336,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 			since: Date.now()
 		}, new Promise((n) => {
 			i.do((i) => i.queue.join(x(Zs, e), (e, i) => {
-				let a = dm(e, t);
+				let a = vm(e, t);
 				a !== r.NO_TICKET && this.notice(a, "queue", a === r.POINTS_LOW ? {
 					floor: Number(i?.floor),
 					points: Number(i?.points)
@@ -8310,7 +8348,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		let { session: t } = this, n = t?.engine.queue;
 		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? r.OK : r.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = dm(t, e);
+				let r = vm(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
@@ -8320,7 +8358,7 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (o) => {
-				let s = dm(o, n);
+				let s = vm(o, n);
 				s === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (s = r.OK);
 				let c = s === r.NO_ROOM && e === "leave", l = t.play?.game || i.rooms.room?.play?.game;
 				s !== r.NO_TICKET && !c && this.notice(s, "room", s === r.RULES_INVALID ? {
@@ -8352,23 +8390,23 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 				text: t
 			}, _c, n.id), r.OK;
 		} catch (e) {
-			return R(e) || r.UNAVAILABLE;
+			return vm(e);
 		}
 	}
 	async ask(e, t, n, r, i = 0n) {
-		let a = um(t, n), o = this.state.player?.id;
-		for (let s = 1;; s++) {
-			if (this.readsOverHTTP(e)) return xu(this.api, e, t, n, r);
+		let a = _m(t, n), o = this.state.player?.id, s = !1;
+		for (let c = 1;; c++) {
+			if (this.readsOverHTTP(e)) return Du(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
-			let { session: c } = this;
-			if (!c) throw new L(this.sessionless);
+			let l = this.sessionFor(e, o, s);
 			try {
 				return await new Promise((t, n) => {
-					c.do((o) => o.call(e, i, a, r, (e, r) => r && e === void 0 ? t(r) : n(e)));
+					l.do((o) => o.call(e, i, a, r, (e, r) => r && e === void 0 ? t(r) : n(e)));
 				});
 			} catch (t) {
-				if (this.replaced(c, o) || this.readsOverHTTP(e)) continue;
-				if (!Xc(R(t)) || s === rm) throw t;
+				let n = Xc(R(t));
+				if (s ||= n && _l(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
+				if (!n || c >= lm) throw s ? mm(e, t, l) : t;
 			}
 		}
 	}
@@ -8376,23 +8414,31 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		return this.ears.add(e), () => this.ears.delete(e);
 	}
 	async repeat(e, t, n, r, i = 0n, a) {
-		if (this.readsOverHTTP(e)) return xu(this.api, e, t, n, r);
-		this.sharing?.waits && await this.sharing.demand();
-		let { session: o } = this;
-		if (!o) throw new L(this.sessionless);
-		let s = this.state.player?.id;
-		try {
-			return await new Promise((s, c) => {
-				let l = o.do((a) => a.repeat(e, i, um(t, n), r, (e, t) => t && e === void 0 ? s(t) : c(e)));
-				a?.addEventListener("abort", () => o.do((e) => e.queue.withdraw(l)));
-			});
-		} catch (c) {
-			if (this.replaced(o, s) || this.readsOverHTTP(e)) return this.repeat(e, t, n, r, i, a);
-			throw c;
+		let o, s = !1;
+		for (;;) {
+			if (this.readsOverHTTP(e)) return Du(this.api, e, t, n, r);
+			this.sharing?.waits && await this.sharing.demand();
+			let c = this.sessionFor(e, o, s);
+			o = this.state.player?.id;
+			try {
+				return await new Promise((o, s) => {
+					let l = c.do((a) => a.repeat(e, i, _m(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
+					a?.addEventListener("abort", () => c.do((e) => e.queue.withdraw(l)));
+				});
+			} catch (t) {
+				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? mm(e, t, c) : t;
+				s ||= Xc(R(t)) && _l(e);
+			}
 		}
 	}
+	sessionFor(e, t, n) {
+		let { session: r } = this, i = t !== void 0 && this.state.player?.id !== t;
+		if (n && (!r || i)) throw yl(e, new L(this.sessionless));
+		if (!r) throw new L(this.sessionless);
+		return r;
+	}
 	readsOverHTTP(e) {
-		return !!this.sharing?.waits && bu(e);
+		return !!this.sharing?.waits && Eu(e);
 	}
 	replaced(e, t) {
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
@@ -8401,15 +8447,18 @@ var $p = 1500, em = 1e3, tm = 3e3, nm = 2e3, rm = 5, im = 3, am = /* @__PURE__ *
 		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.runs.clear();
 	}
 };
-async function cm(e, t) {
+function mm(e, t, n) {
+	return n.engine.err ? yl(e, t) : vl(e, t);
+}
+async function hm(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function lm() {
+function gm() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function um(e, t) {
+function _m(e, t) {
 	try {
 		return S(e, x(e, t));
 	} catch (e) {
@@ -8419,15 +8468,15 @@ function um(e, t) {
 function Y(e) {
 	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function dm(e, t) {
+function vm(e, t) {
 	let n = Y(e);
 	return n && t?.(n), e === void 0 ? r.OK : R(e) || r.OUTCOME_UNKNOWN;
 }
-function fm(e) {
-	return e instanceof tu ? e.bye.code : R(e);
+function ym(e) {
+	return e instanceof su ? e.bye.code : R(e);
 }
-var pm = 2e3;
-function mm(e, t = () => !0) {
+var bm = 2e3;
+function xm(e, t = () => !0) {
 	let n = `teahouse.session ${e}`, r = () => document.visibilityState === "visible", i;
 	return {
 		visible: r,
@@ -8458,7 +8507,7 @@ function mm(e, t = () => !0) {
 				let [t, r] = sessionStorage.getItem(n)?.split(" ") ?? [];
 				sessionStorage.removeItem(n);
 				let i = Date.now(), a = i - performance.now();
-				return t === e && Number(r) > a - pm && Number(r) <= i + pm;
+				return t === e && Number(r) > a - bm && Number(r) <= i + bm;
 			} catch {
 				return !1;
 			}
@@ -8466,12 +8515,12 @@ function mm(e, t = () => !0) {
 	};
 }
 to(), ba(), D();
-var hm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), gm = /*@__PURE__*/ C(hm, 0), _m = /*@__PURE__*/ C(hm, 1), vm = /*@__PURE__*/ C(hm, 2);
+var Sm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Cm = /*@__PURE__*/ C(Sm, 0), wm = /*@__PURE__*/ C(Sm, 1), Tm = /*@__PURE__*/ C(Sm, 2);
 I();
-var ym = { [r.NOT_SEATED]: "the player is not at a table" };
+var Em = { [r.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let i, a = await t((e) => i = e);
-	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? ym[a]].filter(Boolean).join(": "));
+	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Em[a]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
@@ -8485,7 +8534,7 @@ function Q(e, t) {
 	return BigInt(t);
 }
 I();
-var bm = (e) => `${e}`.padStart(6, "0"), xm = [
+var Dm = (e) => `${e}`.padStart(6, "0"), Om = [
 	"game",
 	"rules",
 	"data",
@@ -8502,26 +8551,26 @@ var bm = (e) => `${e}`.padStart(6, "0"), xm = [
 	"watchDelayS",
 	"openSeats"
 ];
-function Sm(e) {
+function km(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !xm.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${xm.join(", ")}`);
+	let t = Object.keys(e).find((e) => !Om.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Om.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Cm("rules", n),
-		data: Cm("data", i)
+		rules: Am("rules", n),
+		data: Am("data", i)
 	};
 }
-function Cm(e, t) {
+function Am(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function wm(e) {
+function jm(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8540,9 +8589,9 @@ function wm(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function Tm({ room: e, player: t }) {
+function Mm({ room: e, player: t }) {
 	if (e?.play) return {
-		code: bm(e.code),
+		code: Dm(e.code),
 		isHost: e.members[0]?.player === t?.id,
 		members: e.members.map(({ player: e, name: t, ready: n, away: r, playing: i, seat: a }) => ({
 			player: e,
@@ -8552,7 +8601,7 @@ function Tm({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: wm(e.play),
+		settings: jm(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0,
 		...e.listed && { listed: !0 },
@@ -8562,32 +8611,32 @@ function Tm({ room: e, player: t }) {
 		} }
 	};
 }
-function Em({ rooms: e, total: t, next: n }) {
+function Nm({ rooms: e, total: t, next: n }) {
 	return {
 		rooms: e.map(({ code: e, host: t, taken: n, play: r, moreOptions: i }) => ({
-			code: bm(e),
+			code: Dm(e),
 			host: {
 				player: t?.player ?? 0n,
 				name: t?.name ?? ""
 			},
 			title: r?.title || r?.game || "",
 			taken: n,
-			settings: r ? wm(r) : { game: "" },
+			settings: r ? jm(r) : { game: "" },
 			moreOptions: i
 		})),
 		total: t,
 		...n > 0 && { next: n }
 	};
 }
-function Dm({ reason: e, code: t, host: n }) {
+function Pm({ reason: e, code: t, host: n }) {
 	return {
 		reason: e === r.KICKED ? "kicked" : "away",
-		...t > 0 && { code: bm(t) },
+		...t > 0 && { code: Dm(t) },
 		isHost: n
 	};
 }
 I();
-var Om = [
+var Fm = [
 	"players",
 	"names",
 	"linkSeats",
@@ -8595,9 +8644,9 @@ var Om = [
 	"queue",
 	"rated"
 ];
-function km(e) {
-	let t = Object.keys(e).find((e) => !Om.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Om.join(", ")}`);
+function Im(e) {
+	let t = Object.keys(e).find((e) => !Fm.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Fm.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -8606,21 +8655,21 @@ function km(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? Sm(o) : l
+		play: o ? km(o) : l
 	};
 }
-var Am = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, jm = {
-	[Sl.WAITING]: "waiting",
-	[Sl.STARTED]: "started"
-}, Mm = {
+var Lm = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Rm = {
+	[Ol.WAITING]: "waiting",
+	[Ol.STARTED]: "started"
+}, zm = {
 	[so.DECLINED]: "declined",
 	[so.WITHDRAWN]: "withdrawn",
 	[so.EXPIRED]: "expired"
 };
-function Nm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function Bm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: jm[t] ?? "ended",
+		state: Rm[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8628,25 +8677,25 @@ function Nm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? wm(r) : { game: "" },
+		settings: r ? jm(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: Mm[l],
+		outcome: zm[l],
 		endedBy: u || void 0
 	};
 }
-var Pm = {
+var Vm = {
 	[so.RECEIVED]: "received",
 	[so.ACCEPTED]: "accepted",
-	...Mm
+	...zm
 };
-function Fm({ kind: e, id: t, by: n, title: r }) {
-	return Pm[e] && {
-		kind: Pm[e],
+function Hm({ kind: e, id: t, by: n, title: r }) {
+	return Vm[e] && {
+		kind: Vm[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8656,7 +8705,7 @@ function Fm({ kind: e, id: t, by: n, title: r }) {
 	};
 }
 I();
-function Im({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
+function Um({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
 		id: `${n}-${e || t}`,
@@ -8670,36 +8719,36 @@ function Im({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: 
 		...a && { emote: Xa[a]?.toLowerCase() }
 	};
 }
-function Lm(e, t, n, r) {
+function Wm(e, t, n, r) {
 	return Z(t, e.ask(t, $a, n, eo, r));
 }
-function Rm(e) {
+function Gm(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function zm(e, t, n, r) {
-	return Rm(n), (await Lm(e, t, {
+async function Km(e, t, n, r) {
+	return Gm(n), (await Wm(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-var Bm = {
+var qm = {
 	[fa.FRIENDS]: "friend",
 	[fa.ASKS]: "incoming"
-}, Vm = {
+}, Jm = {
 	[ma.ONLINE]: "online",
 	[ma.WAITING]: "queued",
 	[ma.PLAYING]: "playing"
 };
-function Hm({ player: e, name: t, state: n, presence: r, table: i }) {
-	return Bm[n] && {
+function Ym({ player: e, name: t, state: n, presence: r, table: i }) {
+	return qm[n] && {
 		player: e,
 		name: t,
-		state: Bm[n],
-		presence: Vm[r] ?? "offline",
+		state: qm[n],
+		presence: Jm[r] ?? "offline",
 		...i !== 0n && { table: i }
 	};
 }
-function Um({ by: e, room: t }) {
+function Xm({ by: e, room: t }) {
 	return {
 		by: {
 			player: e?.player ?? 0n,
@@ -8708,29 +8757,29 @@ function Um({ by: e, room: t }) {
 		code: `${t}`.padStart(6, "0")
 	};
 }
-Xf(), I();
-var Wm = {
+np(), I();
+var Zm = {
 	[os.RESIGNED]: "resigned",
 	[os.TIMEOUT]: "timeout",
 	[os.FINISHED]: "finished"
-}, Gm = {
+}, Qm = {
 	[H.OPEN]: "open",
 	[H.PAUSED]: "paused",
 	[H.FINISHED]: "finished"
-}, Km = {
+}, $m = {
 	[N.STARTED]: "started",
 	[N.YOUR_TURN]: "turn",
 	[N.FINISHED]: "finished",
 	[N.UNQUEUED]: "unqueued"
-}, qm = (e) => Number(e) || void 0;
-function Jm(e) {
+}, eh = (e) => Number(e) || void 0;
+function th(e) {
 	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === H.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: Gm[e.state] ?? "unreachable",
+		state: Qm[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8747,28 +8796,28 @@ function Jm(e) {
 			place: e.places[a],
 			team: r || void 0,
 			rating: Number(i) || void 0,
-			...e.seatResults[a] && Jf(e.seatResults[a])
+			...e.seatResults[a] && ep(e.seatResults[a])
 		})),
 		drawn: e.drawn || void 0,
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: Wm[e.out],
+		out: Zm[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: qm(e.deadlineUnixMs),
-		restoredAt: qm(e.restoredUnixMs),
-		ending: Yf[e.ending],
+		deadline: eh(e.deadlineUnixMs),
+		restoredAt: eh(e.restoredUnixMs),
+		ending: tp[e.ending],
 		reason: e.reason || void 0,
-		endedAt: qm(e.endedUnixMs),
+		endedAt: eh(e.endedUnixMs),
 		...e.lostOnTime.length > 0 && { lostOnTime: e.lostOnTime }
 	};
 }
-function Ym({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function nh({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(Jm),
-		challenges: n.map(Nm),
-		endedChallenges: r.map(Nm),
+		matches: e.map(th),
+		challenges: n.map(Bm),
+		endedChallenges: r.map(Bm),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8780,33 +8829,33 @@ function Ym({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function Xm({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return Km[e] && {
-		kind: Km[e],
+function rh({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return $m[e] && {
+		kind: $m[e],
 		id: t || void 0,
-		deadline: qm(n),
+		deadline: eh(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function Zm({ id: e, body: t }) {
+function ih({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
-		message: Im(t.value, "match")
+		message: Um(t.value, "match")
 	};
 	if (t.case === "drawOffered") return {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? Wm[t.value] : void 0;
+	let n = t.case === "out" ? Zm[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
-Xf();
-function Qm({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
-	let l = c.map(Jf), u = o.map((e, t) => ({
+np();
+function ah({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
+	let l = c.map(ep), u = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
 		score: Number(a[t] ?? 0n),
@@ -8823,12 +8872,12 @@ function Qm({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function $m(e) {
+function oh(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, unratedReason: s, lostOnTime: c, finalView: l } = e, u = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
 		score: r,
-		place: qf(e, t),
+		place: $f(e, t),
 		...i && { team: i },
 		...e.seatResults?.[t]
 	}));
@@ -8847,15 +8896,15 @@ function $m(e) {
 		...e.unseated && { unseated: e.unseated }
 	};
 }
-Of(), Fp();
-function eh(e, t, n) {
+Pf(), Vp();
+function sh(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? Zf(t.table, -1)
+			table: e?.table ?? rp(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -8863,8 +8912,8 @@ function eh(e, t, n) {
 		at: n,
 		late: i.length > 8
 	};
-	for (let { body: e } of i) if (e.case === "view") r = Dp(r, e.value, a);
-	else if (e.case === "event") r = $f(r, e.value, 0n, a);
+	for (let { body: e } of i) if (e.case === "view") r = Np(r, e.value, a);
+	else if (e.case === "event") r = ap(r, e.value, 0n, a);
 	else throw new q("an item of no kind");
 	return {
 		hand: e.hand,
@@ -8873,10 +8922,10 @@ function eh(e, t, n) {
 		table: r
 	};
 }
-function th(e, t, n) {
+function ch(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = eh(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = sh(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8888,7 +8937,7 @@ function th(e, t, n) {
 	return i;
 }
 I();
-var nh = 1e3, rh = [
+var lh = 1e3, uh = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8896,7 +8945,7 @@ var nh = 1e3, rh = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], ih = /* @__PURE__ */ new WeakMap(), ah = class e {
+], dh = /* @__PURE__ */ new WeakMap(), fh = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8913,10 +8962,10 @@ var nh = 1e3, rh = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = ih.get(t);
+		let r = dh.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		ih.set(t, i), i.#f();
+		dh.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -8939,7 +8988,7 @@ var nh = 1e3, rh = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await zm(this.#e, "table.cheer", e, this.id));
+		return this.#g(await Km(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
 		this.#s || (this.#d(), this.#e.ask("table.unwatch", bc, {}, xc, this.id).catch(() => {}));
@@ -8963,14 +9012,14 @@ var nh = 1e3, rh = [
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (rh.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), nh) : (this.#d(), this.#v("error", [e])));
+			this.#s || (uh.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), lh) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? th(this.#i, e, Date.now()) : [eh(void 0, e, Date.now())];
+			t = this.#i ? ch(this.#i, e, Date.now()) : [sh(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -8983,19 +9032,19 @@ var nh = 1e3, rh = [
 		}
 	}
 	#g(e) {
-		let t = Im(e, "spectators");
+		let t = Um(e, "spectators");
 		return this.#n.has(t.id) || this.#v("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [$m(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [oh(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
 il(), I();
-var oh = class {
+var ph = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -9019,26 +9068,26 @@ var oh = class {
 	}
 	get leftRoom() {
 		let { leftRoom: e } = this.core.state;
-		return e && Dm(e);
+		return e && Pm(e);
 	}
 	get missedResult() {
 		let { missedResult: e } = this.core.state;
-		return e && Qm(e);
+		return e && ah(e);
 	}
 	get room() {
-		return Tm(this.core.state);
+		return Mm(this.core.state);
 	}
 	get queueStage() {
-		return ch(this.core.state);
+		return hh(this.core.state);
 	}
 	get capacityWait() {
-		return lh(this.core.state);
+		return gh(this.core.state);
 	}
 	get autoPlay() {
-		return uh(this.core.state);
+		return _h(this.core.state);
 	}
 	get standby() {
-		return dh(this.core.state);
+		return vh(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -9051,11 +9100,11 @@ var oh = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in fh) return this.#a(fh[e], t);
-		let n = e === "lost" ? mh.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in yh) return this.#a(yh[e], t);
+		let n = e === "lost" ? xh.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = mh[e](r);
-			i !== n && (n = i, (i !== void 0 || ph.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = xh[e](r);
+			i !== n && (n = i, (i !== void 0 || bh.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -9064,7 +9113,7 @@ var oh = class {
 		let n = this.core.listen(({ case: e, value: n }) => {
 			if (e !== "said" || !n.line || n.line.player === this.player?.id) return;
 			let { place: r, line: i } = n;
-			r.case === "room" && t(Im(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Im(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
+			r.case === "room" && t(Um(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Um(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
 		});
 		return () => {
 			this.#e.delete(t), n();
@@ -9077,16 +9126,16 @@ var oh = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).queues.map(sh);
+		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).queues.map(mh);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).correspondence.map(sh);
+		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).correspondence.map(mh);
 	}
 	async matches() {
-		return this.#r = !0, Ym(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, nh(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Jm);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(th);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -9096,10 +9145,10 @@ var oh = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return Nm(await Z("sending the challenge", this.core.sendChallenge(km(e))));
+		return Bm(await Z("sending the challenge", this.core.sendChallenge(Im(e))));
 	}
 	async challengeRematch(e) {
-		return Nm(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return Bm(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -9117,13 +9166,13 @@ var oh = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return Nm(await Z(`${e}Challenge`, this.core.challenge(e, Am(t))));
+		return Bm(await Z(`${e}Challenge`, this.core.challenge(e, Lm(t))));
 	}
 	async sayInMatch(e, t) {
-		return Rm(t), Im((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return Gm(t), Um((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
-		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Im(e, "match"));
+		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Um(e, "match"));
 	}
 	async openMatch(e) {
 		let t = Q("match", e);
@@ -9233,7 +9282,7 @@ var oh = class {
 		return this.#p("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
 	}
 	async listRooms(e = {}) {
-		return Em(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
+		return Nm(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
 	}
 	async joinRoom(e) {
 		let t = typeof e == "object" && !!e?.host, n = t ? e.code : e;
@@ -9256,7 +9305,7 @@ var oh = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, Sm(e);
+		return this.#r ||= !!e?.correspondence, km(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -9293,31 +9342,31 @@ var oh = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = Im(await zm(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = Um(await Km(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await Lm(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Im(n, e, t));
+		return (await Wm(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Um(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async friends() {
-		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", vd, {}, yd));
-		return e.flatMap((e) => Hm(e) ?? []);
+		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", wd, {}, Td));
+		return e.flatMap((e) => Ym(e) ?? []);
 	}
 	async addFriend(e) {
-		await Z("addFriend", this.core.ask("friend.ask", bd, { player: Q("player", e) }, xd));
+		await Z("addFriend", this.core.ask("friend.ask", Ed, { player: Q("player", e) }, Dd));
 	}
 	async addFriendByName(e) {
 		if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "an account's name must be a non-empty string");
-		await Z("addFriendByName", this.core.ask("friend.ask", bd, { name: e }, xd));
+		await Z("addFriendByName", this.core.ask("friend.ask", Ed, { name: e }, Dd));
 	}
 	async removeFriend(e) {
-		await Z("removeFriend", this.core.ask("friend.drop", Sd, { player: Q("player", e) }, Cd));
+		await Z("removeFriend", this.core.ask("friend.drop", Od, { player: Q("player", e) }, kd));
 	}
 	async inviteFriend(e) {
 		let t = {
@@ -9325,7 +9374,7 @@ var oh = class {
 			room: this.core.state.room?.code
 		};
 		if (!t.room) throw new L(r.NO_ROOM, "the player is in no room");
-		return (await Z("inviteFriend", this.core.ask("friend.invite", wd, t, Td))).there;
+		return (await Z("inviteFriend", this.core.ask("friend.invite", Ad, t, jd))).there;
 	}
 	block(e) {
 		return this.#h(e, !1);
@@ -9334,20 +9383,20 @@ var oh = class {
 		return this.#h(e, !0);
 	}
 	async #h(e, t) {
-		await Z(t ? "unblock" : "block", this.core.ask("chat.block", fd, {
+		await Z(t ? "unblock" : "block", this.core.ask("chat.block", vd, {
 			player: Q("player", e),
 			undo: t
-		}, pd));
+		}, yd));
 	}
 	async blocked() {
-		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", md, {}, hd));
+		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", bd, {}, xd));
 		return e.map(({ player: e, name: t }) => ({
 			player: e,
 			name: t
 		}));
 	}
 	async watch(e) {
-		return ah.open(this.core, Q("table", e));
+		return fh.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -9365,14 +9414,14 @@ var oh = class {
 		};
 	}
 	async inventory(e) {
-		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", gm, { game: e }, vm))).json);
+		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", Cm, { game: e }, Tm))).json);
 	}
 	async changeInventory(e, t, n) {
-		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", _m, {
+		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", wm, {
 			game: e,
 			json: JSON.stringify(t),
 			idempotencyKey: r
-		}, vm);
+		}, Tm);
 		return JSON.parse((await Z("changing the inventory", i)).json);
 	}
 	app(e, t, n) {
@@ -9382,7 +9431,7 @@ var oh = class {
 		this.core.close();
 	}
 };
-function sh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function mh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9404,32 +9453,32 @@ function sh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function ch({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function hh({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-function lh({ ticket: e }) {
+function gh({ ticket: e }) {
 	return e?.progress?.full ? { place: e.progress.place } : void 0;
 }
-function uh({ table: e }) {
+function _h({ table: e }) {
 	let t = e?.seats[e.seat];
 	return !(e?.ended || e?.released || t?.resigned || t?.left) && !!t?.autoPlay;
 }
-var dh = ({ standby: e }) => e && {
+var vh = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, fh = {
-	match: (e) => e.case === "matchChanged" && Xm(e.value),
-	matchNews: (e) => e.case === "matchNews" && Zm(e.value),
-	challenge: (e) => e.case === "challengeChanged" && Fm(e.value),
-	friend: (e) => e.case === "friend" && Hm(e.value),
-	invited: (e) => e.case === "invited" && Um(e.value),
-	result: (e) => e.case === "roundResult" && Qm(e.value),
+}, yh = {
+	match: (e) => e.case === "matchChanged" && rh(e.value),
+	matchNews: (e) => e.case === "matchNews" && ih(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Hm(e.value),
+	friend: (e) => e.case === "friend" && Ym(e.value),
+	invited: (e) => e.case === "invited" && Xm(e.value),
+	result: (e) => e.case === "roundResult" && ah(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, ph = [
+}, bh = [
 	"prompt",
 	"turn",
 	"room",
@@ -9440,7 +9489,7 @@ var dh = ({ standby: e }) => e && {
 	"capacityWait",
 	"autoPlay",
 	"standby"
-], mh = {
+], xh = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9458,35 +9507,35 @@ var dh = ({ standby: e }) => e && {
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && el(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, $m(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, oh(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, Tm(e)],
-	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Dm(e)] : [],
-	missedResult: ({ missedResult: e }) => e ? [e.table, Qm(e)] : [],
-	queue: (e) => [ch(e), ch(e)],
-	capacityWait: (e) => [lh(e)?.place, lh(e)],
-	autoPlay: (e) => [uh(e) || void 0, uh(e)],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, dh(e)] : [],
+	room: (e) => [e.room, Mm(e)],
+	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Pm(e)] : [],
+	missedResult: ({ missedResult: e }) => e ? [e.table, ah(e)] : [],
+	queue: (e) => [hh(e), hh(e)],
+	capacityWait: (e) => [gh(e)?.place, gh(e)],
+	autoPlay: (e) => [_h(e) || void 0, _h(e)],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, vh(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
 D();
-var hh = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), gh = /*@__PURE__*/ C(hh, 0), _h = /*@__PURE__*/ C(hh, 1), vh = /*@__PURE__*/ C(hh, 2), yh = /*@__PURE__*/ C(hh, 3), bh = /*@__PURE__*/ C(hh, 4), xh = /*@__PURE__*/ C(hh, 5), Sh = /*@__PURE__*/ C(hh, 6);
+var Sh = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), Ch = /*@__PURE__*/ C(Sh, 0), wh = /*@__PURE__*/ C(Sh, 1), Th = /*@__PURE__*/ C(Sh, 2), Eh = /*@__PURE__*/ C(Sh, 3), Dh = /*@__PURE__*/ C(Sh, 4), Oh = /*@__PURE__*/ C(Sh, 5), kh = /*@__PURE__*/ C(Sh, 6);
 D();
-var Ch = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), wh = /*@__PURE__*/ C(Ch, 0), Th = /*@__PURE__*/ C(Ch, 1), Eh = /*@__PURE__*/ C(Ch, 2), Dh = /*@__PURE__*/ C(Ch, 3), Oh = /*@__PURE__*/ C(Ch, 4);
+var Ah = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), jh = /*@__PURE__*/ C(Ah, 0), Mh = /*@__PURE__*/ C(Ah, 1), Nh = /*@__PURE__*/ C(Ah, 2), Ph = /*@__PURE__*/ C(Ah, 3), Fh = /*@__PURE__*/ C(Ah, 4);
 D(), us();
-var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), kh = /*@__PURE__*/ C($, 0), Ah = /*@__PURE__*/ C($, 1), jh = /*@__PURE__*/ C($, 2), Mh = /*@__PURE__*/ C($, 3), Nh = /*@__PURE__*/ C($, 4), Ph = /*@__PURE__*/ C($, 5), Fh = /*@__PURE__*/ C($, 6), Ih = /*@__PURE__*/ C($, 7), Lh = /*@__PURE__*/ C($, 8), Rh = /*@__PURE__*/ C($, 9), zh = /*@__PURE__*/ C($, 10), Bh = /*@__PURE__*/ C($, 11), Vh = /*@__PURE__*/ C($, 12), Hh = /*@__PURE__*/ C($, 13), Uh = /*@__PURE__*/ C($, 14), Wh = /*@__PURE__*/ C($, 15), Gh = /*@__PURE__*/ C($, 16), Kh = /*@__PURE__*/ C($, 17), qh = /*@__PURE__*/ C($, 18), Jh = /*@__PURE__*/ C($, 19), Yh = /*@__PURE__*/ C($, 20), Xh = /*@__PURE__*/ C($, 21), Zh = /* @__PURE__ */ n({
-	AgainReplySchema: () => Jh,
-	AgainRequestSchema: () => qh,
-	AnalyseReplySchema: () => Gh,
-	AnalyseRequestSchema: () => Wh,
+var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), Ih = /*@__PURE__*/ C($, 0), Lh = /*@__PURE__*/ C($, 1), Rh = /*@__PURE__*/ C($, 2), zh = /*@__PURE__*/ C($, 3), Bh = /*@__PURE__*/ C($, 4), Vh = /*@__PURE__*/ C($, 5), Hh = /*@__PURE__*/ C($, 6), Uh = /*@__PURE__*/ C($, 7), Wh = /*@__PURE__*/ C($, 8), Gh = /*@__PURE__*/ C($, 9), Kh = /*@__PURE__*/ C($, 10), qh = /*@__PURE__*/ C($, 11), Jh = /*@__PURE__*/ C($, 12), Yh = /*@__PURE__*/ C($, 13), Xh = /*@__PURE__*/ C($, 14), Zh = /*@__PURE__*/ C($, 15), Qh = /*@__PURE__*/ C($, 16), $h = /*@__PURE__*/ C($, 17), eg = /*@__PURE__*/ C($, 18), tg = /*@__PURE__*/ C($, 19), ng = /*@__PURE__*/ C($, 20), rg = /*@__PURE__*/ C($, 21), ig = /* @__PURE__ */ n({
+	AgainReplySchema: () => tg,
+	AgainRequestSchema: () => eg,
+	AnalyseReplySchema: () => Qh,
+	AnalyseRequestSchema: () => Zh,
 	App: () => Rc,
 	AppReplySchema: () => ws,
 	AppRequestSchema: () => Cs,
 	ArchiveEntrySchema: () => Uc,
 	ArchiveEntry_Kind: () => Wc,
 	ArchiveEntry_KindSchema: () => Gc,
-	AskFriendReplySchema: () => xd,
-	AskFriendRequestSchema: () => bd,
+	AskFriendReplySchema: () => Dd,
+	AskFriendRequestSchema: () => Ed,
 	AttachReplySchema: () => dc,
 	AttachRequestSchema: () => uc,
 	AuthOptionsReplySchema: () => Ss,
@@ -9500,10 +9549,10 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	AutoPlaySchema: () => Ic,
 	BindingReplySchema: () => ic,
 	BindingRequestSchema: () => rc,
-	BlockReplySchema: () => pd,
-	BlockRequestSchema: () => fd,
-	BlockedReplySchema: () => hd,
-	BlockedRequestSchema: () => md,
+	BlockReplySchema: () => yd,
+	BlockRequestSchema: () => vd,
+	BlockedReplySchema: () => xd,
+	BlockedRequestSchema: () => bd,
 	Board: () => Lc,
 	BoardLineSchema: () => jc,
 	BoardReplySchema: () => Ac,
@@ -9519,13 +9568,13 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	ChallengeChangedSchema: () => oo,
 	ChallengeChanged_Kind: () => so,
 	ChallengeChanged_KindSchema: () => co,
-	ChallengeReplySchema: () => Ol,
-	ChallengeRequestSchema: () => Dl,
-	ChallengeSchema: () => xl,
-	ChallengeSeatSchema: () => wl,
-	ChallengeSendRequestSchema: () => Tl,
-	Challenge_State: () => Sl,
-	Challenge_StateSchema: () => Cl,
+	ChallengeReplySchema: () => Pl,
+	ChallengeRequestSchema: () => Nl,
+	ChallengeSchema: () => Dl,
+	ChallengeSeatSchema: () => Al,
+	ChallengeSendRequestSchema: () => jl,
+	Challenge_State: () => Ol,
+	Challenge_StateSchema: () => kl,
 	ChatLineSchema: () => Ya,
 	ChatLine_Emote: () => Xa,
 	ChatLine_EmoteSchema: () => Za,
@@ -9535,13 +9584,13 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	CodesReplySchema: () => Ls,
 	CodesRequestSchema: () => Is,
 	CommittedSchema: () => Bo,
-	DailyEventSchema: () => Sh,
-	DailyFieldSchema: () => yh,
-	DailyPlayReplySchema: () => xh,
-	DailyPlayRequestSchema: () => bh,
-	DailyReplySchema: () => _h,
-	DailyRequestSchema: () => gh,
-	DailyResultSchema: () => vh,
+	DailyEventSchema: () => kh,
+	DailyFieldSchema: () => Eh,
+	DailyPlayReplySchema: () => Oh,
+	DailyPlayRequestSchema: () => Dh,
+	DailyReplySchema: () => wh,
+	DailyRequestSchema: () => Ch,
+	DailyResultSchema: () => Th,
 	DelayedSchema: () => Vo,
 	DeleteReplySchema: () => Vs,
 	DeleteRequestSchema: () => Bs,
@@ -9552,16 +9601,16 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	DrawOfferSchema: () => Mo,
 	DropBotReplySchema: () => Js,
 	DropBotRequestSchema: () => qs,
-	DropFriendReplySchema: () => Cd,
-	DropFriendRequestSchema: () => Sd,
+	DropFriendReplySchema: () => kd,
+	DropFriendRequestSchema: () => Od,
 	EndDelayedSchema: () => Ho,
 	Ending: () => cs,
 	EndingSchema: () => ls,
-	EnterChatReplySchema: () => Qu,
-	EnterChatRequestSchema: () => Zu,
+	EnterChatReplySchema: () => id,
+	EnterChatRequestSchema: () => rd,
 	EnvelopeSchema: () => Bi,
-	EventsReplySchema: () => Ah,
-	EventsRequestSchema: () => kh,
+	EventsReplySchema: () => Lh,
+	EventsRequestSchema: () => Ih,
 	ExchangeReplySchema: () => ys,
 	ExchangeRequestSchema: () => vs,
 	FinishedHandSchema: () => rs,
@@ -9571,14 +9620,14 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	Friend_PresenceSchema: () => ha,
 	Friend_State: () => fa,
 	Friend_StateSchema: () => pa,
-	FriendsReplySchema: () => yd,
-	FriendsRequestSchema: () => vd,
+	FriendsReplySchema: () => Td,
+	FriendsRequestSchema: () => wd,
 	GoingAwaySchema: () => Qi,
 	GuestRequestSchema: () => ds,
 	HandArchiveSchema: () => Vc,
 	HandEndedSchema: () => Jo,
-	HandEventSchema: () => Mh,
-	HandInfoSchema: () => jh,
+	HandEventSchema: () => zh,
+	HandInfoSchema: () => Rh,
 	HandLineSchema: () => Oc,
 	HandReplySchema: () => Nc,
 	HandRequestSchema: () => Mc,
@@ -9587,38 +9636,38 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	HandsReplySchema: () => Dc,
 	HandsRequestSchema: () => Ec,
 	HelloSchema: () => Vi,
-	HideReplySchema: () => Uh,
-	HideRequestSchema: () => Hh,
-	HintsReplySchema: () => Gp,
-	HintsRequestSchema: () => Wp,
+	HideReplySchema: () => Xh,
+	HideRequestSchema: () => Yh,
+	HintsReplySchema: () => Zp,
+	HintsRequestSchema: () => Xp,
 	HttpLoginSchema: () => Os,
 	HttpOidcSchema: () => hs,
 	HttpRegisterSchema: () => Ds,
 	HttpResumeSchema: () => Es,
 	HttpSchema: () => ta,
-	InventoryChangeRequestSchema: () => _m,
-	InventoryReplySchema: () => vm,
-	InventoryRequestSchema: () => gm,
-	InviteReplySchema: () => Td,
-	InviteRequestSchema: () => wd,
+	InventoryChangeRequestSchema: () => wm,
+	InventoryReplySchema: () => Tm,
+	InventoryRequestSchema: () => Cm,
+	InviteReplySchema: () => jd,
+	InviteRequestSchema: () => Ad,
 	InvitedSchema: () => ga,
 	JoinReplySchema: () => Qs,
 	JoinRequestSchema: () => Zs,
-	JudgementSchema: () => Kh,
-	LadderPlayReplySchema: () => Oh,
-	LadderPlayRequestSchema: () => Dh,
-	LadderReplySchema: () => Th,
-	LadderRequestSchema: () => wh,
-	LeaveChatReplySchema: () => ed,
-	LeaveChatRequestSchema: () => $u,
+	JudgementSchema: () => $h,
+	LadderPlayReplySchema: () => Fh,
+	LadderPlayRequestSchema: () => Ph,
+	LadderReplySchema: () => Mh,
+	LadderRequestSchema: () => jh,
+	LeaveChatReplySchema: () => od,
+	LeaveChatRequestSchema: () => ad,
 	LeaveReplySchema: () => Cc,
 	LeaveRequestSchema: () => Sc,
 	LimitSchema: () => Eo,
-	LinesReplySchema: () => id,
-	LinesRequestSchema: () => rd,
-	LinkSchema: () => Rh,
-	LinksReplySchema: () => Lh,
-	LinksRequestSchema: () => Ih,
+	LinesReplySchema: () => ud,
+	LinesRequestSchema: () => ld,
+	LinkSchema: () => Gh,
+	LinksReplySchema: () => Wh,
+	LinksRequestSchema: () => Uh,
 	ListReplySchema: () => oc,
 	ListRequestSchema: () => ac,
 	ListedRoomSchema: () => ja,
@@ -9629,37 +9678,37 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	MaintenanceSchema: () => go,
 	MakeBotReplySchema: () => Ks,
 	MakeBotRequestSchema: () => Gs,
-	MatchCancelReplySchema: () => Ll,
-	MatchCancelRequestSchema: () => Il,
+	MatchCancelReplySchema: () => Ul,
+	MatchCancelRequestSchema: () => Hl,
 	MatchChangedSchema: () => ro,
 	MatchChanged_Kind: () => N,
 	MatchChanged_KindSchema: () => io,
-	MatchJoinReplySchema: () => Fl,
-	MatchJoinRequestSchema: () => Pl,
-	MatchListReplySchema: () => Nl,
-	MatchListRequestSchema: () => Ml,
+	MatchJoinReplySchema: () => Vl,
+	MatchJoinRequestSchema: () => Bl,
+	MatchListReplySchema: () => zl,
+	MatchListRequestSchema: () => Rl,
 	MatchNewsSchema: () => ao,
-	MatchRematchRequestSchema: () => El,
-	MatchResultReplySchema: () => zl,
-	MatchResultRequestSchema: () => Rl,
-	MatchSchema: () => kl,
-	MatchSeenReplySchema: () => Vl,
-	MatchSeenRequestSchema: () => Bl,
-	MatchTalkRequestSchema: () => Hl,
-	MatchTicketSchema: () => jl,
+	MatchRematchRequestSchema: () => Ml,
+	MatchResultReplySchema: () => Gl,
+	MatchResultRequestSchema: () => Wl,
+	MatchSchema: () => Fl,
+	MatchSeenReplySchema: () => ql,
+	MatchSeenRequestSchema: () => Kl,
+	MatchTalkRequestSchema: () => Jl,
+	MatchTicketSchema: () => Ll,
 	Match_State: () => H,
-	Match_StateSchema: () => Al,
+	Match_StateSchema: () => Il,
 	MatchedSchema: () => xo,
-	Matches: () => Ul,
+	Matches: () => Yl,
 	MissedSchema: () => ho,
 	ModeInfoSchema: () => cc,
-	ModeRecordSchema: () => Od,
+	ModeRecordSchema: () => Pd,
 	ModeratedSchema: () => ya,
 	MoveReplySchema: () => hc,
 	MoveRequestSchema: () => mc,
 	MovingSchema: () => yo,
-	NewsReplySchema: () => jd,
-	NewsRequestSchema: () => Ad,
+	NewsReplySchema: () => Ld,
+	NewsRequestSchema: () => Id,
 	NewsSchema: () => _a,
 	NoticeSchema: () => no,
 	OidcProviderSchema: () => bs,
@@ -9671,8 +9720,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	PasswordReplySchema: () => Fs,
 	PasswordRequestSchema: () => Ps,
 	PausedSchema: () => Fo,
-	PersonReplySchema: () => Dd,
-	PersonRequestSchema: () => Ed,
+	PersonReplySchema: () => Nd,
+	PersonRequestSchema: () => Md,
 	PersonSchema: () => ua,
 	PingSchema: () => Ui,
 	PlainHandSchema: () => Hc,
@@ -9683,7 +9732,7 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	ProgressSchema: () => bo,
 	ProlongedSchema: () => zo,
 	PromptSchema: () => Wo,
-	PublicHandSchema: () => kd,
+	PublicHandSchema: () => Fd,
 	PushSchema: () => qi,
 	Push_Coding: () => Xi,
 	Push_CodingSchema: () => Zi,
@@ -9691,8 +9740,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	Push_KindSchema: () => Yi,
 	QueueInfoSchema: () => sc,
 	RatingChangeSchema: () => Qo,
-	ReadTalkReplySchema: () => dd,
-	ReadTalkRequestSchema: () => ud,
+	ReadTalkReplySchema: () => _d,
+	ReadTalkRequestSchema: () => gd,
 	ReadySchema: () => No,
 	ReleasedSchema: () => es,
 	RematchDeclinedSchema: () => fo,
@@ -9702,8 +9751,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	RenameRequestSchema: () => Ms,
 	RenewedSchema: () => _o,
 	ReplySchema: () => Ki,
-	ReportLineReplySchema: () => _d,
-	ReportLineRequestSchema: () => gd,
+	ReportLineReplySchema: () => Cd,
+	ReportLineRequestSchema: () => Sd,
 	ReportReplySchema: () => _c,
 	ReportRequestSchema: () => gc,
 	ResignedSchema: () => Io,
@@ -9734,12 +9783,12 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	RoomStartRequestSchema: () => za,
 	RoundEndedSchema: () => Xo,
 	RoundResultSchema: () => lo,
-	RungSchema: () => Eh,
-	SaidReplySchema: () => od,
-	SaidRequestSchema: () => ad,
+	RungSchema: () => Nh,
+	SaidReplySchema: () => fd,
+	SaidRequestSchema: () => dd,
 	SaidSchema: () => Qa,
-	SayReplySchema: () => nd,
-	SayRequestSchema: () => td,
+	SayReplySchema: () => cd,
+	SayRequestSchema: () => sd,
 	Scope: () => aa,
 	ScopeSchema: () => oa,
 	ScreenReplySchema: () => qa,
@@ -9751,12 +9800,12 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	SeatResultSchema: () => Zo,
 	SeatStatusSchema: () => jo,
 	SeatingSchema: () => ko,
-	SeatsToldSchema: () => Nh,
+	SeatsToldSchema: () => Bh,
 	SettingsReplySchema: () => As,
 	SettingsRequestSchema: () => ks,
-	ShareReplySchema: () => Fh,
-	ShareRequestSchema: () => Ph,
-	SharedRequestSchema: () => Vh,
+	ShareReplySchema: () => Hh,
+	ShareRequestSchema: () => Vh,
+	SharedRequestSchema: () => Jh,
 	SignOutReplySchema: () => zs,
 	SignOutRequestSchema: () => Rs,
 	TableAction: () => F,
@@ -9765,21 +9814,21 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	TableViewSchema: () => ns,
 	TalkReplySchema: () => eo,
 	TalkRequestSchema: () => $a,
-	TalkSchema: () => ld,
-	TalksReplySchema: () => cd,
-	TalksRequestSchema: () => sd,
+	TalkSchema: () => hd,
+	TalksReplySchema: () => md,
+	TalksRequestSchema: () => pd,
 	TermsSchema: () => ea,
 	TileField: () => sa,
 	TileFieldSchema: () => ca,
 	TurnSchema: () => Lo,
 	UnqueuedSchema: () => So,
 	UnseatedSchema: () => ts,
-	UnshareReplySchema: () => Bh,
-	UnshareRequestSchema: () => zh,
+	UnshareReplySchema: () => qh,
+	UnshareRequestSchema: () => Kh,
 	UnwatchReplySchema: () => xc,
 	UnwatchRequestSchema: () => bc,
-	UploadReplySchema: () => Xh,
-	UploadRequestSchema: () => Yh,
+	UploadReplySchema: () => rg,
+	UploadRequestSchema: () => ng,
 	WaitingSchema: () => vo,
 	WatchReplySchema: () => yc,
 	WatchRequestSchema: () => vc,
@@ -9794,11 +9843,11 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	file_pkg_wire_wirepb_challenge: () => B,
 	file_pkg_wire_wirepb_chat: () => j,
 	file_pkg_wire_wirepb_correspondence: () => V,
-	file_pkg_wire_wirepb_daily: () => hh,
+	file_pkg_wire_wirepb_daily: () => Sh,
 	file_pkg_wire_wirepb_envelope: () => O,
-	file_pkg_wire_wirepb_hints: () => Up,
-	file_pkg_wire_wirepb_inventory: () => hm,
-	file_pkg_wire_wirepb_ladder: () => Ch,
+	file_pkg_wire_wirepb_hints: () => Yp,
+	file_pkg_wire_wirepb_inventory: () => Sm,
+	file_pkg_wire_wirepb_ladder: () => Ah,
 	file_pkg_wire_wirepb_methods: () => P,
 	file_pkg_wire_wirepb_people: () => k,
 	file_pkg_wire_wirepb_replay: () => $,
@@ -9806,16 +9855,16 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	file_pkg_wire_wirepb_social: () => W,
 	file_pkg_wire_wirepb_table: () => M
 });
-Kp(), I(), il(), I(), i();
-async function Qh(e, t = {}) {
+Qp(), I(), il(), I(), i();
+async function ag(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = Jd(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
+	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = ef(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
 		...e,
 		closed: (t) => {
 			ee = `: ${t.message}`, e.closed(t);
 		}
-	}), ne = t.standby && u && typeof document < "u" ? mm(e, t.needsSession) : void 0, p = Qp({
+	}), ne = t.standby && u && typeof document < "u" ? xm(e, t.needsSession) : void 0, p = im({
 		url: e,
 		program: c,
 		token: n,
@@ -9846,6 +9895,6 @@ async function Qh(e, t = {}) {
 	} finally {
 		clearTimeout(ie), ae?.();
 	}
-	return new oh(p);
+	return new ph(p);
 }
-export { r as Code, oh as GameClient, L as Refused, Qh as connect, tl as mayAbort, el as mayAcceptDraw, nl as mayLeave, $c as mayOfferDraw, Qp as openClient, Zh as protocol, al as timeLeft, Jd as webSocket };
+export { r as Code, ph as GameClient, L as Refused, ag as connect, tl as mayAbort, el as mayAcceptDraw, nl as mayLeave, $c as mayOfferDraw, im as openClient, ig as protocol, al as timeLeft, ef as webSocket };

@@ -2,4 +2,4 @@
 import { serve } from "teahouse-client/worker";
 import { game } from "./rules.js";
 
-serve(game, { api: 2 });
+serve(game, { api: 3 });

@@ -313,7 +313,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
     inventory<Inventory = unknown>(game: string): Promise<Inventory>;
     /**
      * Sends a request, such as a purchase, to the game's change function, and returns the new inventory. The game's rejection has the code
-     * APP_REFUSED. The request takes effect at most once. To repeat a call that has thrown, give both calls the same idempotencyKey.
+     * APP_REFUSED. The request takes effect at most once. After OUTCOME_UNKNOWN, repeat it with the same idempotencyKey until it succeeds
+     * or is rejected.
      */
     changeInventory<Inventory = unknown>(game: string, request: unknown, options?: {
         idempotencyKey?: string;

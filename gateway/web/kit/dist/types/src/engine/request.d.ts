@@ -13,6 +13,7 @@ export interface Asked<D extends DescMessage = DescMessage> {
     /** Whether to send now; an error that it throws ends the request. */
     ready: () => boolean;
     once?: boolean;
+    plain?: boolean;
     lane?: Lane;
     open?: (err: unknown) => void;
     doubt?: () => void;
@@ -28,7 +29,7 @@ export declare class Request {
     private flying;
     private pausing;
     private ended;
-    unknown: boolean;
+    private unknown;
     private tries;
     private withdrawing;
     withdrawn: boolean;
@@ -40,6 +41,8 @@ export declare class Request {
     advance(): void;
     /** Whether it was sent and nobody knows yet what became of it. */
     get unsure(): boolean;
+    /** Whether it changes something that the client does not track, so that only its result tells the caller. */
+    get isPlainWrite(): boolean;
     /** Whether the attempt in flight is this call. */
     isOf(calls: Map<bigint, Request>): boolean;
     answered(reply: Reply): void;

@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-4u4U_UKQ.js";

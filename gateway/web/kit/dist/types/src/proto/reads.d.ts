@@ -1,0 +1,2 @@
+/** The methods without side effects. */
+export declare const reads: string[];
