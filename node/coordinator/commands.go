@@ -152,6 +152,10 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 	} else if m.Reasons != nil || m.Attendance != nil {
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Returns)
 	}
+	if m.Unsettled && !c.allows(versions.Leavers) {
+		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Leavers)
+	}
+	ended.Unsettled = m.Unsettled
 	if m.Result != nil && c.allows(versions.OpenRooms) {
 		result := knownResult(m.Result, c.allows(versions.Liveness))
 		c.keepResult(m.Players, result)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 )
@@ -13,6 +14,24 @@ type inventoryQuery struct {
 	game    string
 	initial []byte
 	command *tablepb.Inventories // readInventories fills in its values
+}
+
+// findInventoryReads queues the reads that a table waits for. An open table gets a job for each player, so that a read that keeps
+// failing delays no other arrival.
+func (j *jobs) findInventoryReads(t *table.Table) {
+	all, initial := t.InventoryQuery()
+	add := func(player uint64, command *tablepb.Inventories) {
+		if key := (jobKey{table: t.ID(), player: player, inventories: true}); !j.known[key] {
+			j.add(t, &job{key: key, query: &inventoryQuery{t.Game().Name(), initial, command}})
+		}
+	}
+	if all != nil && !t.ChangesSeats() {
+		add(0, all)
+		return
+	}
+	for _, e := range all.GetEntries() {
+		add(e.Player, &tablepb.Inventories{Entries: []*tablepb.Inventories_Entry{e}})
+	}
 }
 
 // readInventories is idempotent.

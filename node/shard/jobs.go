@@ -41,7 +41,7 @@ type jobKey struct {
 	stays bool
 	// attendance marks the job that reports which of an open table's players can play.
 	attendance bool
-	// inventories marks the job that reads the players' inventories.
+	// inventories marks the job that reads the players' inventories, or at an open table that of player.
 	inventories bool
 }
 
@@ -116,10 +116,7 @@ func (l *leadership) findJobs(t *table.Table) {
 			}
 		}
 	}
-	if key := (jobKey{table: t.ID(), inventories: true}); t.LacksInventories() && !j.known[key] {
-		command, initial := t.InventoryQuery()
-		j.add(t, &job{key: key, query: &inventoryQuery{t.Game().Name(), initial, command}})
-	}
+	j.findInventoryReads(t)
 	for _, e := range t.Resigners() {
 		key := jobKey{table: t.ID(), player: e.GetPlayers()[0]}
 		if len(e.GetTickets()) > 0 {
@@ -288,7 +285,7 @@ func (one *job) done() *tablepb.Command {
 	case one.key.attendance:
 		c.Body = &tablepb.Command_Reported{Reported: &tablepb.Reported{Attendance: one.ended.GetAttendance().GetRevision()}}
 	case one.ended != nil:
-		c.Body = &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player, Ticket: one.key.ticket}}
+		c.Body = &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player, Ticket: one.key.ticket, Unsettled: one.ended.GetUnsettled()}}
 	default:
 		c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand, Ratings: one.ratings}}
 	}

@@ -31,7 +31,7 @@ func (t *Table) updateAttendance() {
 	for _, s := range t.members {
 		switch {
 		case s.Bot, s.released != 0, s.stay.ExpectedDueMs != 0:
-		case !s.plays():
+		case !t.dealsIn(s):
 			next.Idle = append(next.Idle, s.stay.Ticket)
 		case next.Stranded && t.losesNothing(s):
 			next.Movable = append(next.Movable, s.stay.Ticket)

@@ -31,8 +31,8 @@
 //   - It is over once it will deal no further hand (Table.Over, from phase SETTLING), and has ended once its hands are also
 //     settled (phase ENDED).
 //   - It is voided if it is stopped without a final result: after a fault of the game, by an End command, by an abort, or
-//     when all players of an unrated table have resigned. The open hand is discarded; earlier hands keep their results,
-//     unless a fault has made them untrustworthy (see applyVoid).
+//     when all players of an unrated table without inventory changes have resigned. The open hand is discarded; earlier hands keep
+//     their results, unless a fault has made them untrustworthy (see applyVoid).
 //   - It is aborted if it is voided by or because of a player who has not moved yet.
 //   - An open table closes when its round is over without being voided, as when it has stayed empty for too long.
 //
@@ -44,6 +44,7 @@
 //   - A player departs from a finished seat or an open table. That is no resignation: the seat keeps its scores.
 //   - A player is expelled by the coordinator's Forfeit command, which causes a resignation, a departure or an abort.
 //   - The coordinator frees a player, who may then queue again. The table then releases the player: it sends the last event.
+//   - A freed player is unsettled while the table may still change the player's inventory (leavers.go).
 //   - A session detaches when it stops receiving a seat's events. The player keeps the seat.
 //   - A seat is displaced when a server failure has disconnected its player. It gets a time credit (credit.go).
 //

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+	"time"
 
 	"teahouse/node/internal/policy"
 	"teahouse/node/table"
@@ -29,8 +30,12 @@ type fixture struct {
 	scripted bool
 	noBot    bool // a late seat forfeits, unless there is a timeout function
 	noResign bool // the game has no resign function
+	perfect  bool // the game declares perfect information; not for a script
 
 	afterHand func(hand int) (places []int64)
+	pause     bool // a timed phase without prompts precedes each result
+	freeHands int  // hands in which a resignation has no fine
+	roundOver bool // a hand with a fine, or else the second, ends the round
 
 	// With inventory, the views show the seats' inventories and the origin, and every hand gives each seat the change reward.
 	inventory *game.Inventory
@@ -41,23 +46,37 @@ type fixture struct {
 type fixtureState struct {
 	Scores   []int64
 	Finished []int
-	Dealt    string `json:",omitempty"`
+	Dealt    string  `json:",omitempty"`
+	Shown    []int64 `json:",omitempty"` // the scores that follow the pause
 }
 
-func (f fixture) act(s *fixtureState, seat int, what string) {
+func (f fixture) act(s *fixtureState, hand, seat int, what string) {
 	switch {
+	case what == "expire":
+		s.Scores, s.Shown = s.Shown, nil
+		return
+	case s.Shown != nil:
 	case what == "finish":
 		s.Finished = append(s.Finished, seat)
 	case what == "end", what == "timeout":
 		s.Scores = f.scores
-	case what == "resign" && f.fine != 0:
+	case what == "resign" && f.fine != 0 && max(hand, 1) > f.freeHands:
 		s.Scores = make([]int64, len(f.scores))
 		s.Scores[seat] = -f.fine
 	}
+	if f.pause && s.Scores != nil {
+		s.Scores, s.Shown = nil, s.Scores
+	}
 }
 
-func (f fixture) isActive(_ *fixtureState, seat int) bool {
-	return f.active == nil || slices.Contains(f.active, seat)
+func (f fixture) endsRound(s *fixtureState, hand int) bool {
+	fined := s.Scores != nil && slices.Min(s.Scores) < 0
+	return f.roundOver && (fined || hand == 2)
+}
+
+func (f fixture) isActive(s *fixtureState, seat int) bool {
+	plays := f.active == nil || slices.Contains(f.active, seat)
+	return plays && s.Shown == nil
 }
 
 func (f fixture) rules() game.Game {
@@ -66,29 +85,41 @@ func (f fixture) rules() game.Game {
 		BotStrength: f.strength,
 		Setup:       func(typed.Table) fixtureState { return fixtureState{} },
 		Active:      f.isActive,
-		Move: func(_ typed.Table, s *fixtureState, seat int, move string) error {
-			f.act(s, seat, move)
+		Move: func(t typed.Table, s *fixtureState, seat int, move string) error {
+			f.act(s, t.Hand, seat, move)
 			return nil
 		},
 		Bot:      func(fixtureState, []string, *rand.Rand) string { return "end" },
-		Resign:   func(_ typed.Table, s *fixtureState, seat int) { f.act(s, seat, "resign") },
+		Resign:   func(t typed.Table, s *fixtureState, seat int) { f.act(s, t.Hand, seat, "resign") },
 		View:     func(s *fixtureState, _ int) fixtureState { return *s },
 		Result:   func(s *fixtureState) ([]int64, bool) { return s.Scores, s.Scores != nil },
 		Finished: func(s *fixtureState, seat int) bool { return slices.Contains(s.Finished, seat) },
 	}
 	if f.timeout {
-		g.Timeout = func(_ typed.Table, s *fixtureState, seat int) { f.act(s, seat, "timeout") }
+		g.Timeout = func(t typed.Table, s *fixtureState, seat int) { f.act(s, t.Hand, seat, "timeout") }
 	}
+	g.PerfectInformation = f.perfect
 	if f.noBot {
 		g.Bot = nil
 	}
 	if f.noResign {
 		g.Resign = nil
 	}
-	if f.afterHand != nil {
-		g.AfterHand = func(t typed.Table, _ *fixtureState, _ game.Ending) typed.Outcome {
-			return typed.Outcome{Places: f.afterHand(t.Hand)}
+	if f.pause {
+		g.Expire = func(t typed.Table, s *fixtureState) { f.act(s, t.Hand, 0, "expire") }
+		g.Phase = func(s *fixtureState) typed.Phase {
+			if s.Shown == nil {
+				return typed.Phase{}
+			}
+			return typed.Phase{Key: "show", Limit: time.Second}
 		}
+	}
+	if f.afterHand != nil {
+		g.AfterHand = func(t typed.Table, s *fixtureState, _ game.Ending) typed.Outcome {
+			return typed.Outcome{Places: f.afterHand(t.Hand), RoundOver: f.endsRound(s, t.Hand)}
+		}
+	} else if f.roundOver {
+		g.RoundOver = func(t typed.Table, s *fixtureState) bool { return f.endsRound(s, t.Hand) }
 	}
 	if f.inventory != nil {
 		g.Inventory = &typed.Inventory{Initial: json.RawMessage(f.inventory.Initial), HostedChanges: f.inventory.HostedChanges}
@@ -105,7 +136,7 @@ func (f fixture) rules() game.Game {
 func (f fixture) Describe() *script.Description {
 	d := &script.Description{
 		Protocol: 1, Name: "fixture", MinSeats: len(f.scores), Bot: !f.noBot, Timeout: f.timeout, Resign: !f.noResign,
-		Declaration: script.Declaration{Teams: f.teams, DrawOffers: true, AfterHand: f.afterHand != nil},
+		Declaration: script.Declaration{Teams: f.teams, DrawOffers: true, AfterHand: f.afterHand != nil, EndsRound: f.roundOver},
 	}
 	if f.strength != 0 {
 		d.BotStrength = f.strength.String()
@@ -117,25 +148,32 @@ func (f fixture) Describe() *script.Description {
 }
 
 func (f fixture) Call(_ context.Context, r *script.Request) (*script.Reply, error) {
+	s, what := new(fixtureState), string(r.Op)
+	_ = json.Unmarshal(r.State, s) // may be empty: a setup request has no State, and only a move request has a Move
+	_ = json.Unmarshal(r.Move, &what)
 	switch r.Op {
 	case script.Conclude:
 		if f.inventory != nil {
 			return &script.Reply{Carry: asJSON(r.Hand), Changes: slices.Repeat([]json.RawMessage{[]byte(f.reward)}, r.Seats)}, nil
 		}
-		return &script.Reply{Places: f.afterHand(r.Hand)}, nil
+		reply := &script.Reply{EndsRound: f.endsRound(s, r.Hand)}
+		if f.afterHand != nil {
+			reply.Places = f.afterHand(r.Hand)
+		}
+		return reply, nil
 	case script.Bot:
 		return &script.Reply{Move: asJSON("end")}, nil
 	}
-	s, what := new(fixtureState), string(r.Op)
-	_ = json.Unmarshal(r.State, s) // may be empty: a setup request has no State, and only a move request has a Move
-	_ = json.Unmarshal(r.Move, &what)
 	if f.inventory != nil && r.Op == script.Setup {
 		var players []struct{ Inventory json.RawMessage }
 		_ = json.Unmarshal(r.Players, &players)
 		*s = dealt(r.Origin, players)
 	}
-	f.act(s, r.Seat, what)
+	f.act(s, r.Hand, r.Seat, what)
 	p := script.Position{State: asJSON(s), Public: asJSON(s), Result: s.Scores, Finished: s.Finished}
+	if s.Shown != nil {
+		p.Phase = &script.Phase{Key: "show", LimitMS: 1000}
+	}
 	for seat := range f.scores {
 		if f.isActive(s, seat) {
 			p.Active = append(p.Active, seat)

@@ -13,7 +13,7 @@ import (
 // Times since a deal began to wait for inventories, in milliseconds.
 const (
 	announceWaitAfter = 2000
-	voidWaitAfter     = 60_000 // a correspondence match waits indefinitely
+	voidWaitAfter     = 60_000
 )
 
 // inventoryTerms returns nil if the table's game has no inventories.
@@ -37,7 +37,7 @@ func (t *Table) InventoryQuery() (query *tablepb.Inventories, initial []byte) {
 	}
 	var entries []*tablepb.Inventories_Entry
 	for _, s := range t.members {
-		if s.lacksInventory() {
+		if s.lacksInventory() && !t.returnsUnsettled(s) {
 			entries = append(entries, &tablepb.Inventories_Entry{Player: uint64(s.player), Stay: s.stay.GetNumber()})
 		}
 	}
@@ -46,6 +46,17 @@ func (t *Table) InventoryQuery() (query *tablepb.Inventories, initial []byte) {
 	}
 	return &tablepb.Inventories{Entries: entries}, t.inventoryTerms().GetInitial()
 }
+
+// returnsUnsettled reports whether a player's earlier stay at this table may still change the inventory that the new stay is to read.
+func (t *Table) returnsUnsettled(s *seat) bool {
+	return t.policy.BindingChanges && t.mayChange(s.player)
+}
+
+// skipsUnread reports whether the table is an open one that is running, and so does not wait for a newcomer's inventory.
+func (t *Table) skipsUnread() bool { return t.policy.SkipsUnread && t.hand > 0 }
+
+// skips reports whether the next hand is dealt as if a player had not arrived yet.
+func (t *Table) skips(s *seat) bool { return t.skipsUnread() && s.lacksInventory() }
 
 // adoptInventories applies an Inventories command. The deal's snapshot has the values, so no hand's record needs the command.
 func (t *Table) adoptInventories(c *tablepb.Inventories) {
@@ -58,9 +69,12 @@ func (t *Table) adoptInventories(c *tablepb.Inventories) {
 	}
 }
 
-// dealLacksInventory reports whether a player of the next hand has no inventory yet.
+// dealLacksInventory reports whether the next hand waits for a player's inventory.
 func (t *Table) dealLacksInventory() bool {
 	if t.inventoryTerms() == nil || t.Over() || t.phase == tablepb.Phase_PLAYING {
+		return false
+	}
+	if t.skipsUnread() && !t.roster.state.TooFew {
 		return false
 	}
 	for _, s := range t.members {
@@ -72,7 +86,10 @@ func (t *Table) dealLacksInventory() bool {
 	return false
 }
 
-// awaitInventories times the wait for inventories, announces a long one, and voids a live table that has waited too long.
+// outlastsWait reports whether no wait for inventories voids the table. An open table that is running removes the player instead.
+func (t *Table) outlastsWait() bool { return t.Correspondence() || t.skipsUnread() }
+
+// awaitInventories times the wait for inventories, announces a long one, and voids a table that has waited too long.
 func (t *Table) awaitInventories() {
 	if !t.dealLacksInventory() {
 		if t.inventoryWait != 0 {
@@ -86,7 +103,7 @@ func (t *Table) awaitInventories() {
 	if t.passed(t.inventoryWait + announceWaitAfter) {
 		t.delay()
 	}
-	if t.passed(t.inventoryWait+voidWaitAfter) && !t.Correspondence() {
+	if t.passed(t.inventoryWait+voidWaitAfter) && !t.outlastsWait() {
 		t.voidWithReason("The players' inventories could not be read from the database.")
 	}
 }
@@ -98,7 +115,7 @@ func (t *Table) inventoryDue() uint64 {
 		return 0
 	case !t.delayed:
 		return t.inventoryWait + announceWaitAfter
-	case t.Correspondence():
+	case t.outlastsWait():
 		return 0
 	}
 	return t.inventoryWait + voidWaitAfter

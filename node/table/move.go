@@ -94,6 +94,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 		return err
 	}
 	t.answered = t.policy.FairResults
+	t.notePlayerMove()
 	if t.countsPrompt(s) {
 		s.part.moves.Own++
 	}

@@ -159,13 +159,23 @@ func (t *Table) resetOffers() {
 	for i, s := range t.seats {
 		s.offers.made, s.offers.waiting = 0, false
 		if t.hand < t.finalHand() {
-			t.noteMoved(i)
+			t.forbidAbort(i)
 		}
 	}
 }
 
-// noteMoved removes a player's right to abort.
+// noteMoved is called for each move by or for a seat. It ends that seat's right to abort. Where hands change inventories, it ends
+// every seat's, because an abort would undo what the move has cost.
 func (t *Table) noteMoved(i int) {
+	t.notePlay()
+	for j := range t.seats {
+		if j == i || t.policy.BindingChanges {
+			t.forbidAbort(j)
+		}
+	}
+}
+
+func (t *Table) forbidAbort(i int) {
 	if s := t.seats[i]; t.policy.Aborts && !s.offers.moved && !s.Bot {
 		s.offers.moved = true
 		t.tellStatus(i)

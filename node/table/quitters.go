@@ -10,6 +10,41 @@ import (
 // A quitter is a player that resigns, or that forfeits the last hand on time while the rules neither score nor place that hand. A
 // forfeit costs only a point, so a leader could otherwise keep the lead by not moving. A side is a team, or a seat in a game without teams.
 
+// sequel records how far play has continued after the resignations. It stays empty without policy.WatchesQuitters.
+type sequel struct {
+	playedPast uint32 // the number of resignations that a player's move has followed
+	playedHand uint32 // the last hand in which a prompt was answered after a resignation, also by a bot or a timeout
+}
+
+// notePlayerMove is called for each move that a player makes in person.
+func (t *Table) notePlayerMove() {
+	if t.policy.WatchesQuitters {
+		t.sequel.playedPast = uint32(t.resignations())
+	}
+}
+
+// notePlay is called for each answer to a prompt.
+func (t *Table) notePlay() {
+	if t.policy.WatchesQuitters && t.resignations() > 0 {
+		t.sequel.playedHand = t.hand
+	}
+}
+
+// unanswered returns the resigned seats after which play has not continued. The rules learn of each resignation again at every deal,
+// so a last hand that ends without any answer, as after a pause, has also followed from it.
+func (t *Table) unanswered(o *ending.Outcome) (seats []int) {
+	if !t.policy.WatchesQuitters {
+		return nil
+	}
+	conceded := o.Reason == game.ByResult && t.sequel.playedHand != t.hand
+	for _, i := range o.Resigned {
+		if conceded || t.seats[i].Resigned > t.sequel.playedPast {
+			seats = append(seats, i)
+		}
+	}
+	return seats
+}
+
 // judgeQuitters is called after the round's last hand. It marks the players that have quit by a forfeit, and the sides that have
 // lost through a member's quitting. Both fall behind in the places, unless the rules have given those.
 func (t *Table) judgeQuitters(o *ending.Outcome) {
@@ -60,6 +95,7 @@ func (t *Table) enders(o *ending.Outcome, late []int) []int {
 	default:
 		enders = slices.Clone(late)
 	}
+	enders = slices.Concat(enders, t.unanswered(o))
 	enders = slices.DeleteFunc(enders, func(i int) bool { return !t.seats[i].quit() })
 	var playing []int
 	for i, s := range t.standing().Seats {

@@ -57,7 +57,12 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 		{"a leading team stalls", fixture{scores: teamLeads, teams: pairs, active: first}, chessClock, 2, "0:end", "[-132 138 -73 138] [4 1 3 1] [0]"},
 		{"a leading team misses a deadline", fixture{scores: teamLeads, teams: pairs, active: first}, matchTimers, 2, "0:end", "[-132 138 -73 138] [4 1 3 1] [0]"},
 		{"a resigned seat without a bot", fixture{scores: teamLeads, teams: pairs, active: first, noBot: true}, nil, 3, "0:end 0:resign", "[-132 138 -73 138] [4 1 3 1] []"},
-		{"auto-play finishes for a partner", fixture{scores: teamLeads, teams: pairs, active: first}, nil, 2, "0:end 0:resign", "[-132 -73 138 -73] [4 2 1 2] []"},
+		{"only auto-play follows", fixture{scores: teamLeads, teams: pairs, active: first}, nil, 2, "0:end 0:resign", "[-132 138 -73 138] [4 1 3 1] []"},
+		{"an opponent plays on", fixture{scores: teamLeads, teams: pairs, active: firstTwo}, nil, 2, "0:resign 1:pass", "[-132 -73 138 -73] [4 2 1 2] []"},
+		{"a concession after a pause", fixture{scores: teamLeads, teams: pairs, fine: 2, pause: true}, nil, 2, "0:end wait wait 0:resign", "[-132 138 -73 138] [4 1 3 1] []"},
+		{"a pause ends the round", fixture{scores: teamLeads, teams: pairs, fine: 2, pause: true, roundOver: true}, nil, 9, "0:end wait wait 0:resign", "[-132 138 -73 138] [4 1 3 1] []"},
+		{"a later hand is conceded", fixture{scores: teamLeads, teams: pairs, fine: 2, pause: true, freeHands: 1}, nil, 2, "0:resign 1:end", "[-132 138 -73 138] [4 1 3 1] []"},
+		{"auto-play finishes a later hand", fixture{scores: teamLeads, teams: pairs, active: firstTwo}, nil, 2, "0:resign 1:end", "[-132 -73 138 -73] [4 2 1 2] []"},
 		{"places that favor the team", fixture{scores: teamLeads, teams: pairs, fine: 6, afterHand: placed(1, 2, 1, 2)}, nil, 1, "0:resign", "[-132 138 -73 138] [1 3 1 3] []"},
 		{"one of three teams", fixture{scores: six, teams: threePairs, active: first}, matchTimers, 1, "", "[-153 44 44 -110 44 44] [6 1 1 5 1 1] [0]"},
 		{"a team outlasts another", fixture{scores: teamLeads, teams: pairs, active: []int{3}}, matchTimers, 2, "3:end 1:resign 0:resign 2:resign", "[-132 -132 -132 138] [3 2 3 1] []"},
@@ -84,6 +89,17 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 				t.Errorf("got %s, want %s", got, c.want)
 			}
 		})
+	}
+}
+
+// A replica of release 0.8.0 rates such a round as played out, so a table of its level must do the same.
+func TestPauseAtAnOlderTable(t *testing.T) {
+	f := fixture{scores: []int64{10, 0, 10, 0}, teams: [][]int{{0, 2}, {1, 3}}, fine: 2, pause: true}
+	r := f.open(t, versions.Liveness.Level(), &linkpb.CreateTable{Hands: 2})
+	r.play("0:end wait wait 0:resign")
+	hands, ended := r.finish()
+	if got := fmt.Sprint(ended.Places, hands[1].Defeated); got != "[4 2 1 2] []" {
+		t.Errorf("got %s", got)
 	}
 }
 

@@ -32,6 +32,7 @@ type ratedRound struct {
 	ended    *wirepb.RoundEnded
 	moved    bool
 	resigned []uint32 // by seat, as in tablepb.Seat
+	outlived uint32   // the highest value of resigned that a player's move has followed
 	lateIn   []uint32 // by seat: the last hand that its player has forfeited on time
 }
 
@@ -70,6 +71,7 @@ func randomFixture(rng *rand.Rand) fixture {
 			f.teams[i%len(f.teams)] = append(f.teams[i%len(f.teams)], seat)
 		}
 	}
+	f.pause, f.roundOver = rng.IntN(2) == 0, rng.IntN(3) == 0
 	return f
 }
 
@@ -104,8 +106,9 @@ func playRatedRound(t *testing.T, seed uint64, level uint32) ratedRound {
 				round.act(seat, what)
 			}
 		default:
+			earlier := slices.Max(resignations(round.table))
 			if round.act(rng.IntN(len(r.scores)), what) && what != "resign" {
-				r.moved = true
+				r.moved, r.outlived = true, earlier
 			}
 		}
 	}
@@ -113,11 +116,15 @@ func playRatedRound(t *testing.T, seed uint64, level uint32) ratedRound {
 		wait()
 	}
 	r.hands, r.ended = round.finish()
-	r.last = r.hands[len(r.hands)-1]
-	for _, s := range round.table.Message().Seats {
-		r.resigned = append(r.resigned, s.Resigned)
-	}
+	r.last, r.resigned = r.hands[len(r.hands)-1], resignations(round.table)
 	return r
+}
+
+func resignations(t *table.Table) (bySeat []uint32) {
+	for _, s := range t.Message().Seats {
+		bySeat = append(bySeat, s.Resigned)
+	}
+	return bySeat
 }
 
 // noteForfeits records the players whose prompts at a table have run out by now.
@@ -172,16 +179,17 @@ func (r ratedRound) unrated() bool {
 	return !r.moved && alike && slices.Max(r.ended.Places) == 1
 }
 
-// endedByQuitting reports whether a quitter's absence, or the fine for a resignation, has ended the last hand.
+// endedByQuitting reports whether no player has moved after a resignation, or a quitter's absence or fine has ended the last hand.
 func (r ratedRound) endedByQuitting() bool {
+	unanswered := slices.Max(r.resigned) > r.outlived
 	fined := r.fine != 0 && slices.Max(r.resigned) != 0
 	absent := false
 	for seat := range r.scores {
-		blocks := r.quit(seat) && r.isActive(nil, seat)
+		blocks := r.quit(seat) && r.isActive(&fixtureState{}, seat)
 		absent = absent || blocks
 	}
 	cutShort := !r.rulesScored() && (absent || r.ended.Ending == wirepb.Ending_ENDING_RESIGNATION)
-	return !r.ended.Drawn && (fined || cutShort)
+	return !r.ended.Drawn && (unanswered || fined || cutShort)
 }
 
 // perSide gives each seat the combined values of its team.

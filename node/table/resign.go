@@ -66,7 +66,7 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 
 // resignSeats resigns the given seats, which then share their place. One of three things follows:
 //
-//   - At an unrated table whose players have all resigned, the round is voided.
+//   - At an unrated table whose players have all resigned, the round is voided, unless that would undo a hand's changes to inventories.
 //   - If at most one seat or team is left, that hand is the last. So is a hand that the game ends, unless ending.Round.Resumes is set.
 //   - Otherwise the others play on, and the player is released early. Auto-play answers for the seat or, if it may not, passAbsent acts.
 func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
@@ -77,7 +77,8 @@ func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 		t.noteResignation(i, why)
 		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
 	}
-	if t.resignations() == t.clock.People() && t.policy.Unrated {
+	bound := t.policy.BindingChanges && t.hand > 0
+	if t.resignations() == t.clock.People() && t.policy.Unrated && !bound {
 		t.void("") // no fault, so there is nothing to report
 		return
 	}
@@ -160,7 +161,7 @@ func (t *Table) finalHand() uint32 { return cmp.Or(t.lastHand, t.hands) }
 
 // Resigners returns a message to the coordinator for each player that has resigned or departed from a round that continues, and
 // is not freed yet. A correspondence match keeps its last players until the bots have finished it, because the
-// coordinator forgets a match without players, and could not restore it.
+// coordinator forgets a match without players, and could not restore it. An open table adds the messages of settledStays.
 func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 	if keepsPlayers := t.Correspondence() && t.clock.Forsaken(); keepsPlayers || t.Over() {
 		return nil
@@ -169,14 +170,14 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 		if !s.Gone() || s.released != 0 || t.awaitsChange(s.player) {
 			continue
 		}
-		e := &linkpb.TableEnded{Table: uint64(t.id), Continues: t.roster != nil}
+		e := &linkpb.TableEnded{Table: uint64(t.id), Continues: t.roster != nil, Unsettled: t.leavesUnsettled(s)}
 		t.addTo(e, s)
 		if s.Resigned != 0 && t.policy.BarsLeavers && t.clock.People() > 1 {
 			e.Abandoned = e.Players
 		}
 		all = append(all, e)
 	}
-	return all
+	return append(all, t.settledStays()...)
 }
 
 // addTo adds a seat's player to a message for the coordinator.
@@ -192,6 +193,7 @@ func (t *Table) addTo(e *linkpb.TableEnded, s *seat) {
 
 // releasePlayer records that the coordinator has freed a player that has resigned or departed. Nothing more is pushed to the seat.
 func (t *Table) releasePlayer(f *tablepb.Freed) {
+	t.roster.noteFreed(f)
 	i, s, err := t.member(f.GetPlayer())
 	if err != nil || !s.Gone() || s.released != 0 || !s.hasTicket(f.GetTicket()) || t.Over() {
 		return // at the end of the round, all seats are released together

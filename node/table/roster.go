@@ -213,6 +213,9 @@ func (s *seat) resume(old *seat) {
 // releaseEarly releases a stay whose player has come back before its Freed command: the coordinator has evidently freed the player.
 func (t *Table) releaseEarly(old *seat) {
 	freed := &tablepb.Freed{Player: uint64(old.player)}
+	if t.policy.BindingChanges && old.released == 0 { // the lost command may have said that the player is unsettled
+		freed.Ticket, freed.Unsettled = old.stay.Ticket, true
+	}
 	t.releasePlayer(freed)
 	if t.cmd.out.changed { // record a Freed command instead, because arrivals are not recorded
 		t.cmd.out.changed = false

@@ -40,6 +40,7 @@ type round struct {
 	clock  clock.Clock
 	memory memory
 	offers offers
+	sequel sequel
 
 	phase    tablepb.Phase // increases, except from BETWEEN back to PLAYING at each deal
 	hand     uint32        // number of the current or last hand, 0 before the first

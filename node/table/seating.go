@@ -16,8 +16,14 @@ import (
 // maxLineups is how many past seatings the table keeps, so that a report can name a seat of an earlier hand.
 const maxLineups = 8
 
-// plays reports whether a player of an open table would be dealt into a hand now.
+// plays reports whether a player of an open table wants to be dealt into a hand now.
 func (s *seat) plays() bool { return s.Attached && !s.Departed && !s.stay.GetSitsOut() }
+
+// dealsIn reports whether a player of an open table would be dealt into a hand now.
+func (t *Table) dealsIn(s *seat) bool { return s.plays() && !t.skips(s) }
+
+// candidates returns the players that hold a chair, except the skipped ones, whose chairs bots may keep.
+func (t *Table) candidates() []*seat { return slices.DeleteFunc(t.holders(), t.skips) }
 
 // expected reports whether a player has arrived, and has never attached.
 func (s *seat) expected() bool { return s.attachment == 0 }
@@ -25,7 +31,7 @@ func (s *seat) expected() bool { return s.attachment == 0 }
 // nextSize returns the number of seats that a hand would have now, including its bots.
 func (t *Table) nextSize() int {
 	players, unused := 0, int(t.policy.Open.GetChairs())
-	for _, s := range t.holders() {
+	for _, s := range t.candidates() {
 		if s.plays() {
 			players++
 		} else {
@@ -41,7 +47,7 @@ func (t *Table) nextSize() int {
 // lineup returns the seats of the next hand, in the order of their chairs. It makes the bots that are missing.
 func (t *Table) lineup() (seats []*seat) {
 	var taken [game.MaxSeats + 1]bool
-	for _, s := range t.holders() {
+	for _, s := range t.candidates() {
 		taken[s.stay.Chair] = true
 		if s.plays() {
 			seats = append(seats, s)

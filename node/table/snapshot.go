@@ -37,6 +37,7 @@ func (t *Table) withoutEntries() *tablepb.Table {
 	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
 	m.Carried, m.Roster = t.memory.carried, t.roster.message()
 	m.Places, m.Answered, m.InventoryWaitMs, m.EndDelayed = t.fixedPlaces, t.answered, t.inventoryWait, t.endDelayed
+	m.PlayedPast, m.PlayedHand = t.sequel.playedPast, t.sequel.playedHand
 	if t.policy.Endings { // an older table never keeps a hand's end cause between commands, and its replicas may not know the fields
 		m.EndReason, m.EndSeats = string(t.cause.Reason), convert[uint32](t.cause.Seats)
 	}
@@ -201,6 +202,7 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 			offers: offers{m.GetDraw(), m.GetDrawn(), m.GetAborted(), game.PlayerID(m.GetAbortedBy())},
 			cause:  ending.Cause{Reason: game.EndReason(m.GetEndReason()), Seats: convert[int](m.GetEndSeats())}, fixedPlaces: m.GetPlaces(),
 			answered: m.GetAnswered(), inventoryWait: m.GetInventoryWaitMs(), endDelayed: m.GetEndDelayed(),
+			sequel: sequel{m.GetPlayedPast(), m.GetPlayedHand()},
 		},
 		supervision: loadSupervision(m),
 		saving:      saving{proto.CloneOf(m.GetCorrespondence())},

@@ -53,7 +53,7 @@ func (t *Table) review(i int, s *seat) {
 		t.depart(i, s, game.LeftFinished)
 	case s.stay.Misses >= t.policy.AutoAfter:
 		t.setSitsOut(i, s, true)
-	case !s.plays() && t.passed(s.stay.IdleDueMs):
+	case !t.dealsIn(s) && t.passed(s.stay.IdleDueMs):
 		t.depart(i, s, game.LeftAbsent)
 	}
 	if s.Departed || !s.expected() || t.passed(s.stay.ExpectedDueMs) {
@@ -68,7 +68,7 @@ func (t *Table) review(i int, s *seat) {
 // idles reports whether a player's idle timer runs. It is reset only when the player is dealt in, or is ready to play while the
 // table has too few players. Without policy.TracksPresence, being ready is enough.
 func (t *Table) idles(s *seat) bool {
-	if !s.plays() {
+	if !t.dealsIn(s) {
 		return true
 	}
 	return !planted.Is(planted.SitInKeepsChair) && t.policy.TracksPresence && t.nextSize() >= int(t.policy.Open.GetMinSeats())
@@ -123,7 +123,7 @@ func (t *Table) rosterDue() (due uint64) {
 		return 0
 	}
 	for _, s := range t.members {
-		if !s.plays() {
+		if !t.dealsIn(s) {
 			due = clock.Sooner(due, clock.Sooner(s.stay.IdleDueMs, s.stay.ExpectedDueMs))
 		}
 	}

@@ -122,8 +122,9 @@ func (c *Client) WaitRoom(ctx context.Context, seen *wirepb.Room) (room *wirepb.
 // returned before, or nil at first. It returns nil once the player waits no more: see WaitMatched. What is returned
 // must not be modified. The cluster says what is new about once a second.
 //
-// Full means that the servers have no capacity for another table, and Place is then the ticket's place in line. The ticket of a
-// room's own table has a report only during such a wait.
+// Full means that the servers have no capacity for another table, and Place is then the ticket's place in line. Unsettled means
+// that a player of the ticket has left a table that may still change that player's inventory. The ticket of a room's own table has
+// a report only during these waits.
 //
 //	for p, err := c.WaitProgress(ctx, nil); p != nil; p, err = c.WaitProgress(ctx, p) {
 //		fmt.Printf("%d of %d\n", p.People, p.Seats)

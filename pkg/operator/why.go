@@ -60,6 +60,9 @@ type Ticket struct {
 
 	Full  bool   `json:"full,omitempty"`  // the cluster has no capacity for another table of the game
 	Place uint32 `json:"place,omitempty"` // with Full: the ticket's place in line, from 1
+
+	// Unsettled means that a player of the ticket has left a table that may still change that player's inventory.
+	Unsettled bool `json:"unsettled,omitempty"`
 }
 
 // Table is where a player sits.
@@ -103,6 +106,7 @@ func (l *Links) locate(ctx context.Context, player game.PlayerID) (Whereabouts, 
 		w.Ticket = &Ticket{
 			Queue: r.Queue, Mode: r.Mode, Stake: r.Stake, Hands: r.Hands, Away: r.Away,
 			WaitedMS: p.GetWaitedMs(), People: p.GetPeople(), Seats: p.GetSeats(), BotsInMS: p.GetBotsInMs(), Full: p.GetFull(), Place: p.GetPlace(),
+			Unsettled: p.GetUnsettled(),
 		}
 	}
 	if id := game.TableID(r.Table); id != 0 {
@@ -157,6 +161,8 @@ func (w Whereabouts) say(lost *wirepb.Unqueued) string {
 		return text + ", by " + t.Attached
 	case q != nil && q.Away:
 		return fmt.Sprintf("has a ticket for %s/%s but is offline; the ticket keeps its place for a few seconds and is not matched", q.Queue, q.Mode)
+	case q != nil && q.Unsettled:
+		return "has a ticket that waits for a table which one of its players has left early, and which may still change that player's inventory"
 	case q != nil && q.Full:
 		where := "a room"
 		if q.Queue != "" {

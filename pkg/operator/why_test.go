@@ -22,6 +22,7 @@ func TestWhatIsSaidOfAPlayer(t *testing.T) {
 		{says: "neither a ticket nor a table"},
 		{lost: &wirepb.Unqueued{Code: wirepb.Code_WAS_AWAY}, says: "ended with WAS_AWAY"},
 		{w: Whereabouts{Ticket: waits}, says: "standard/xuezhan (stake 5, 8 hands) for 12s; of 4 seats, 2 could be filled now, and bots fill the rest in 18s"},
+		{w: Whereabouts{Ticket: &Ticket{Queue: "standard", Unsettled: true}}, says: "has left early"},
 		{w: Whereabouts{Ticket: &Ticket{Queue: "standard", Full: true, Place: 3}}, says: "for 0s; the cluster has no capacity for another table, and the ticket is number 3 in line"},
 		{w: Whereabouts{Ticket: &Ticket{WaitedMS: 2000, Full: true, Place: 1}}, says: "waits in a room for 2s; the cluster has no capacity"},
 		{w: Whereabouts{Ticket: &Ticket{Queue: "standard", Away: true}}, says: "is offline"},

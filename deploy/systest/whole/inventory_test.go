@@ -21,7 +21,7 @@ func withDuel(c *host.Config) { c.Games, c.BotsAfter = []game.Game{duel.New()}, 
 func (w *world) guests(n int) (all []*client.Client, leave func()) {
 	clients := w.net.Start("guests")
 	for range n {
-		c, err := client.Dial(w.t.Context(), client.Config{Addr: w.addr(w.gateways[0], clientPort), Dial: clients.Dial})
+		c, err := client.Dial(w.t.Context(), client.Config{Addr: w.addr(w.gateways[0], clientPort), Dial: clients.Dial, OpenTables: true})
 		w.must(err)
 		all = append(all, c)
 	}

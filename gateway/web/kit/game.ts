@@ -130,6 +130,8 @@ export interface Events<View, Move> {
   queue: (stage: QueueStage | undefined) => void;
   /** GameClient.capacityWait has changed. */
   capacityWait: (wait: CapacityWait | undefined) => void;
+  /** GameClient.inventoryWait has changed. */
+  inventoryWait: (waits: boolean) => void;
   /** Auto-play has taken over the player's seat, or has stopped. */
   autoPlay: (on: boolean) => void;
   /** With the option `standby`: GameClient.standby has changed. */
@@ -187,6 +189,11 @@ export class GameClient<View = unknown, Move = unknown> {
   /** Set while the ticket of a queue, room or rematch waits because the servers are full. `queueStage` is then "waiting". */
   get capacityWait(): CapacityWait | undefined {
     return capacityWaitOf(this.core.state);
+  }
+
+  /** Whether the ticket waits because one of its players has left a table that may still change that player's inventory. */
+  get inventoryWait(): boolean {
+    return awaitsInventory(this.core.state);
   }
 
   /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
@@ -730,6 +737,8 @@ function capacityWaitOf({ ticket }: ClientState): CapacityWait | undefined {
   return ticket?.progress?.full ? { place: ticket.progress.place } : undefined;
 }
 
+const awaitsInventory = ({ ticket }: ClientState): boolean => !!ticket?.progress?.unsettled;
+
 function autoPlays({ table }: ClientState): boolean {
   const seat = table?.seats[table.seat];
   const gone = table?.ended || table?.released || seat?.resigned || seat?.left;
@@ -750,7 +759,7 @@ const noticed = {
 };
 
 /** The events whose listeners also get undefined. */
-const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "capacityWait", "autoPlay", "standby"];
+const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "capacityWait", "inventoryWait", "autoPlay", "standby"];
 
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
 const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
@@ -769,6 +778,7 @@ const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof
   missedResult: ({ missedResult }) => (missedResult ? [missedResult.table, lateResultOf(missedResult)] : []),
   queue: (state) => [queueStageOf(state), queueStageOf(state)],
   capacityWait: (state) => [capacityWaitOf(state)?.place, capacityWaitOf(state)],
+  inventoryWait: (state) => [awaitsInventory(state) || undefined, awaitsInventory(state)],
   autoPlay: (state) => [autoPlays(state) || undefined, autoPlays(state)],
   standby: (state) => (state.standby ? [`${state.standby.reason}/${state.standby.turns}`, standbyOf(state)] : []),
   connection: ({ connection }) => [connection.stage, connection],

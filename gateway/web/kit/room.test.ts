@@ -199,3 +199,13 @@ test("a room's ticket reports each place in line once, until the servers have ca
   expect(waits).toEqual([{ place: 3 }, undefined, { place: 1 }, undefined]);
   expect(stages).toEqual(["waiting", undefined]);
 });
+
+test("a ticket reports its wait for an inventory once, until the changes are stored or the ticket ends", async () => {
+  const gateway = await Gateway.online();
+  const waits = gateway.events("inventoryWait");
+  await gateway.notice({ case: "room", value: { code: 4217, revision: 2n, ticket: 9n, members: [bob, ann], play: { game: "quiz" } } });
+  for (const unsettled of [true, true, false, true]) await gateway.notice({ case: "progress", value: { ticket: 9n, unsettled } });
+  expect([gateway.client.inventoryWait, gateway.client.capacityWait]).toEqual([true, undefined]);
+  await gateway.notice({ case: "unqueued", value: { ticket: 9n } });
+  expect(waits).toEqual([true, false, true, false]);
+});

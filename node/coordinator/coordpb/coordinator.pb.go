@@ -5634,6 +5634,7 @@ type Ended struct {
 	// From level 14 on, also as in TableEnded:
 	Absent        []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"`
 	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`
+	Unsettled     bool                `protobuf:"varint,240,opt,name=unsettled,proto3" json:"unsettled,omitempty"` // from level 16 on, also as in TableEnded
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5743,6 +5744,13 @@ func (x *Ended) GetResult() *wirepb.RoundResult {
 		return x.Result
 	}
 	return nil
+}
+
+func (x *Ended) GetUnsettled() bool {
+	if x != nil {
+		return x.Unsettled
+	}
+	return false
 }
 
 // Replace replaces a node's previous disk with its new one, and records the versions that the node's
@@ -7845,11 +7853,12 @@ type Table struct {
 	Queue   string                 `protobuf:"bytes,3,opt,name=queue,proto3" json:"queue,omitempty"` // empty for a table that was confirmed at cluster level 1, which did not record the queue
 	Mode    string                 `protobuf:"bytes,4,opt,name=mode,proto3" json:"mode,omitempty"`
 	// From level 11 on:
-	Owner         string  `protobuf:"bytes,5,opt,name=owner,proto3" json:"owner,omitempty"` // the backend that may read and cancel the table
-	Unwatched     bool    `protobuf:"varint,6,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
-	Key           string  `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`         // the backend's idempotency key
-	Chairs        *Chairs `protobuf:"bytes,140,opt,name=chairs,proto3" json:"chairs,omitempty"` // of an open table; from level 12 on
-	Game          string  `protobuf:"bytes,240,opt,name=game,proto3" json:"game,omitempty"`     // from level 16 on
+	Owner         string    `protobuf:"bytes,5,opt,name=owner,proto3" json:"owner,omitempty"` // the backend that may read and cancel the table
+	Unwatched     bool      `protobuf:"varint,6,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
+	Key           string    `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`           // the backend's idempotency key
+	Chairs        *Chairs   `protobuf:"bytes,140,opt,name=chairs,proto3" json:"chairs,omitempty"`   // of an open table; from level 12 on
+	Game          string    `protobuf:"bytes,240,opt,name=game,proto3" json:"game,omitempty"`       // from level 16 on
+	Leavers       []*Leaver `protobuf:"bytes,241,rep,name=leavers,proto3" json:"leavers,omitempty"` // from level 16 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7947,6 +7956,66 @@ func (x *Table) GetGame() string {
 	return ""
 }
 
+func (x *Table) GetLeavers() []*Leaver {
+	if x != nil {
+		return x.Leavers
+	}
+	return nil
+}
+
+// Leaver is a player that a table has released, and whose inventory it may still change.
+type Leaver struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Stay          uint64                 `protobuf:"varint,2,opt,name=stay,proto3" json:"stay,omitempty"` // the id of the stay at an open table; otherwise 0
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Leaver) Reset() {
+	*x = Leaver{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Leaver) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Leaver) ProtoMessage() {}
+
+func (x *Leaver) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Leaver.ProtoReflect.Descriptor instead.
+func (*Leaver) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
+}
+
+func (x *Leaver) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *Leaver) GetStay() uint64 {
+	if x != nil {
+		return x.Stay
+	}
+	return 0
+}
+
 type Player struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Id      uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -7985,7 +8054,7 @@ type Player struct {
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7997,7 +8066,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8010,7 +8079,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Player) GetId() uint64 {
@@ -8212,7 +8281,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8224,7 +8293,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8237,7 +8306,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -8305,7 +8374,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8317,7 +8386,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8330,7 +8399,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -8402,7 +8471,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8414,7 +8483,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8427,7 +8496,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *View) GetCluster() string {
@@ -8513,7 +8582,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8525,7 +8594,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8538,7 +8607,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Fetch) GetServer() string {
@@ -8573,7 +8642,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8585,7 +8654,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8598,7 +8667,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -8632,7 +8701,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8644,7 +8713,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8657,7 +8726,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{87}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -8676,7 +8745,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8688,7 +8757,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8701,7 +8770,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -8722,7 +8791,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8734,7 +8803,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8747,7 +8816,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *KeptView) GetServer() string {
@@ -8777,7 +8846,7 @@ type AbortedRound struct {
 
 func (x *AbortedRound) Reset() {
 	*x = AbortedRound{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8789,7 +8858,7 @@ func (x *AbortedRound) String() string {
 func (*AbortedRound) ProtoMessage() {}
 
 func (x *AbortedRound) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8802,7 +8871,7 @@ func (x *AbortedRound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortedRound.ProtoReflect.Descriptor instead.
 func (*AbortedRound) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{90}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *AbortedRound) GetQueue() string {
@@ -8837,7 +8906,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8849,7 +8918,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8895,7 +8964,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8907,7 +8976,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8941,7 +9010,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8953,7 +9022,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8966,7 +9035,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -9449,7 +9518,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\arefused\x18\x02 \x01(\bR\arefused\x12\x1c\n" +
 	"\tpermanent\x18\x03 \x01(\bR\tpermanent\x12\x12\n" +
-	"\x04full\x18x \x01(\bR\x04full\"\x8e\x03\n" +
+	"\x04full\x18x \x01(\bR\x04full\"\xad\x03\n" +
 	"\x05Ended\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +
@@ -9464,7 +9533,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"attendance\x127\n" +
 	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\x12\x17\n" +
 	"\x06absent\x18\xe6\x01 \x03(\x04R\x06absent\x121\n" +
-	"\x06result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\x06result\"\x97\x01\n" +
+	"\x06result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\x06result\x12\x1d\n" +
+	"\tunsettled\x18\xf0\x01 \x01(\bR\tunsettled\"\x97\x01\n" +
 	"\aReplace\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x126\n" +
@@ -9697,7 +9767,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x04play\x18\f \x01(\v2!.teahouse.coordinator.v1.RoomPlayR\x04play\x128\n" +
 	"\x05seats\x18< \x03(\v2\".teahouse.coordinator.v1.MatchSeatR\x05seats\x12\x1e\n" +
 	"\n" +
-	"moved_from\x18\xaa\x01 \x01(\x04R\tmovedFrom\"\xf0\x01\n" +
+	"moved_from\x18\xaa\x01 \x01(\x04R\tmovedFrom\"\xac\x02\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x14\n" +
@@ -9707,7 +9777,11 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tunwatched\x18\x06 \x01(\bR\tunwatched\x12\x10\n" +
 	"\x03key\x18\a \x01(\tR\x03key\x128\n" +
 	"\x06chairs\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.ChairsR\x06chairs\x12\x13\n" +
-	"\x04game\x18\xf0\x01 \x01(\tR\x04game\"\xbc\a\n" +
+	"\x04game\x18\xf0\x01 \x01(\tR\x04game\x12:\n" +
+	"\aleavers\x18\xf1\x01 \x03(\v2\x1f.teahouse.coordinator.v1.LeaverR\aleavers\"4\n" +
+	"\x06Leaver\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
+	"\x04stay\x18\x02 \x01(\x04R\x04stay\"\xbc\a\n" +
 	"\x06Player\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -9803,7 +9877,7 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 94)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 95)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),       // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),           // 1: teahouse.coordinator.v1.Challenge.Stage
@@ -9889,31 +9963,32 @@ var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(*Pending)(nil),                // 81: teahouse.coordinator.v1.Pending
 	(*Ticket)(nil),                 // 82: teahouse.coordinator.v1.Ticket
 	(*Table)(nil),                  // 83: teahouse.coordinator.v1.Table
-	(*Player)(nil),                 // 84: teahouse.coordinator.v1.Player
-	(*Played)(nil),                 // 85: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                   // 86: teahouse.coordinator.v1.Pair
-	(*View)(nil),                   // 87: teahouse.coordinator.v1.View
-	(*Fetch)(nil),                  // 88: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),             // 89: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                    // 90: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),               // 91: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),               // 92: teahouse.coordinator.v1.KeptView
-	(*AbortedRound)(nil),           // 93: teahouse.coordinator.v1.AbortedRound
-	(*TransferStep_Begin)(nil),     // 94: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil),    // 95: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),        // 96: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),     // 97: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),     // 98: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),     // 99: teahouse.link.v1.CreateTable
-	(*linkpb.Attendance)(nil),      // 100: teahouse.link.v1.Attendance
-	(*linkpb.ChallengeFilter)(nil), // 101: teahouse.link.v1.ChallengeFilter
-	(*linkpb.Member)(nil),          // 102: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),          // 103: teahouse.link.v1.Timers
-	(*linkpb.Position)(nil),        // 104: teahouse.link.v1.Position
-	(*wirepb.RoundResult)(nil),     // 105: teahouse.v1.RoundResult
-	(*linkpb.Versions)(nil),        // 106: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),         // 107: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil),    // 108: teahouse.link.v1.RevokedReply
+	(*Leaver)(nil),                 // 84: teahouse.coordinator.v1.Leaver
+	(*Player)(nil),                 // 85: teahouse.coordinator.v1.Player
+	(*Played)(nil),                 // 86: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                   // 87: teahouse.coordinator.v1.Pair
+	(*View)(nil),                   // 88: teahouse.coordinator.v1.View
+	(*Fetch)(nil),                  // 89: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),             // 90: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                    // 91: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),               // 92: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),               // 93: teahouse.coordinator.v1.KeptView
+	(*AbortedRound)(nil),           // 94: teahouse.coordinator.v1.AbortedRound
+	(*TransferStep_Begin)(nil),     // 95: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil),    // 96: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),        // 97: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),     // 98: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),     // 99: teahouse.link.v1.MatchClocks
+	(*linkpb.CreateTable)(nil),     // 100: teahouse.link.v1.CreateTable
+	(*linkpb.Attendance)(nil),      // 101: teahouse.link.v1.Attendance
+	(*linkpb.ChallengeFilter)(nil), // 102: teahouse.link.v1.ChallengeFilter
+	(*linkpb.Member)(nil),          // 103: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),          // 104: teahouse.link.v1.Timers
+	(*linkpb.Position)(nil),        // 105: teahouse.link.v1.Position
+	(*wirepb.RoundResult)(nil),     // 106: teahouse.v1.RoundResult
+	(*linkpb.Versions)(nil),        // 107: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),         // 108: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil),    // 109: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
@@ -9933,7 +10008,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	59,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
 	61,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
 	55,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	97,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	98,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
 	37,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
 	38,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
 	39,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
@@ -9946,7 +10021,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	16,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
 	17,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
 	18,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	98,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	99,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
 	19,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
 	14,  // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
 	9,   // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
@@ -9958,19 +10033,19 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	5,   // 39: teahouse.coordinator.v1.Command.headroom:type_name -> teahouse.coordinator.v1.Headroom
 	6,   // 40: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
 	7,   // 41: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
-	99,  // 42: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	100, // 42: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
 	11,  // 43: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	100, // 44: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
-	99,  // 45: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	94,  // 46: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	95,  // 47: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	101, // 44: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	100, // 45: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	95,  // 46: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	96,  // 47: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
 	20,  // 48: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
 	21,  // 49: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
 	24,  // 50: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
 	31,  // 51: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
 	0,   // 52: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
 	27,  // 53: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	101, // 54: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
+	102, // 54: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
 	1,   // 55: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
 	32,  // 56: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
 	53,  // 57: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
@@ -9979,7 +10054,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	34,  // 60: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
 	33,  // 61: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
 	36,  // 62: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	102, // 63: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	103, // 63: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
 	68,  // 64: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
 	42,  // 65: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
 	42,  // 66: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
@@ -9991,25 +10066,25 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	53,  // 72: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
 	52,  // 73: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
 	54,  // 74: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	103, // 75: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	104, // 75: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
 	49,  // 76: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
 	60,  // 77: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
 	60,  // 78: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
 	60,  // 79: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
 	60,  // 80: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
 	70,  // 81: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	100, // 82: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
-	104, // 83: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
-	105, // 84: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
-	106, // 85: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	101, // 82: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	105, // 83: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	106, // 84: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
+	107, // 85: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
 	70,  // 86: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
 	69,  // 87: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
 	71,  // 88: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	103, // 89: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	104, // 89: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
 	68,  // 90: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	107, // 91: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	108, // 91: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
 	79,  // 92: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	84,  // 93: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	85,  // 93: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
 	82,  // 94: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
 	83,  // 95: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
 	80,  // 96: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
@@ -10019,7 +10094,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	50,  // 100: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
 	23,  // 101: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
 	82,  // 102: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	98,  // 103: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	99,  // 103: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
 	22,  // 104: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
 	35,  // 105: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
 	5,   // 106: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
@@ -10031,34 +10106,35 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	75,  // 112: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
 	81,  // 113: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
 	2,   // 114: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	99,  // 115: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	100, // 115: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
 	82,  // 116: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
 	53,  // 117: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
 	24,  // 118: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
 	10,  // 119: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	42,  // 120: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	86,  // 121: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	85,  // 122: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	25,  // 123: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	93,  // 124: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
-	76,  // 125: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
-	105, // 126: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
-	12,  // 127: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	107, // 128: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	79,  // 129: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	80,  // 130: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	98,  // 131: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	87,  // 132: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	108, // 133: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	96,  // 134: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	87,  // 135: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	104, // 136: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
-	20,  // 137: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	138, // [138:138] is the sub-list for method output_type
-	138, // [138:138] is the sub-list for method input_type
-	138, // [138:138] is the sub-list for extension type_name
-	138, // [138:138] is the sub-list for extension extendee
-	0,   // [0:138] is the sub-list for field type_name
+	84,  // 120: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
+	42,  // 121: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	87,  // 122: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	86,  // 123: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	25,  // 124: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	94,  // 125: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	76,  // 126: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
+	106, // 127: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
+	12,  // 128: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	108, // 129: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	79,  // 130: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	80,  // 131: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	99,  // 132: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	88,  // 133: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	109, // 134: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	97,  // 135: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	88,  // 136: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	105, // 137: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	20,  // 138: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	139, // [139:139] is the sub-list for method output_type
+	139, // [139:139] is the sub-list for method input_type
+	139, // [139:139] is the sub-list for extension type_name
+	139, // [139:139] is the sub-list for extension extendee
+	0,   // [0:139] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -10135,7 +10211,7 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   94,
+			NumMessages:   95,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

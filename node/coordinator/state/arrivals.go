@@ -49,7 +49,7 @@ func (s *State) planArrivals(key queueconfig.Key, now uint64) (plan []tables.Arr
 	if !s.tables.HasVacancy(key) || s.live.Queue(key) == nil {
 		return nil, 0
 	}
-	return s.tables.PlanArrivals(s.search(key, now), s.live.Queue(key))
+	return s.tables.PlanArrivals(s.search(key, now), s.pairable(key))
 }
 
 // search describes the open tables that take the tickets with a key at a log time.
@@ -162,6 +162,10 @@ func (s *State) sit(p *players.Player, e *Effects) game.Code {
 	ticket := &tickets.Ticket{Players: []game.PlayerID{p.ID}, Key: t.QueueKey(), Play: &coordpb.RoomPlay{Game: t.Spec().Game, Open: true}}
 	s.issue(ticket)
 	s.showRatings(ticket.Players, nil)
-	s.sendArrival(ticket, t, e)
+	if s.tables.Unsettled(p.ID, t.Spec().Game, t.ID) != 0 {
+		s.live.Add(ticket) // see seatSettled
+	} else {
+		s.sendArrival(ticket, t, e)
+	}
 	return wirepb.Code_OK
 }

@@ -105,6 +105,9 @@ func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
 		}
 		people = append(people, id)
 	}
+	if err := s.refuseUnsettled(play, people); err != nil && !correspondence {
+		return err
+	}
 	switch {
 	case play.GetOpen() || o.GetTable() != 0:
 		return s.refuseOpenOrder(o, people)

@@ -72,7 +72,7 @@ const pairingDepth = 1024
 
 // planTables pairs the live tickets with a key, and leaves out tables for which there can be no room.
 func (s *State) planTables(key queueconfig.Key, placer *capacity.Placer, now uint64) match.Plan {
-	waiting, room := s.live.Queue(key), placer.Room(s.gameOf(key)).Tables
+	waiting, room := s.pairable(key), placer.Room(s.gameOf(key)).Tables
 	if !slices.ContainsFunc(waiting, wasMoved) {
 		if room == 0 {
 			return match.Plan{}

@@ -21,7 +21,7 @@ func (s *State) regroups() []tables.Departure {
 			return q, false
 		}
 		q.Vacancies, _ = s.tables.Vacancies(s.search(key, s.now))
-		for _, t := range tickets.Present(s.live.Queue(key)) {
+		for _, t := range tickets.Present(s.pairable(key)) {
 			q.Waiting += t.People
 		}
 		return q, true

@@ -54,6 +54,7 @@ type waiter struct {
 	people           int      // the most players that could share a table now, including this ticket's
 	seats            int      // of its table
 	place            int      // among the tickets that wait for the same headroom, from 1; 0 = there is room
+	unsettled        bool     // as in wirepb.Progress
 }
 
 func (s waiter) compare(ticket uint64) int { return cmp.Compare(s.ticket, ticket) }
@@ -100,20 +101,25 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 }
 
 // addWaiters lists the live tickets whose players are connected. A private table's ticket does not wait for other tickets, so it is
-// listed only while it waits for headroom.
+// listed only while it waits for headroom or is unsettled.
 func (o *Overview) addWaiters(s *State, placer *capacity.Placer) {
 	var rooms []capacity.Room // indexed like kinds
 	for _, key := range s.live.Keys() {
 		room, private := placer.Room(s.gameOf(key)), key.Queue == queueconfig.Private
+		listed, pairable := s.live.Queue(key), s.pairable(key)
 		if private && room.Tables > 0 {
+			listed = slices.DeleteFunc(slices.Clone(listed), func(t *tickets.Ticket) bool { return !s.unsettled(t) })
+			pairable = nil
+		}
+		if len(listed) == 0 {
 			continue
 		}
 		k := kind{key: key, settings: s.config.Matcher(key.ModeKey)}
-		for _, t := range s.live.Queue(key) {
+		for _, t := range listed {
 			if t.Away {
 				continue
 			}
-			one := waiter{ticket: t.ID, joinedMs: t.JoinedMs, kind: len(o.kinds), people: len(t.Players), seats: k.settings.Seats}
+			one := waiter{ticket: t.ID, joinedMs: t.JoinedMs, kind: len(o.kinds), people: len(t.Players), seats: k.settings.Seats, unsettled: s.unsettled(t)}
 			if private {
 				one.seats = len(t.Players) + t.Bots()
 			}
@@ -125,12 +131,12 @@ func (o *Overview) addWaiters(s *State, placer *capacity.Placer) {
 			k.waiting += len(t.Players)
 			o.waiters = append(o.waiters, one)
 		}
-		o.kinds, o.tickets, rooms = append(o.kinds, k), append(o.tickets, tickets.Present(s.live.Queue(key))), append(rooms, room)
+		o.kinds, o.tickets, rooms = append(o.kinds, k), append(o.tickets, tickets.Present(pairable)), append(rooms, room)
 	}
 	slices.SortFunc(o.waiters, func(a, b waiter) int { return cmp.Compare(a.ticket, b.ticket) })
 	lines := make(map[string]int) // by full budget: the tickets so far
 	for i, w := range o.waiters {
-		if room := rooms[w.kind]; room.Tables == 0 {
+		if room := rooms[w.kind]; room.Tables == 0 && !w.unsettled {
 			lines[room.Budget]++
 			o.waiters[i].place = lines[room.Budget]
 		}

@@ -26,10 +26,11 @@ type Teller struct {
 
 // reported is the progress last pushed for a ticket.
 type reported struct {
-	at       time.Time
-	people   int
-	place    int
-	expected uint32
+	at        time.Time
+	people    int
+	place     int
+	expected  uint32
+	unsettled bool
 }
 
 // Due reports whether it is time for the next pushes.
@@ -46,8 +47,8 @@ func (t *Teller) Tell(o *Overview, now time.Time) (all []Push) {
 	for i := range o.waiters {
 		s := &o.waiters[(first+i)%len(o.waiters)]
 		before, ok := known[s.ticket]
-		news := reported{now, s.people, s.place, o.expectedOf(s)}
-		unchanged := before.people == news.people && before.place == news.place && before.expected == news.expected
+		news := reported{now, s.people, s.place, o.expectedOf(s), s.unsettled}
+		unchanged := before.people == news.people && before.place == news.place && before.expected == news.expected && before.unsettled == news.unsettled
 		switch {
 		case !ok && o.waited(s, now) < firstProgress:
 		case ok && unchanged && now.Sub(before.at) < repeatProgress:
@@ -78,6 +79,10 @@ func (o *Overview) progress(s *waiter, now time.Time) *wirepb.Progress {
 	k := &o.kinds[s.kind]
 	waited := o.waited(s, now)
 	m := &wirepb.Progress{Ticket: s.ticket, WaitedMs: uint32(waited), People: uint32(s.people), Seats: uint32(s.seats)}
+	if s.unsettled {
+		m.Unsettled = true
+		return m
+	}
 	if s.place != 0 { // no timer ends this wait
 		m.Full, m.Place = true, uint32(s.place)
 		return m

@@ -148,6 +148,9 @@ func (s *State) endTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e
 			n.ticket, n.code = t.ID, why
 			e.lost = append(e.lost, n)
 		}
+		if t.WaitsForChair() {
+			s.roomChanged(p.Room, e)
+		}
 		s.players.Touch(p)
 	}
 	if t.Room != nil {

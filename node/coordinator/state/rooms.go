@@ -324,6 +324,9 @@ func (s *State) leaveRoom(p *players.Player, code game.Code, e *Effects) {
 	if t := s.live.Get(r.Ticket()); t != nil {
 		s.endTicket(t, p.ID, code, e)
 	}
+	if t := s.chairTicket(p); t != nil {
+		s.endTicket(t, p.ID, code, e)
+	}
 	unnoticed := code == wirepb.Code_WAS_AWAY || code == wirepb.Code_KICKED && r.Away(p.ID)
 	n := noticeTo(p)
 	n.code, n.revision = code, s.rooms.Leave(r, p.ID)

@@ -44,7 +44,9 @@ func (s *State) roomMessage(r *rooms.Room) *wirepb.Room {
 // table that the client does not understand, or could mistake for the member's. It returns m itself if nothing differs.
 func (s *State) roomFor(m *wirepb.Room, p *players.Player) *wirepb.Room {
 	ticket, table := m.Ticket, game.TableID(m.Table)
-	if t := s.openTableOfRoom(p.Room); t != nil && p.Ticket != 0 && s.openTableOf(p) == t {
+	t := s.openTableOfRoom(p.Room)
+	arrives := t != nil && p.Ticket != 0 && s.openTableOf(p) == t
+	if arrives || s.chairTicket(p) != nil {
 		ticket = p.Ticket
 	}
 	elsewhere := p.Table != 0 && p.Table != table

@@ -101,6 +101,11 @@ func (s *State) staysEnded(t *tables.Table, c *coordpb.Ended, notices []notice, 
 	}
 	if r := s.rooms.Get(t.Room()); r != nil && r.Table() == t.ID && !c.GetContinues() {
 		r.ForgetTable()
+		for _, id := range r.Players() {
+			if ticket := s.chairTicket(s.players.Get(id)); ticket != nil {
+				s.endTicket(ticket, 0, wirepb.Code_TABLE_GONE, e)
+			}
+		}
 		s.roomChanged(r, e)
 	}
 }

@@ -112,7 +112,7 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) {
 		s.noteAborters(t.Mode, c.GetAborters())
 		s.keepLineup(t)
 	}
-	over := !c.GetContinues()
+	over, settled := !c.GetContinues(), s.trackLeavers(t, c)
 	if t.IsOpen() {
 		s.staysEnded(t, c, notices, e)
 	} else {
@@ -125,11 +125,14 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) {
 			}
 			s.release(t, game.PlayerID(n), e)
 		}
-		over = len(t.Players()) == 0
+		over = len(t.Players()) == 0 && len(t.Leavers()) == 0
 	}
 	if over {
 		s.receipts.Renew(id, t.Owner, s.now)
 		s.tables.Remove(t)
+	}
+	for _, player := range settled {
+		s.seatSettled(player, e)
 	}
 	s.players.Evict()
 }

@@ -127,6 +127,13 @@ type Behaviour struct {
 	// JudgesQuitters means that a forfeit of the last hand counts as a resignation, that a side loses if a member's quitting ends the
 	// round, and that the result has each seat's moves and rating.
 	JudgesQuitters bool
+	// WatchesQuitters means that a resignation has ended the round if play has not continued after it.
+	WatchesQuitters bool
+	// BindingChanges means that hands change inventories, and that no player can void a hand once it has a move. A live table also
+	// reports that a player who leaves early is unsettled.
+	BindingChanges bool
+	// SkipsUnread means that an open table deals its later hands without the players whose inventories are unread.
+	SkipsUnread bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -158,6 +165,9 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.NoStandIn, b.Endings, b.TracksPresence = b.Sleeps, r.Endings, r.TracksPresence
 		b.FairResults, b.UnratedBots, b.JudgesQuitters = r.FairResults, r.UnratedBots, r.JudgesQuitters
 		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
+		b.WatchesQuitters = r.Leavers
+		b.BindingChanges = r.Leavers && r.Inventories.GetChanges()
+		b.SkipsUnread = r.Leavers && r.Inventories != nil && r.Open != nil
 	}
 	if b.Open != nil { // an open table sits absent players out, so it neither bars them nor counts as deserted
 		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0

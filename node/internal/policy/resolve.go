@@ -109,6 +109,9 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 		t.Rounds.Inventories = inventoryTerms(declared.Inventory, spec)
 		c.TimeCredit = !over.Correspondence && !over.NoTimeCredit
 	}
+	if versions.Leavers.At(level) {
+		t.Rounds.Leavers = true
+	}
 }
 
 // botStrength returns the declared strength that is nearest to the node's, or the weaker of two. Without any, it returns the node's.

@@ -2004,6 +2004,7 @@ type Rounds struct {
 	JudgesQuitters bool                   `protobuf:"varint,9,opt,name=judges_quitters,json=judgesQuitters,proto3" json:"judges_quitters,omitempty"` // level 15: as in policy.Behaviour
 	RatingPool     string                 `protobuf:"bytes,10,opt,name=rating_pool,json=ratingPool,proto3" json:"rating_pool,omitempty"`             // level 15: as in teahouse.link.v1.CreateTable
 	Inventories    *InventoryTerms        `protobuf:"bytes,11,opt,name=inventories,proto3" json:"inventories,omitempty"`                             // level 15; absent = the game has none
+	Leavers        bool                   `protobuf:"varint,12,opt,name=leavers,proto3" json:"leavers,omitempty"`                                    // level 16: the table has versions.Leavers
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2113,6 +2114,13 @@ func (x *Rounds) GetInventories() *InventoryTerms {
 		return x.Inventories
 	}
 	return nil
+}
+
+func (x *Rounds) GetLeavers() bool {
+	if x != nil {
+		return x.Leavers
+	}
+	return false
 }
 
 // Pinned records a table's game as the creating leader's build describes it. For a pinned table, Create has the complete rules.
@@ -3127,8 +3135,9 @@ func (*DelayEnd) Descriptor() ([]byte, []int) {
 // Freed says that the coordinator no longer binds the players to this table, so they may queue again.
 type Freed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this player, who has resigned or left; 0 = all
-	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // level 12: at an open table, the Stay.ticket that this applies to; 0 = any
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`       // level 10: only this player, who has resigned or left; 0 = all
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"`       // level 12: at an open table, the Stay.ticket that this applies to; 0 = any
+	Unsettled     bool                   `protobuf:"varint,3,opt,name=unsettled,proto3" json:"unsettled,omitempty"` // level 16: as in the teahouse.link.v1.TableEnded that the coordinator has applied
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3175,6 +3184,13 @@ func (x *Freed) GetTicket() uint64 {
 		return x.Ticket
 	}
 	return 0
+}
+
+func (x *Freed) GetUnsettled() bool {
+	if x != nil {
+		return x.Unsettled
+	}
+	return false
 }
 
 // Check carries the leader's checksum of a table. It has no effect if the table has had other commands since.
@@ -3876,8 +3892,11 @@ type Table struct {
 	Answered        bool     `protobuf:"varint,190,opt,name=answered,proto3" json:"answered,omitempty"`                                        // level 14: a player has answered a prompt in this round
 	InventoryWaitMs uint64   `protobuf:"varint,200,opt,name=inventory_wait_ms,json=inventoryWaitMs,proto3" json:"inventory_wait_ms,omitempty"` // level 15: the time since which the next deal lacks an inventory; 0 = it does not
 	EndDelayed      bool     `protobuf:"varint,210,opt,name=end_delayed,json=endDelayed,proto3" json:"end_delayed,omitempty"`                  // level 16: as in teahouse.v1.TableView
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Level 16. Both stay 0 until a seat resigns.
+	PlayedPast    uint32 `protobuf:"varint,211,opt,name=played_past,json=playedPast,proto3" json:"played_past,omitempty"` // the number of resignations that a player's move has followed
+	PlayedHand    uint32 `protobuf:"varint,212,opt,name=played_hand,json=playedHand,proto3" json:"played_hand,omitempty"` // the last hand in which a prompt was answered, also by a bot or a timeout
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
@@ -4365,6 +4384,20 @@ func (x *Table) GetEndDelayed() bool {
 	return false
 }
 
+func (x *Table) GetPlayedPast() uint32 {
+	if x != nil {
+		return x.PlayedPast
+	}
+	return 0
+}
+
+func (x *Table) GetPlayedHand() uint32 {
+	if x != nil {
+		return x.PlayedHand
+	}
+	return 0
+}
+
 // Roster is the state that an open table has in addition to its seats. An archive keeps only Roster.shown.
 type Roster struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
@@ -4390,6 +4423,7 @@ type Roster struct {
 	Attendance         *linkpb.Attendance `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`
 	AttendanceReported uint64             `protobuf:"varint,171,opt,name=attendance_reported,json=attendanceReported,proto3" json:"attendance_reported,omitempty"` // the revision of attendance that the coordinator has received
 	StrandedDueMs      uint64             `protobuf:"varint,172,opt,name=stranded_due_ms,json=strandedDueMs,proto3" json:"stranded_due_ms,omitempty"`              // log time; 0 = the table has enough players
+	Unsettled          []*Freed           `protobuf:"bytes,210,rep,name=unsettled,proto3" json:"unsettled,omitempty"`                                              // level 16: the released players for whose changes the coordinator still waits
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -4562,6 +4596,13 @@ func (x *Roster) GetStrandedDueMs() uint64 {
 		return x.StrandedDueMs
 	}
 	return 0
+}
+
+func (x *Roster) GetUnsettled() []*Freed {
+	if x != nil {
+		return x.Unsettled
+	}
+	return nil
 }
 
 // Stay is one visit of a player or a bot to an open table, from arrival to departure.
@@ -6539,7 +6580,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xa9\x03\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xc3\x03\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -6555,7 +6596,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\vrating_pool\x18\n" +
 	" \x01(\tR\n" +
 	"ratingPool\x12C\n" +
-	"\vinventories\x18\v \x01(\v2!.teahouse.table.v1.InventoryTermsR\vinventories\"J\n" +
+	"\vinventories\x18\v \x01(\v2!.teahouse.table.v1.InventoryTermsR\vinventories\x12\x18\n" +
+	"\aleavers\x18\f \x01(\bR\aleavers\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -6648,10 +6690,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x123\n" +
 	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\"\n" +
 	"\n" +
-	"\bDelayEnd\"7\n" +
+	"\bDelayEnd\"U\n" +
 	"\x05Freed\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
-	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"\xd3\x01\n" +
+	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12\x1c\n" +
+	"\tunsettled\x18\x03 \x01(\bR\tunsettled\"\xd3\x01\n" +
 	"\x05Check\x12\x1a\n" +
 	"\bcommands\x18\x01 \x01(\x04R\bcommands\x12\x10\n" +
 	"\x03sum\x18\x02 \x01(\x06R\x03sum\x12\x18\n" +
@@ -6705,7 +6748,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
 	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
 	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
-	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\xd4\x10\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x98\x11\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -6783,7 +6826,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\banswered\x18\xbe\x01 \x01(\bR\banswered\x12+\n" +
 	"\x11inventory_wait_ms\x18\xc8\x01 \x01(\x04R\x0finventoryWaitMs\x12 \n" +
 	"\vend_delayed\x18\xd2\x01 \x01(\bR\n" +
-	"endDelayed\"\xab\x06\n" +
+	"endDelayed\x12 \n" +
+	"\vplayed_past\x18\xd3\x01 \x01(\rR\n" +
+	"playedPast\x12 \n" +
+	"\vplayed_hand\x18\xd4\x01 \x01(\rR\n" +
+	"playedHand\"\xe4\x06\n" +
 	"\x06Roster\x127\n" +
 	"\n" +
 	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
@@ -6812,7 +6859,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"attendance\x18\xaa\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
 	"attendance\x120\n" +
 	"\x13attendance_reported\x18\xab\x01 \x01(\x04R\x12attendanceReported\x12'\n" +
-	"\x0fstranded_due_ms\x18\xac\x01 \x01(\x04R\rstrandedDueMs\"\xe7\x02\n" +
+	"\x0fstranded_due_ms\x18\xac\x01 \x01(\x04R\rstrandedDueMs\x127\n" +
+	"\tunsettled\x18\xd2\x01 \x03(\v2\x18.teahouse.table.v1.FreedR\tunsettled\"\xe7\x02\n" +
 	"\x04Stay\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\x12\x14\n" +
@@ -7172,28 +7220,29 @@ var file_node_table_tablepb_table_proto_depIdxs = []int32{
 	49, // 74: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
 	50, // 75: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
 	79, // 76: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
-	48, // 77: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
-	80, // 78: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
-	78, // 79: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
-	56, // 80: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	13, // 81: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	74, // 82: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	81, // 83: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	58, // 84: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	58, // 85: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	61, // 86: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	54, // 87: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
-	48, // 88: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
-	82, // 89: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
-	30, // 90: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
-	83, // 91: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	60, // 92: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
-	74, // 93: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	94, // [94:94] is the sub-list for method output_type
-	94, // [94:94] is the sub-list for method input_type
-	94, // [94:94] is the sub-list for extension type_name
-	94, // [94:94] is the sub-list for extension extendee
-	0,  // [0:94] is the sub-list for field type_name
+	37, // 77: teahouse.table.v1.Roster.unsettled:type_name -> teahouse.table.v1.Freed
+	48, // 78: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	80, // 79: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	78, // 80: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	56, // 81: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	13, // 82: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	74, // 83: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	81, // 84: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	58, // 85: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	58, // 86: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	61, // 87: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	54, // 88: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	48, // 89: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	82, // 90: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
+	30, // 91: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
+	83, // 92: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	60, // 93: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	74, // 94: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	95, // [95:95] is the sub-list for method output_type
+	95, // [95:95] is the sub-list for method input_type
+	95, // [95:95] is the sub-list for extension type_name
+	95, // [95:95] is the sub-list for extension extendee
+	0,  // [0:95] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }

@@ -1162,8 +1162,11 @@ type TableEnded struct {
 	Attendance *Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"` // which players can play; set only if continues is set and players is empty
 	Aborters   []*Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`     // of an aborted round: the player that has aborted it, or those that never moved
 	// From level 14 on, of a live table that is not open:
-	Absent        []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"` // the players that may not have seen the round end
-	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`         // the result to show to the players in absent; its seat is not set
+	Absent []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"` // the players that may not have seen the round end
+	Result *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`         // the result to show to the players in absent; its seat is not set
+	// From level 16 on: the table may still change the players' inventories, so their next live table of the game must wait. A later
+	// message without this field ends the wait: at an open table one that names the same stay, and at any table its last one.
+	Unsettled     bool `protobuf:"varint,240,opt,name=unsettled,proto3" json:"unsettled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1273,6 +1276,13 @@ func (x *TableEnded) GetResult() *wirepb.RoundResult {
 		return x.Result
 	}
 	return nil
+}
+
+func (x *TableEnded) GetUnsettled() bool {
+	if x != nil {
+		return x.Unsettled
+	}
+	return false
 }
 
 // Attendance says which players of a queue's open table can play. It names them by Seat.ticket.
@@ -7485,7 +7495,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x10CreateTableReply\x12\x18\n" +
 	"\arefused\x18\x01 \x01(\bR\arefused\x12\x10\n" +
 	"\x03why\x18\x02 \x01(\tR\x03why\x12\x1c\n" +
-	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\x90\x03\n" +
+	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\xaf\x03\n" +
 	"\n" +
 	"TableEnded\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
@@ -7501,7 +7511,8 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"attendance\x127\n" +
 	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\x12\x17\n" +
 	"\x06absent\x18\xe6\x01 \x03(\x04R\x06absent\x121\n" +
-	"\x06result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\x06result\"\x8c\x01\n" +
+	"\x06result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\x06result\x12\x1d\n" +
+	"\tunsettled\x18\xf0\x01 \x01(\bR\tunsettled\"\x8c\x01\n" +
 	"\n" +
 	"Attendance\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12\x12\n" +

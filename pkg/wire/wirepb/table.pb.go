@@ -1639,9 +1639,12 @@ type Progress struct {
 	MinSeats   uint32                 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`         // players with which a smaller table may start; 0 = only full tables start
 	StartsInMs uint32                 `protobuf:"varint,8,opt,name=starts_in_ms,json=startsInMs,proto3" json:"starts_in_ms,omitempty"` // with min_seats: time until a smaller table may start, at least 1
 	// The servers have no capacity for another table of this game. The ticket keeps its place, and bots_in_ms, wait_ms and min_seats are 0.
-	// The ticket of a room's own table gets a Progress only for such a wait.
-	Full          bool   `protobuf:"varint,9,opt,name=full,proto3" json:"full,omitempty"`
-	Place         uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"` // with full: the ticket's place in line, from 1
+	// The ticket of a room's own table gets a Progress only with full or unsettled.
+	Full  bool   `protobuf:"varint,9,opt,name=full,proto3" json:"full,omitempty"`
+	Place uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"` // with full: the ticket's place in line, from 1
+	// A player of the ticket has left a table that may still change that player's inventory in this game. The ticket is not paired until
+	// those changes are stored, and the fields from 5 to 10 are not set.
+	Unsettled     bool `protobuf:"varint,11,opt,name=unsettled,proto3" json:"unsettled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1744,6 +1747,13 @@ func (x *Progress) GetPlace() uint32 {
 		return x.Place
 	}
 	return 0
+}
+
+func (x *Progress) GetUnsettled() bool {
+	if x != nil {
+		return x.Unsettled
+	}
+	return false
 }
 
 // Matched means that the ticket has a table. Attach to it.
@@ -4893,7 +4903,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04over\x18\x02 \x01(\bR\x04over\"\x1e\n" +
 	"\x06Moving\x12\x14\n" +
-	"\x05table\x18\x01 \x01(\x04R\x05table\"\x8d\x02\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\"\xab\x02\n" +
 	"\bProgress\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x1b\n" +
 	"\twaited_ms\x18\x02 \x01(\rR\bwaitedMs\x12\x16\n" +
@@ -4907,7 +4917,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"startsInMs\x12\x12\n" +
 	"\x04full\x18\t \x01(\bR\x04full\x12\x14\n" +
 	"\x05place\x18\n" +
-	" \x01(\rR\x05place\"K\n" +
+	" \x01(\rR\x05place\x12\x1c\n" +
+	"\tunsettled\x18\v \x01(\bR\tunsettled\"K\n" +
 	"\aMatched\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +

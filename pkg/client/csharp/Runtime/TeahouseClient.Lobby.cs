@@ -20,6 +20,9 @@ namespace Teahouse
         /// <summary><see cref="CapacityWait"/> has changed.</summary>
         public event EventHandler<CapacityWait?>? CapacityWaitChanged;
 
+        /// <summary><see cref="InventoryWait"/> has changed.</summary>
+        public event EventHandler<bool>? InventoryWaitChanged;
+
         /// <summary><see cref="Room"/> has changed.</summary>
         public event EventHandler<Room?>? RoomChanged;
 
@@ -31,6 +34,9 @@ namespace Teahouse
 
         /// <summary>Set while the ticket of a queue, room or rematch waits because the servers are full; otherwise null.</summary>
         public CapacityWait? CapacityWait { get; private set; }
+
+        /// <summary>Whether the ticket waits because one of its players has left a table that may still change that player's inventory.</summary>
+        public bool InventoryWait { get; private set; }
 
         /// <summary>The id of the live table at which the player sits, or 0. The client attaches to it by itself.</summary>
         public ulong LiveTable { get; private set; }
@@ -130,6 +136,9 @@ namespace Teahouse
             var wait = lobby?.CapacityWait;
             if (wait?.Place != CapacityWait?.Place) Raise(() => CapacityWaitChanged?.Invoke(this, wait));
             CapacityWait = wait;
+            bool unsettled = lobby?.InventoryWait ?? false;
+            if (unsettled != InventoryWait) Raise(() => InventoryWaitChanged?.Invoke(this, unsettled));
+            InventoryWait = unsettled;
             (Ticket, LiveTable, Room, unqueued) = (lobby?.Ticket ?? 0, lobby?.Table ?? 0, room, ended);
             (Unseated, LeftRoom, MissedResult) = (lobby?.Unseated, lobby?.Missed.Room, lobby?.Missed.Result);
         }

@@ -336,6 +336,23 @@ namespace Teahouse.Tests
             rig.Expect("place:");
         }
 
+        public static void TicketWaitsForAnInventory()
+        {
+            using var rig = Online();
+            rig.Client.InventoryWaitChanged += (_, waits) => rig.Log.Add($"waits:{waits}");
+            rig.Notice("{'room':{'code':42,'revision':'2','ticket':'5'}}");
+            rig.Notice("{'progress':{'ticket':'5','unsettled':true}}");
+            rig.Notice("{'progress':{'ticket':'5','unsettled':true}}");
+            Equal(true, rig.Client.InventoryWait);
+            rig.Expect("waits:True");
+            rig.Notice("{'progress':{'ticket':'5'}}");
+            rig.Expect("waits:False");
+            rig.Notice("{'progress':{'ticket':'5','unsettled':true}}");
+            rig.Expect("waits:True");
+            rig.Notice("{'unqueued':{'ticket':'5'}}");
+            rig.Expect("waits:False");
+        }
+
         public static void RoomCommandsInDoubt()
         {
             using var rig = Online();

@@ -5,7 +5,7 @@
   import { t as common } from "../texts";
   import { clock, span } from "../texts/span";
   import type { Ticket } from "../../net/client";
-  import { capacityText, t } from "./words";
+  import { delayText, t } from "./words";
 
   let { ticket, cancel }: { ticket: Ticket | undefined; cancel: () => Promise<void> } = $props();
 
@@ -24,9 +24,9 @@
     return () => clearInterval(timer);
   });
 
-  const full = $derived(capacityText(ticket));
-  // Progress counts from when it came. While the servers are full, it forecasts nothing.
-  const progress = $derived(full ? undefined : ticket?.progress);
+  const delay = $derived(delayText(ticket));
+  // Progress counts from when it came. During a delay, it forecasts nothing.
+  const progress = $derived(delay ? undefined : ticket?.progress);
   const told = $derived(progress ? Date.now() : 0);
   const botsIn = $derived(progress && progress.botsInMs > 0 ? progress.botsInMs - Math.max(0, now - told) : null);
   const title = $derived(t(ticket ? "looking" : "joining"));
@@ -34,7 +34,7 @@
     [
       ticket?.mode && nameOf(ticket.mode),
       ticket ? stakeText(ticket.stake) : t("crowded"),
-      full,
+      delay,
       progress &&
         progress.waitMs > 0 &&
         progress.waitMs !== progress.botsInMs &&

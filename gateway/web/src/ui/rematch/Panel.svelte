@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
   import type { Client } from "../../net/client";
   import { peopleOf } from "../people/people.svelte";
-  import { capacityText } from "../queue/words";
+  import { delayText } from "../queue/words";
   import { t as common } from "../texts";
   import { embedded, liveRematch } from "./page.svelte";
   import { hasFailed } from "./rematch";
@@ -15,7 +15,7 @@
   const { stage, mayAsk, opponents } = $derived($rematch);
   const blocks = $derived(peopleOf(client).blocked.some(({ player }) => opponents.some(({ id }) => id === String(player))));
   const asked = $derived(stage === "waiting" || stage === "starting");
-  const full = $derived(stage === "starting" ? capacityText($client.ticket) : "");
+  const delay = $derived(stage === "starting" ? delayText($client.ticket) : "");
   const othersRemain = $derived(hasFailed($rematch) && opponents.length > 1 && ($client.room?.members.length ?? 0) > 1);
 
   $effect(() => {
@@ -30,7 +30,7 @@
 
 {#if stage !== "none" && !blocks}
   <section class:floats class:queued={!!$client.ticket} aria-label={t("title")} data-rematch={stage}>
-    <p role="status">{full || statusOf($rematch)}</p>
+    <p role="status">{delay || statusOf($rematch)}</p>
     {#if mayAsk}
       <button class="button" data-does="rematch" onclick={() => rematch.ask()}>{t("ask")}</button>
     {:else if stage === "offered"}

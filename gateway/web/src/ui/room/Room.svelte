@@ -14,7 +14,7 @@
   import { t as generic } from "../generic/words";
   import { nameOf } from "../lobby/names.svelte";
   import Name from "../people/Name.svelte";
-  import { capacityText } from "../queue/words";
+  import { delayText } from "../queue/words";
   import { liveRematch } from "../rematch/page.svelte";
   import Panel from "../rematch/Panel.svelte";
   import { t as again } from "../rematch/words";
@@ -111,8 +111,8 @@
     return t(m.ready ? "isReady" : "notReady");
   }
   const now = $derived.by(() => {
-    const full = capacityText($client.ticket);
-    if (full && room?.ticket) return full;
+    const delay = delayText($client.ticket);
+    if (delay && room?.ticket) return delay;
     if (playing) return t("roundOn");
     const others = lacks.filter((m) => m !== own);
     if (others.length > 0) return t("waitsFor", { names: others.map((m) => playerName(m.name)).join(t("listed")) });

@@ -1,5 +1,5 @@
 // Package tables owns the confirmed live tables, and the chairs of those that are open. It knows players only by id. A table's record
-// lasts until its shard has released all its players, and that of an open table until its round ends.
+// lasts until its shard has released all its players. That of an open table, or of one with leavers, lasts until its round ends.
 package tables
 
 import (
@@ -27,6 +27,7 @@ type Table struct {
 
 	players []game.PlayerID // the players bound to the table, sorted
 	chairs  *chairs         // nil unless the table is open
+	leavers []Leaver        // in the order of their release
 }
 
 // Players lists the seated players. The list is valid until the table changes.
@@ -38,7 +39,7 @@ func (t *Table) Has(id game.PlayerID) bool { return slices.Contains(t.players, i
 // Clone copies the table for records.Map.
 func (t *Table) Clone() *Table {
 	c := *t
-	c.players = slices.Clone(t.players)
+	c.players, c.leavers = slices.Clone(t.players), slices.Clone(t.leavers)
 	if t.chairs != nil {
 		c.chairs = new(*t.chairs)
 		c.chairs.stays = slices.Clone(t.chairs.stays)
@@ -55,6 +56,8 @@ type Directory struct {
 	onShard map[game.GroupID]int        // number of tables by shard; no entry is 0
 	ofGame  map[shardGame]int           // the same by shard and game
 	seated  map[queueconfig.ModeKey]int // number of seated players by mode; no entry is 0
+
+	unsettled map[game.PlayerID][]leftTable // an entry for each of the tables' leavers; no list is empty
 
 	open     map[game.TableID]bool
 	leaving  map[game.TableID]bool                        // open tables with a stay that the leader must end
@@ -74,7 +77,7 @@ func NewDirectory(play func(queueconfig.ModeKey) *coordpb.RoomPlay, closing func
 	return &Directory{
 		play: play, closing: closing, onShard: make(map[game.GroupID]int), ofGame: make(map[shardGame]int), seated: make(map[queueconfig.ModeKey]int),
 		open: make(map[game.TableID]bool), leaving: make(map[game.TableID]bool), stranded: make(map[game.TableID]bool),
-		vacant: make(map[queueconfig.Key]map[game.TableID]vacancy),
+		vacant: make(map[queueconfig.Key]map[game.TableID]vacancy), unsettled: make(map[game.PlayerID][]leftTable),
 	}
 }
 
@@ -122,7 +125,7 @@ func (d *Directory) Release(t *Table, id game.PlayerID) bool {
 	return i >= 0
 }
 
-// Remove forgets a table whose players are released.
+// Remove forgets a table whose players are released and settled.
 func (d *Directory) Remove(t *Table) {
 	if t.IsOpen() {
 		d.unindex(t)
@@ -144,6 +147,9 @@ func (d *Directory) Freeze() iter.Seq[proto.Message] {
 			}
 			for _, p := range t.players {
 				m.Players = append(m.Players, uint64(p))
+			}
+			for _, l := range t.leavers {
+				m.Leavers = append(m.Leavers, &coordpb.Leaver{Player: uint64(l.Player), Stay: l.Stay})
 			}
 			if !yield(&m) {
 				return
@@ -176,5 +182,8 @@ func (d *Directory) Load(m *coordpb.Table, arrives func(ticket uint64) bool) err
 	}
 	d.Add(t)
 	d.Bind(t, players)
+	for _, l := range m.Leavers {
+		d.AddLeaver(t, Leaver{game.PlayerID(l.Player), l.Stay})
+	}
 	return nil
 }

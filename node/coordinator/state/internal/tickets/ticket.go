@@ -46,6 +46,11 @@ func (t *Ticket) Item() game.TableID { return t.item }
 // Waits reports whether the ticket is not paired. It is false for nil.
 func (t *Ticket) Waits() bool { return t != nil && t.item == 0 }
 
+// WaitsForChair reports whether a live ticket waits for a chair at the running open table of its player's room. It is false for nil.
+func (t *Ticket) WaitsForChair() bool {
+	return t.Waits() && t.Play != nil && t.Room == nil && t.Order() == nil
+}
+
 // Order returns the backend's order that the ticket stands for, or nil.
 func (t *Ticket) Order() *coordpb.Order { return t.Play.GetOrder() }
 

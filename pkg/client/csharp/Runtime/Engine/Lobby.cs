@@ -14,6 +14,7 @@ namespace Teahouse.Engine
         private ulong newest; // the last table, which a late room must not bind again
         private ulong revision; // of the room
         private CapacityWait? capacityWait; // of this ticket or an earlier one
+        private ulong unsettled; // the ticket whose last progress was unsettled, or 0
 
         public Lobby(Protocol protocol) => this.protocol = protocol;
 
@@ -22,6 +23,7 @@ namespace Teahouse.Engine
         public Room? Room { get; private set; }
 
         public CapacityWait? CapacityWait => capacityWait?.Ticket == Ticket ? capacityWait : null;
+        public bool InventoryWait => Ticket != 0 && unsettled == Ticket;
 
         /// <summary>The ticket of the last Matched notice.</summary>
         public ulong Announced { get; private set; }
@@ -164,6 +166,7 @@ namespace Teahouse.Engine
         {
             if (Ticket == 0 || progress["ticket"].AsUInt64() != Ticket) return;
             capacityWait = progress["full"].AsBool() ? new CapacityWait(progress) : null;
+            unsettled = progress["unsettled"].AsBool() ? Ticket : 0;
         }
 
         private void Bind(ulong table)

@@ -128,6 +128,8 @@ export interface Events<View, Move> {
     queue: (stage: QueueStage | undefined) => void;
     /** GameClient.capacityWait has changed. */
     capacityWait: (wait: CapacityWait | undefined) => void;
+    /** GameClient.inventoryWait has changed. */
+    inventoryWait: (waits: boolean) => void;
     /** Auto-play has taken over the player's seat, or has stopped. */
     autoPlay: (on: boolean) => void;
     /** With the option `standby`: GameClient.standby has changed. */
@@ -162,6 +164,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
     get queueStage(): QueueStage | undefined;
     /** Set while the ticket of a queue, room or rematch waits because the servers are full. `queueStage` is then "waiting". */
     get capacityWait(): CapacityWait | undefined;
+    /** Whether the ticket waits because one of its players has left a table that may still change that player's inventory. */
+    get inventoryWait(): boolean;
     /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
     get autoPlay(): boolean;
     /**

@@ -77,11 +77,13 @@ const waits = { joining: "Waiting to join the queue…", waiting: "Waiting for p
 let shownWait = "";
 client.on("queue", showWait);
 client.on("capacityWait", showWait);
+client.on("inventoryWait", showWait);
 
 function showWait() {
-  const { queueStage, capacityWait } = client;
+  const { queueStage, capacityWait, inventoryWait } = client;
   let wait = queueStage ? waits[queueStage] : "";
   if (capacityWait) wait = `The servers are full. You are number ${capacityWait.place} in line.`;
+  if (inventoryWait) wait = "Waiting for the results of a table that was left early…";
   if (wait || byId("status").textContent === shownWait) showStatus(wait); // the end of a wait clears no other status
   shownWait = wait;
   showButtons();

@@ -702,7 +702,7 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
     startsInMs: number;
     /**
      * The servers have no capacity for another table of this game. The ticket keeps its place, and bots_in_ms, wait_ms and min_seats are 0.
-     * The ticket of a room's own table gets a Progress only for such a wait.
+     * The ticket of a room's own table gets a Progress only with full or unsettled.
      *
      * @generated from field: bool full = 9;
      */
@@ -713,6 +713,13 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
      * @generated from field: uint32 place = 10;
      */
     place: number;
+    /**
+     * A player of the ticket has left a table that may still change that player's inventory in this game. The ticket is not paired until
+     * those changes are stored, and the fields from 5 to 10 are not set.
+     *
+     * @generated from field: bool unsettled = 11;
+     */
+    unsettled: boolean;
 };
 /**
  * Describes the message teahouse.v1.Progress.
