@@ -20,7 +20,7 @@ needs() {
   race) echo $quick iproute2 gcc libc6-dev ;;
   slow | volume | properties) echo $slow ;;
   systems | flakes) echo $slow $doors tmux sqlite3 rclone s3cmd openssl ;;
-  shipped) echo $scripts ;;
+  shipped) echo $scripts curl ;;
   smoke) echo haproxy nginx ;;
   browser) echo $browser ;;
   lossy) echo $browser iproute2 nftables ;;

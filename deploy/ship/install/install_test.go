@@ -33,7 +33,7 @@ func buildArchive(t *testing.T) string {
 func TestReleaseArchive(t *testing.T) {
 	dir := buildArchive(t)
 	withoutGo := t.TempDir()
-	for _, program := range []string{"tar", "gzip"} {
+	for _, program := range []string{"curl", "tar", "gzip"} {
 		path, err := exec.LookPath(program)
 		if err == nil {
 			err = os.Symlink(path, filepath.Join(withoutGo, program))
@@ -42,7 +42,10 @@ func TestReleaseArchive(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	names := strings.NewReplacer("VERSION-linux-amd64", "1.2.3-"+runtime.GOOS+"-"+runtime.GOARCH)
+	names := strings.NewReplacer(
+		"https://github.com/OWNER/REPOSITORY/releases/download/vVERSION", "file://"+dir,
+		"VERSION-linux-amd64", "1.2.3-"+runtime.GOOS+"-"+runtime.GOARCH,
+	)
 	if banner := follow(t, "From a release archive", names, dir, []string{"PATH=" + withoutGo}); strings.Contains(banner, "go run") {
 		t.Errorf("an installed program advises go run:\n%s", banner)
 	}
