@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// property names a check of TestPeople. deploy/docs/en/internals/guarantees.md lists them.
+// property names a check of TestPeople.
 type property string
 
 const (

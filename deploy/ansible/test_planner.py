@@ -516,7 +516,7 @@ class Guides(Case):
         self.assertEqual(gateway["listen"], "0.0.0.0:7700")
 
     def test_consul_service(self):
-        guide = self.guide("consul-service.md")
+        guide = self.guide("ansible.md")
         port, token = re.search(r"_ADDR=127.0.0.1:(\d+) \w+_TOKEN_FILE=(\S+)", guide).groups()
         self.assertIn(
             f"http = {port}, dns = -1", self.state(1)["texts"]["/etc/consul.d/consul.hcl"]

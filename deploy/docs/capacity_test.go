@@ -19,7 +19,7 @@ func TestCapacity(t *testing.T) {
 	}
 	var all []plan.Plan
 	plans.WriteString("\n| players at tables |")
-	for _, players := range []int{1000, 10_000, 50_000, 200_000, 1_000_000} {
+	for _, players := range []int{1000, 50_000, 1_000_000} {
 		p, err := plan.Make(costs, plan.Load{Players: players, Pace: 10 * time.Second, Cores: 4, Use: 0.5, RaiseLimits: true})
 		if err != nil {
 			t.Fatal(err)

@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -240,9 +239,9 @@ func (r *dumping) restore(d dump) {
 // receive passes all webhook deliveries to the manual's example receiver, and returns the output of a script that can use its events.
 func (r *dumping) receive(script string) []byte {
 	r.Helper()
-	page, err := os.ReadFile("../docs/en/guides/backend-restores.md")
+	code, err := os.ReadFile("../example/studio/receiver.py")
 	r.must(err)
-	receiver := regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(string(page))[1] + `
+	receiver := string(code) + `
 import json, sys
 events = {}
 for id, event in reversed(json.load(sys.stdin) or []):

@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"strings"
 	"syscall"
@@ -24,7 +23,7 @@ import (
 	"teahouse/pkg/client"
 )
 
-// startNginx runs nginx with the configuration of the guide in front of two gateway addresses, until the test ends. It returns
+// startNginx runs nginx with the shipped configuration in front of two gateway addresses, until the test ends. It returns
 // nginx's address and the file with the CA of its certificate.
 func startNginx(t *testing.T, first, second string) (addr, ca string) {
 	t.Helper()
@@ -39,18 +38,14 @@ func startNginx(t *testing.T, first, second string) (addr, ca string) {
 	if err := certs.Local(keys, "127.0.0.1"); err != nil {
 		t.Fatal(err)
 	}
-	block := regexp.MustCompile("(?s)```nginx\n(.*?)```").FindStringSubmatch(contents("../docs/en/guides/nginx.md"))
-	if block == nil {
-		t.Fatal("the guide has no nginx configuration")
-	}
 	addr = freeAddress(t)
-	site := block[1]
+	site := contents("../balance/nginx.conf")
 	for example, actual := range map[string]string{
 		"10.0.0.11:7700": first, "10.0.0.12:7700": second, "listen 443": "listen " + addr,
 		"/etc/ssl/teahouse/fullchain.pem": certs.LocalPair(keys).Cert, "/etc/ssl/teahouse/key.pem": certs.LocalPair(keys).Key,
 	} {
 		if !strings.Contains(site, example) {
-			t.Fatalf("the guide's configuration lacks %q", example)
+			t.Fatalf("nginx.conf lacks %q", example)
 		}
 		site = strings.Replace(site, example, actual, 1)
 	}

@@ -68,8 +68,23 @@ type ceiling struct {
 	peaks   []uint64 // resident bytes of the voters that were killed
 }
 
-// TestCeiling measures the coordinator with many players, and checks that it pairs no ticket twice and loses no binding. The manual's
-// benchmarks page describes the method and the figures.
+// TestCeiling measures the coordinator with many players, for the manual's benchmarks page. It fails if a player gets more tables than
+// tickets, if a resume or the final reading of every binding names another table than the shard has, or if the three replicas end with
+// different states. No figure fails it.
+//
+// The voters are three node processes with synced logs, mutual TLS and the default settings, except --max-tables. Their own shards stay
+// empty, but they use group commit as if those were busy. Each is the home node of as many players as in a cluster with 8,192 tables per
+// node, and keeps the same players when another voter fails. MariaDB holds every player's totals and ratings, but no hands or
+// friendships. There is one gateway stand-in per 50,000 sessions, and at least two. They log in, resume, queue, report presence and poll
+// for revocations, but check no tokens and pace no logins. One shard stand-in accepts tables in order, at once and without a log.
+//
+// Guests from distinct addresses, whose ratings lie within one matchmaking window, play in the queue bench through all steps:
+//   - Steady load, for 36 s or, with a million sessions, three minutes. CPU and memory are those of one node's process, and peak memory
+//     is its highest resident size. A login is a resume. Pairing lasts from a join until the gateway knows the table.
+//   - 50,000 sessions, or half of all if that is less, resume at once. The time lasts until the last is answered, with retries after BUSY.
+//   - The leader takes a snapshot. A probe sends calls through the log, 5 ms apart, during the snapshot and afterwards.
+//   - The leader is killed and restarted. The pause lasts from the signal until the next leader has answered a call through the log.
+//   - A follower restarts with an empty disk. The time lasts until it has applied the leader's log and votes.
 func TestCeiling(t *testing.T) {
 	if n := *ceilingSessions; n < 1000 || n > 1<<24 || n%seatsPerTable != 0 {
 		t.Fatalf("-sessions %d: want a multiple of %d from 1000 to %d", n, seatsPerTable, 1<<24)

@@ -17,6 +17,18 @@ import (
 	"strings"
 )
 
+// A backup is a POSIX (PAX) tar file with one entry per object, named by its key. The last entry is .teahouse-end. The PAX records are:
+//
+//	TEAHOUSE.format           2
+//	TEAHOUSE.tag              the object's ETag
+//	TEAHOUSE.name             the key, if it ends in /; the entry's name then has .teahouse-end appended, so that it is no directory
+//	TEAHOUSE.HEADER           each stored header, such as Content-Type or X-Amz-Meta-…
+//	TEAHOUSE.previous-sha256  the checksum of the preceding entry, in hexadecimal
+//	TEAHOUSE.objects          in the last entry only: the number of objects
+//
+// The checksum is the SHA-256 of these fields, each written as LENGTH:TEXT, followed by the content: the entry's name, its size in
+// decimal, and the key and value of every TEAHOUSE. record except previous-sha256, sorted by key.
+
 const (
 	// record is the prefix of the PAX records that hold object metadata and the end marker's fields.
 	record = "TEAHOUSE."
