@@ -474,6 +474,7 @@ func (r roleSpec) runGateway(ctx context.Context, logger *slog.Logger, ready fun
 	if err := set.Parse(append(args, r.Flags...)); err != nil {
 		return err
 	}
+	process.WarnOfSettings(set, logger)
 	cfg, registry, err := flags.Config(logger)
 	if err != nil {
 		return err

@@ -27,6 +27,9 @@ var (
 	printedSetting = regexp.MustCompile(`(?m)^  ([a-z-]+): (.*?) +# `)
 )
 
+// wholeOutput is the key under which printConfig returns all that the program has printed.
+const wholeOutput = ""
+
 // printConfig returns the values that --print-config shows for a configuration file.
 func printConfig(t *testing.T, role, config string) (map[string]string, error) {
 	t.Helper()
@@ -40,7 +43,7 @@ func printConfig(t *testing.T, role, config string) (map[string]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %s", err, out)
 	}
-	values := make(map[string]string)
+	values := map[string]string{wholeOutput: string(out)}
 	for _, m := range printedSetting.FindAllStringSubmatch(string(out), -1) {
 		values[m[1]] = m[2]
 	}
@@ -103,7 +106,13 @@ func TestDocumentedDefaults(t *testing.T) {
 			}
 		}
 	}
-	if _, err := printConfig(t, "gateway", "  access-log: false\n"); !strings.Contains(fmt.Sprint(err), "access-log: expected a path") {
-		t.Errorf("access-log: false gives %v", err)
+	got, err := printConfig(t, "gateway", "  access-log: false\n")
+	if err != nil || got["access-log"] != `""` || !strings.Contains(got[wholeOutput], "read as off") {
+		t.Errorf("access-log: false gives %v:\n%s", err, got[wholeOutput])
+	}
+	for _, name := range []string{"certs", "known-nodes", "acme-folder"} {
+		if _, err := printConfig(t, "gateway", "  "+name+": false\n"); !strings.Contains(fmt.Sprint(err), name+": expected a path") {
+			t.Errorf("%s cannot be off, but false gives %v", name, err)
+		}
 	}
 }

@@ -2,6 +2,7 @@ package process
 
 import (
 	"fmt"
+	"log/slog"
 	"regexp"
 	"slices"
 	"strings"
@@ -36,27 +37,62 @@ func acceptDescribedDefault(f *pflag.Flag, next translation) translation {
 	}
 }
 
-// notPaths are what people write to switch a file on or off.
-var notPaths = []string{
-	"true", "false", "yes", "no", "on", "off", "enable", "enabled", "disable", "disabled", "none", "null", "nil", "stdout", "stderr",
-}
+// offWords are what people write to switch a file off, and otherSwitches the remaining words that are no paths.
+var (
+	offWords      = []string{"false", "no", "off", "disable", "disabled", "none", "null", "nil"}
+	otherSwitches = []string{"true", "yes", "on", "enable", "enabled", "stdout", "stderr"}
+)
+
+// alwaysOn matches the help of a path setting that cannot be off: it is required, or defaults to a place in another setting's directory.
+var alwaysOn = regexp.MustCompile(`\(required\)$|\(default: \S+ in --`)
+
+// readAsOff is the annotation of a path setting that was given one of offWords. It holds the word.
+const readAsOff = "read-as-off"
 
 func takesPath(f *pflag.Flag) bool {
 	return slices.Contains([]string{"FILE", "FOLDER", "DIR", "DIRECTORY", "PATH"}, placeholder(f))
 }
 
-// refuseSwitches rejects a word such as "false" as a path, which would otherwise become a file of that name. next may be nil.
-func refuseSwitches(f *pflag.Flag, next translation) translation {
+// readSwitches keeps a word such as "false" from becoming a file of that name. In a server's setting that can be off, it reads such a
+// word as off, and otherwise it rejects the word. next may be nil.
+func readSwitches(f *pflag.Flag, isServer bool, next translation) translation {
 	isFile := placeholder(f) == "FILE" // directories are often numbered
+	canBeOff := isServer && !alwaysOn.MatchString(f.Usage)
+	off := []string{""}
+	if _, isList := f.Value.(pflag.SliceValue); isList {
+		off = nil
+	}
 	return func(text string) ([]string, error) {
-		word := strings.ToLower(value.Narrow(text))
+		typed := value.Narrow(text)
+		word := strings.ToLower(typed)
 		zeroFile := isFile && word == "0"
+		saysOff := zeroFile || slices.Contains(offWords, word)
+		delete(f.Annotations, readAsOff)
 		switch {
-		case zeroFile, slices.Contains(notPaths, word):
-			return nil, fmt.Errorf("expected a path, found %q; omit the setting for its default, or write ./%s if that is the name", word, value.Narrow(text))
+		case saysOff && canBeOff:
+			annotate(f, readAsOff, typed)
+			return off, nil
+		case saysOff, slices.Contains(otherSwitches, word):
+			return nil, fmt.Errorf("expected a path, found %q; omit the setting for its default, or write ./%s if that is the name", word, typed)
 		case next == nil:
 			return []string{text}, nil
 		}
 		return next(text)
 	}
+}
+
+func annotate(f *pflag.Flag, key, text string) {
+	if f.Annotations == nil {
+		f.Annotations = make(map[string][]string)
+	}
+	f.Annotations[key] = []string{text}
+}
+
+// WarnOfSettings logs each path setting that was read as off. It is for the settings of TranslateSettings, once they are parsed.
+func WarnOfSettings(set *pflag.FlagSet, log *slog.Logger) {
+	set.VisitAll(func(f *pflag.Flag) {
+		for _, word := range f.Annotations[readAsOff] {
+			log.Warn("path setting read as off; remove it, or write ./ before a file's name", "name", f.Name, "value", word)
+		}
+	})
 }

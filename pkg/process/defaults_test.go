@@ -2,6 +2,7 @@ package process
 
 import (
 	"fmt"
+	"log/slog"
 	"strings"
 	"testing"
 
@@ -9,19 +10,22 @@ import (
 )
 
 func TestWordsForPaths(t *testing.T) {
-	const refused = "refused"
+	const refused, warned = "refused", " with a warning"
 	for _, c := range []struct{ args, name, want string }{
 		{"--log=off", "log", ""},
 		{"--log=a.log|--log= OFF", "log", ""},
 		{"--log=./off", "log", "./off"},
 		{"--log=-", "log", "-"},
-		{"--log=false", "log", refused},
-		{"--log=No", "log", refused},
+		{"--log=a.log|--log=false", "log", warned},
+		{"--log=false|--log=a.log", "log", "a.log"},
+		{"--log=No", "log", warned},
+		{"--log=0", "log", warned},
 		{"--log=on", "log", refused},
-		{"--log=0", "log", refused},
+		{"--web=none", "web", warned},
+		{"--cache=false", "cache", refused},
 		{"--data=0", "data", "0"},
 		{"--data=off", "data", refused},
-		{"--key=a.pem|--key=none", "key", refused},
+		{"--key=none", "key", "[]" + warned},
 		{"--key=a.pem|--key=b,c.pem", "key", `[a.pem,"b,c.pem"]`},
 		{"--claim=none", "claim", "[]"},
 		{"--claim=none; the player chooses", "claim", "[]"},
@@ -32,7 +36,9 @@ func TestWordsForPaths(t *testing.T) {
 		cmd := new(cobra.Command)
 		f := cmd.Flags()
 		f.String("log", "", "a `FILE` (default: off)")
-		f.String("data", "", "a `DIR`")
+		f.String("data", "", "a `DIR` (required)")
+		f.String("web", "", "a `DIR`")
+		f.String("cache", "", "a `FILE` (default: cache.json in --data)")
 		f.StringArray("key", nil, "a `FILE`")
 		f.StringArray("claim", nil, "a claim (default: none; the player chooses)")
 		f.Int("idle", 0, "a number (default: all)")
@@ -40,6 +46,11 @@ func TestWordsForPaths(t *testing.T) {
 		translateFlags(cmd, true)
 		err := f.Parse(strings.Split(c.args, "|"))
 		got := f.Lookup(c.name).Value.String()
+		var log strings.Builder
+		WarnOfSettings(f, slog.New(slog.NewTextHandler(&log, nil)))
+		if strings.Contains(log.String(), "name="+c.name) {
+			got += warned
+		}
 		if strings.Contains(fmt.Sprint(err), "expected a path") {
 			got, err = refused, nil
 		}

@@ -279,6 +279,7 @@ func (p *Process) reload() {
 }
 
 func (p *Process) warnIgnored() {
+	WarnOfSettings(p.settings.flags, p.Logger())
 	for _, variable := range p.settings.ignored {
 		p.Logger().Warn("empty environment variable ignored; using the value in the configuration file", "variable", variable)
 	}

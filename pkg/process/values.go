@@ -61,7 +61,7 @@ func translateFlag(f *pflag.Flag, isServer bool) {
 	}
 	t := translated{f.Value, translationOf(f)}
 	if takesPath(f) {
-		t.translate = refuseSwitches(f, t.translate)
+		t.translate = readSwitches(f, isServer, t.translate)
 	}
 	if isServer {
 		t.translate = acceptDescribedDefault(f, t.translate)
