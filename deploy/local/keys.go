@@ -192,6 +192,7 @@ func registryCommand(p *process.Process) *cobra.Command {
 		Long: `Runs the service registry that nodes and gateways use with --registry teahouse://HOST:PORT. Only the cluster's processes
 can read it, and each may register only itself. It stores nothing on disk: after a restart all processes register again
 within seconds, and play continues meanwhile.`,
+		Annotations: map[string]string{process.ServerAnnotation: "registry"},
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			process.SetMemory()
 			process.WatchMemory(cmd.Context(), p.Logger())

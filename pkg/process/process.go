@@ -49,6 +49,8 @@ type Process struct {
 	settings *settings // nil without a Role: settings then come only from flags
 
 	log atomic.Pointer[logging.Log] // nil before the flags are read; SIGHUP may come at any time
+
+	isTool atomic.Bool // the command is no server, so it ends when its terminal closes
 }
 
 // Logger returns the process's logger. It is available only in the command's run functions, after the flags are parsed.
@@ -80,7 +82,16 @@ func run(command func(*Process) *cobra.Command, args []string) int {
 	root := command(p)
 	p.prepare(root, filepath.Base(args[0]))
 	root.SetArgs(args[1:])
-	err := Run(context.Background(), p.hangup, func(ctx context.Context) error { return execute(ctx, root) })
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	inTerminal := hasTerminal() && !signal.Ignored(syscall.SIGHUP) // nohup ignores it
+	hangup := func() {
+		p.hangup()
+		if inTerminal && p.isTool.Load() && terminalCloses() {
+			stop()
+		}
+	}
+	err := Run(ctx, hangup, func(ctx context.Context) error { return execute(ctx, root) })
 	if log := p.log.Load(); log != nil {
 		log.Close()
 	}
@@ -123,7 +134,9 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	}
 	translateFlags(root, p.Role != "")
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
-		if p.Role != "" && cmd == root {
+		isServer := p.Role != "" && cmd == root
+		p.isTool.Store(!isServer && cmd.Annotations[ServerAnnotation] == "")
+		if isServer {
 			if err := p.settings.settle(os.Environ()); err != nil {
 				return usageError{err}
 			}

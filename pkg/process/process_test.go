@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -50,6 +51,9 @@ func program(p *Process) *cobra.Command {
 		return nil
 	}}
 	cmd.Flags().String("secret-file", "", "a file")
+	if slices.Contains(os.Args, "serve") {
+		cmd.AddCommand(&cobra.Command{Use: "serve", Annotations: map[string]string{ServerAnnotation: "test"}, RunE: cmd.RunE})
+	}
 	return cmd
 }
 

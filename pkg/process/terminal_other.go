@@ -3,3 +3,5 @@
 package process
 
 func terminalWidth() int { return 0 }
+
+func hasTerminal() bool { return false }

@@ -14,3 +14,13 @@ func terminalWidth() int {
 	}
 	return 0
 }
+
+// hasTerminal reports whether the process has a controlling terminal.
+func hasTerminal() bool {
+	fd, err := unix.Open("/dev/tty", unix.O_RDONLY|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
+	if err != nil {
+		return false
+	}
+	unix.Close(fd)
+	return true
+}
