@@ -10,15 +10,11 @@ package edge
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
-	"fmt"
 	"maps"
 	"net"
 	"net/http"
-	"runtime"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -28,23 +24,17 @@ import (
 	"teahouse/gateway/front"
 	"teahouse/gateway/httpapi"
 	"teahouse/gateway/internal/access"
-	"teahouse/gateway/internal/acmeshare"
 	"teahouse/gateway/internal/admission"
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/internal/fleet"
 	"teahouse/gateway/internal/load"
 	"teahouse/gateway/session"
 	"teahouse/gateway/upstream"
-	"teahouse/gateway/web"
-	"teahouse/gateway/websocket"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/bundle"
 	"teahouse/pkg/health"
 	"teahouse/pkg/link"
-	"teahouse/pkg/logging"
 	"teahouse/pkg/operator"
-	"teahouse/pkg/passage"
-	"teahouse/pkg/peer"
 	"teahouse/pkg/process"
 	"teahouse/pkg/status"
 	"teahouse/pkg/tracing"
@@ -134,173 +124,34 @@ func Run(ctx context.Context, cfg Config) error {
 }
 
 // New binds the address. Clients that connect before Run wait in the listener's backlog.
-func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
-	cfg, err = cfg.withDefaults()
+func New(ctx context.Context, cfg Config) (*Edge, error) {
+	cfg, err := cfg.withDefaults()
 	if err != nil {
 		return nil, err
 	}
-	page := web.Handler()
-	if cfg.Web != "" {
-		if page, err = web.Dir(cfg.Web); err != nil {
-			return nil, fmt.Errorf("edge: --web: %w", err)
-		}
-	}
-	e := &Edge{cfg: cfg, name: cfg.Transport.Self().Name, asked: make(chan chan<- outcome), ending: make(chan struct{})}
+	a := &assembly{Edge: &Edge{cfg: cfg, name: cfg.Transport.Self().Name, asked: make(chan chan<- outcome), ending: make(chan struct{})}}
 	if cfg.Before != nil {
 		cfg.Transport.Succeed(cfg.Before.Run)
 		defer cfg.Before.Close()
 	}
-	if err = e.openRecorder(); err != nil {
-		return nil, err
+	steps := []func(context.Context) error{
+		a.loadWebClient,
+		a.openAccessLog,
+		a.bindClientPort,
+		a.bindStatusPort,
+		a.makeSessions,
+		a.makeHTTPAPI,
+		a.makeFrontDoor,
+		a.makeUpstream,
+		a.openAdminAPI,
 	}
-	defer func() {
-		if err != nil {
-			e.access.Close()
-		}
-	}()
-	inherited := cfg.Before.Listener(forClients, cfg.Listen)
-	if e.ln, e.asksFor = inherited.Listener, inherited.Asked; e.ln == nil {
-		e.ln = cfg.Listener
-	}
-	if e.ln == nil {
-		e.asksFor = cfg.Listen
-		if e.ln, err = listen(ctx, cfg.Listen, cfg.ReusePort); err != nil {
-			return nil, fmt.Errorf("edge: %w", err)
-		}
-	}
-	defer func() {
-		if err != nil {
-			e.ln.Close()
-			if e.page != nil {
-				e.page.Close()
-			}
-		}
-	}()
-	if err = boundUnread(e.ln, cfg.Limits.Idle); err != nil {
-		return nil, fmt.Errorf("edge: %w", err)
-	}
-	if cfg.TLS != nil {
-		if err = cfg.TLS.Reached(e.ln.Addr()); err != nil {
-			return nil, fmt.Errorf("edge: %w", err)
-		}
-	}
-	cfg.Status.Logger = cfg.Logger
-	cfg.Status.Listener = cfg.Before.Listener(forStatus, cfg.Status.Listen).Listener
-	if e.page, err = status.Open(ctx, cfg.Status); err != nil {
-		return nil, fmt.Errorf("edge: %w", err)
-	}
-	// Sessions call the upstream and the upstream pushes to sessions, so one side must be wired late. Neither runs before
-	// both exist.
-	late := &lateUpstream{}
-	e.gate = admission.New(late)
-	gated := gatedUpstream{late, e.gate}
-	if e.loop, err = loops(cfg.Engine); err != nil {
-		return nil, err
-	}
-	who := e.name // a hot-restart successor adds a suffix, because clients that get GoingAway look for a gateway with another name
-	if cfg.Before != nil {
-		who = fmt.Sprintf("%s/%x", e.name, cfg.Transport.Run())
-	}
-	cluster := cfg.Transport.Self().Cluster
-	verifier := fleet.Verifier{Own: cfg.Verifier.For(cluster), Cluster: cluster, Others: &e.others}
-	e.hub, err = session.NewHub(session.Config{
-		Gateway: who, Verifier: verifier, Keys: cfg.Verifier.IDs, Limits: cfg.Limits,
-		Calls: cfg.Calls, Frames: cfg.Frames, MaxOutbound: cfg.MaxOutbound, Loops: e.loop, Framer: websocket.Restore, Nodes: late, Logger: cfg.Logger,
-		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2), Drained: e.drained, Availability: &e.state,
-	}, gated)
-	if err != nil {
-		return nil, err
-	}
-	build, _, _ := strings.Cut(process.Version(), "\n")
-	e.api, err = httpapi.New(httpapi.Config{
-		Upstream: gated, Logins: e.hub, Verifier: verifier, Origins: cfg.Origins,
-		Proxies: cfg.TrustedProxies, ForwardedHeader: cfg.ForwardedHeader, TLSOnly: cfg.TLSOnly, IdleTimeout: cfg.HTTPIdleTimeout,
-		Socket:  func(c net.Conn, from httpapi.Visitor, via session.Via) { e.serveClient(c, from, via) },
-		Objects: passage.New(cfg.Transport, e.linkedAddresses),
-		Page:    e.pages(page), Missing: e.missing, Drained: e.drained, Version: build, Logger: cfg.Logger,
-	})
-	if err != nil {
-		return nil, err
-	}
-	room, err := front.Descriptors(cfg.MaxConns)
-	if err != nil {
-		return nil, err
-	}
-	e.most = room.Most()
-	cfg.Logger.Info("connection limit", "clients", room.Clients, "open files", room.Descriptors)
-	var secured *tls.Config
-	if cfg.TLS != nil {
-		secured = cfg.TLS.TLS()
-	}
-	var pace func()
-	if e.loop != nil {
-		pace = e.loop.Pace
-	}
-	e.door, err = front.New(front.Config{
-		Listener: e.ln, MaxConns: room.Clients, Access: e.access, Pace: pace,
-		Serve: func(c net.Conn, from *front.Visit) { e.serveClient(c, from, session.Via{}) },
-		HTTP:  func(c net.Conn, from *front.Visit) { e.api.Serve(c, from) },
-		TLS:   secured, TLSOnly: cfg.TLSOnly, Authority: cfg.TLS.Answer, Proxies: cfg.Proxies, HTTPProxies: cfg.TrustedProxies, Handshake: cfg.Limits.Handshake,
-		Availability: e.conditions, RoomElsewhere: func() bool { return e.others.Room() > 0 },
-		Limits: cfg.Addresses, Trust: cfg.Trust, Memory: cfg.MaxUnread, Logger: cfg.Logger,
-	})
-	if err != nil {
-		return nil, err
-	}
-	cfg.Traces.Role, cfg.Traces.Name, cfg.Traces.Logger = peer.RoleGateway, e.name, cfg.Logger
-	if e.tracer, err = tracing.Open(cfg.Traces); err != nil {
-		return nil, fmt.Errorf("edge: --traces: %w", err)
-	}
-	nodes := upstream.Config{
-		Link:     link.Config{Transport: cfg.Transport, FlushWindow: cfg.FlushWindow},
-		Registry: cfg.Registry, MaxParked: cfg.MaxParked, Timeout: cfg.CallTimeout, Tracer: e.tracer, Request: e.answerNode, Logger: cfg.Logger,
-	}
-	if e.loop != nil {
-		nodes.Filled, nodes.Drained = e.loop.Hold, e.loop.Flush
-	}
-	e.sink = newSink(e.hub)
-	if e.up, err = upstream.New(nodes, e.sink); err != nil {
-		return nil, err
-	}
-	late.Upstream = e.up
-	e.drain, e.monitor = e.newDrain(), e.newMonitor()
-	e.rebalance = e.newRebalance()
-	if cfg.TLS != nil {
-		cfg.TLS.Share(acmeshare.New(e.up, cfg.Logger))
-	}
-	if e.loop != nil {
-		e.loop.Around(e.up.Hold, e.up.Flush)
-	}
-	if cfg.Admin.Listen != "" {
-		links := &operator.Links{Transport: cfg.Admin.Transport, Addresses: e.up.Addresses, More: e.report, Name: e.name, Own: e.ownHealth, Log: logging.Of(cfg.Logger).Vary}
-		e.links = links
-		e.board = dashboard.New(dashboard.Config{
-			Gateway: e.name, Own: e.own, Nodes: e.up, Audit: links.Audit, Note: e.note(links), Settings: e.settings, Play: cfg.Admin.Play, Demo: cfg.Admin.Demo,
-		})
-		e.ops, err = admin.New(ctx, admin.Config{
-			Listen: cfg.Admin.Listen, Listener: cfg.Before.Listener(forOperators, cfg.Admin.Listen).Listener, TokenFile: cfg.Admin.TokenFile, Names: cfg.Admin.Names, Restart: e.auditedRestart(links),
-			Cluster: links, Also: e.board.Routes, Page: web.Dashboard(), Logger: cfg.Logger,
-		})
-		if err != nil {
+	for _, step := range steps {
+		if err := step(ctx); err != nil {
+			a.abandon()
 			return nil, err
 		}
 	}
-	return e, nil
-}
-
-// loops returns the event loops for an engine kind, or nil if each client gets a goroutine.
-func loops(kind string) (*engine.Loops, error) {
-	if kind == EngineStd {
-		return nil, nil
-	}
-	l, err := engine.New(0)
-	if errors.Is(err, errors.ErrUnsupported) && kind == "" {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("edge: engine %s: %w", EngineEpoll, err)
-	}
-	return l, nil
+	return a.Edge, nil
 }
 
 // firstLinkPatience is how long a client waits for the gateway's first link to a node. By then it has tried another gateway.
