@@ -22,7 +22,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 	tasks := membership.Tasks{
 		Services: []func(context.Context) error{n.page.watch, n.adviseOnStart}, Started: n.page.started, AsMember: n.servePassage,
 		Ready: func() {
-			n.catalog.AdviseAuthor(n.ownGames(), n.cfg.Scripts.Notice)
+			n.catalog.AdviseAuthor(n.ownGames(), n.queues, n.cfg.Scripts.Notice)
 			n.cfg.Ready(map[string]string{"link": self.LinkAddr, "status": n.page.Addr()})
 		},
 	}

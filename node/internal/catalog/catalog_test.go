@@ -141,9 +141,19 @@ func TestAdviceNamesGamesThatCannotPassASeat(t *testing.T) {
 	noTimeout := game.Traits{MinSeats: 4, NoTimeout: true}
 	all := []game.Game{own, sample{name: "stuck", traits: noTimeout}, resigning{sample{name: "resigning", traits: noTimeout}}}
 	c := gamesOf(nil, all...)
-	c.AdviseAuthor(all, nil)
+	live := state.Queue{Modes: []state.Mode{{Game: own.Name()}, {Game: "stuck"}, {Game: "resigning"}}}
+	matches := live
+	matches.Timers.Correspondence = true
+	otherMatches := matches
+	otherMatches.Modes = live.Modes[:1]
+	c.AdviseAuthor(all, []state.Queue{matches}, nil)
 	var notices []string
-	c.AdviseAuthor(all, func(text string) { notices = append(notices, text) })
+	note := func(text string) { notices = append(notices, text) }
+	c.AdviseAuthor(all, []state.Queue{live, otherMatches}, note)
+	if len(notices) > 0 {
+		t.Errorf("without a queue for its matches, the author reads %q", notices)
+	}
+	c.AdviseAuthor(all, []state.Queue{live, matches}, note)
 	if len(notices) != 1 || !strings.Contains(notices[0], `"stuck"`) {
 		t.Errorf("the author reads %q", notices)
 	}

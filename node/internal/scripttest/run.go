@@ -72,7 +72,8 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		defer mu.Unlock()
 		fmt.Fprintln(out, text)
 	}
-	pool.Logger = slog.New(printed{print})
+	output := &scriptOutput{print: print}
+	pool.Logger = slog.New(output)
 	pool.Notice = func(text string) {
 		if strings.Contains(text, helperAdvice) {
 			advice.Add(1)
@@ -82,6 +83,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		print(text)
 	}
 	workers, err := scriptpool.Start(ctx, pool)
+	output.release(err)
 	if err != nil {
 		return err
 	}
@@ -210,18 +212,47 @@ func (w *traced) last() string {
 	return text
 }
 
-// printed is a log handler that passes on only what the script prints.
-type printed struct{ print func(string) }
+// scriptOutput is a log handler that passes on only what the script prints. It holds the lines back until the script has started.
+type scriptOutput struct {
+	print func(string)
 
-func (printed) Enabled(context.Context, slog.Level) bool { return true }
-func (p printed) WithAttrs([]slog.Attr) slog.Handler     { return p }
-func (p printed) WithGroup(string) slog.Handler          { return p }
+	mu       sync.Mutex
+	released bool
+	held     []string // the pool limits a worker's lines per second, and the time of its start
+}
 
-func (p printed) Handle(_ context.Context, r slog.Record) error {
+func (*scriptOutput) Enabled(context.Context, slog.Level) bool { return true }
+func (o *scriptOutput) WithAttrs([]slog.Attr) slog.Handler     { return o }
+func (o *scriptOutput) WithGroup(string) slog.Handler          { return o }
+
+func (o *scriptOutput) Handle(_ context.Context, r slog.Record) error {
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	for a := range r.Attrs {
 		if r.Level == slog.LevelInfo && a.Key == "text" {
-			p.print("printed: " + scriptpool.Printable(a.Value.String()))
+			o.held = append(o.held, scriptpool.Printable(a.Value.String()))
 		}
 	}
+	if o.released {
+		o.flushLocked()
+	}
 	return nil
+}
+
+// release passes on the held lines, except the last ones if the error of the start quotes them.
+func (o *scriptOutput) release(startErr error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for startErr != nil && len(o.held) > 0 && strings.Contains(startErr.Error(), o.held[len(o.held)-1]) {
+		o.held = o.held[:len(o.held)-1]
+	}
+	o.released = true
+	o.flushLocked()
+}
+
+func (o *scriptOutput) flushLocked() {
+	for _, line := range o.held {
+		o.print("printed: " + line)
+	}
+	o.held = nil
 }

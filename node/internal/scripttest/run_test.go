@@ -84,6 +84,15 @@ func TestRunFindsMistakes(t *testing.T) {
 	}
 }
 
+func TestRunPrintsAStackOnce(t *testing.T) {
+	var out strings.Builder
+	err := Run(t.Context(), worker(t, "python3", "-c", fmt.Sprintf(counting, "print('loading'.upper(), flush=True); 1 / 0")), Config{Hands: 4}, &out)
+	got := fmt.Sprint(out.String(), err)
+	if err == nil || strings.Count(got, "Traceback") != 1 || strings.Count(got, "LOADING") != 1 {
+		t.Errorf("a script that does not load gives:\n%s", got)
+	}
+}
+
 func TestRunChecksInventories(t *testing.T) {
 	const rules = `def moves(self, state, seat): return [1, 2]
     def after_hand(self, table, state, ending):
