@@ -51,6 +51,7 @@ func startScriptProjects(t *testing.T, dir string) {
 			project, command := startProject(t, dir, env, "./teahouse-local", language)
 			checkExamplesFit(t, dir, project, language)
 			if language == "typescript" {
+				checkOutdatedTestBlocksNoStart(t, project)
 				checkTypeErrorIsReported(t, project, command)
 			}
 		})
@@ -66,8 +67,7 @@ func checkExamplesFit(t *testing.T, dir, project, language string) {
 	for _, example := range examples {
 		run(t, "../../example", nil, "cp", example, project)
 	}
-	if language == "typescript" { // its games run as in a JavaScript project
-		run(t, project, nil, "npm", "run", "check")
+	if language == "typescript" { // its games run as in a JavaScript project, and the next step checks their types
 		return
 	}
 	for _, example := range examples {
@@ -75,6 +75,14 @@ func checkExamplesFit(t *testing.T, dir, project, language string) {
 			run(t, project, nil, filepath.Join(dir, "teahouse-local"), "test", "--game", interpreter+" "+script, "--hands", "4")
 		}
 	}
+}
+
+func checkOutdatedTestBlocksNoStart(t *testing.T, project string) {
+	test := filepath.Join(project, "rules.test.ts")
+	if err := os.WriteFile(test, []byte(contents(t, test)+"game.removedFunction();\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	run(t, project, nil, "npm", "run", "check") // as --project does
 }
 
 func checkTypeErrorIsReported(t *testing.T, project, command string) {

@@ -144,6 +144,13 @@ export async function starterRoom({ browser }: Stage, url: string): Promise<void
   await guest.locator("#rooms button").waitFor();
   await shoot(guest, "starter-list");
   expect([await guest.isVisible("#again"), await guest.innerText("#status"), refused], "a visitor is in no queue").toEqual([true, "", []]);
+  await guest.fill("#name", "admin");
+  await guest.click("#naming button");
+  await guest.locator("#status", { hasText: "not allowed" }).waitFor();
+  guestErrors.length = 0; // the browser logs the refusal
+  await guest.fill("#name", "<b>Ada");
+  await guest.click("#naming button");
+  await guest.locator("#player", { hasText: "<b>Ada" }).waitFor();
   await host.reload();
   await host.locator("#members li").waitFor();
   await guest.click("#rooms button");
@@ -152,6 +159,14 @@ export async function starterRoom({ browser }: Stage, url: string): Promise<void
   await shoot(host, "starter-room");
   await host.click("#start");
   for (const page of [host, guest]) await page.locator("#moves button").first().waitFor();
+  expect(await guest.innerText("#points .own")).toContain("<b>Ada");
+  expect(await host.innerText("#points .own")).toContain("guest-");
+  await guest.locator("#clock", { hasText: /^[1-9]\d* s$/ }).waitFor();
+  await shoot(guest, "starter-table");
+  guest.once("dialog", (dialog) => void dialog.accept());
+  await guest.click("#resign");
+  await guest.locator("#status", { hasText: "You resigned." }).waitFor();
+  expect([await guest.innerText("#clock"), await guest.isVisible("#resign"), await guest.locator("#moves button").count()]).toEqual(["", false, 0]);
   expect([...errors, ...guestErrors]).toEqual([]);
 }
 

@@ -24,6 +24,15 @@ function button(text, onclick) {
   return Object.assign(element("button", text), { onclick });
 }
 
+/**
+ * Returns a line of the scores, and marks the player's own.
+ * @param {{ seat: number, name: string, score: number, place?: number }} line
+ * @param {number} ownSeat
+ */
+function scoreLine({ seat, name, score, place }, ownSeat) {
+  return Object.assign(element("li", `${name}: ${score}`), { className: seat === ownSeat ? "own" : "", value: place });
+}
+
 /** @param {string} text */
 function showStatus(text) {
   byId("status").textContent = text;
@@ -112,8 +121,12 @@ function isPlaying() {
 }
 
 function showButtons() {
-  const { queueStage, room, table } = client;
+  const { player, queueStage, room, table } = client;
   const playing = isPlaying();
+  const isNewcomer = !!player?.name.startsWith("guest-") && !table && !queueStage && !room;
+  byId("player").textContent = playing ? "" : (player?.name ?? "");
+  byId("naming").hidden = !isNewcomer;
+  byId("resign").hidden = !playing;
   byId("cancel").hidden = queueStage !== "joining" && queueStage !== "waiting";
   byId("again").hidden = playing || !!queueStage || !!room;
   byId("again").textContent = table ? "Play again" : "Play";
@@ -126,24 +139,31 @@ client.on("view", (view, table) => {
   const previous = view.answer ? `The number was ${view.answer}. ` : "";
   const next = view.guess ? `You guessed ${view.guess}. Waiting for the others…` : `Guess the number. Questions left: ${view.left}.`;
   showStatus(previous + (view.left > 0 ? next : ""));
-  byId("points").replaceChildren(...table.seats.map(({ seat, name }) => element("li", `${name}: ${view.points[seat]}`)));
+  byId("points").replaceChildren(...table.seats.map(({ seat, name }) => scoreLine({ seat, name, score: view.points[seat] }, table.seat)));
 });
 
 // The prompt lists the legal moves. It is undefined while the player may not move.
 client.on("prompt", (prompt) => {
   const buttons = (prompt?.moves ?? []).map((number) => button(`${number}`, () => client.move(number)));
   byId("moves").replaceChildren(...buttons);
+  showClock();
 });
+
+// The deadline can move while a prompt is open, as after a server failure.
+function showClock() {
+  const deadline = client.table?.question?.deadline;
+  byId("clock").textContent = deadline ? `${Math.max(0, Math.ceil((deadline - Date.now()) / 1000))} s` : "";
+}
+setInterval(showClock, 250);
 
 client.on("end", showResult);
 client.on("missedResult", showResult); // the last round ended before this page was loaded, or while it was offline
 
-/** @param {Pick<import("./teahouse.js").Result, "standings" | "voided">} result */
-function showResult({ standings, voided }) {
-  const lines = standings.map(({ name, score, place }) => Object.assign(element("li", `${name}: ${score}`), { value: place }));
+/** @param {Pick<import("./teahouse.js").Result, "seat" | "standings" | "voided">} result */
+function showResult({ seat, standings, voided }) {
   showStatus(voided ? "The round was aborted." : "The round is over.");
   byId("points").replaceChildren();
-  byId("results").replaceChildren(...lines);
+  byId("results").replaceChildren(...standings.map((line) => scoreLine(line, seat)));
 }
 
 // A room's players meet without the queue. Its host starts each round once the others are ready.
@@ -213,7 +233,24 @@ async function play() {
   }
 }
 
+async function resign() {
+  if (!confirm("Give up this round?")) return;
+  await client.resign();
+  showStatus("You resigned.");
+  byId("points").replaceChildren();
+}
+
+// A guest cannot be renamed, so this starts a new guest. To keep a player's progress, register the guest instead.
+byId("naming").onsubmit = async (event) => {
+  event.preventDefault();
+  const code = await client.core.guest(/** @type {HTMLInputElement} */ (byId("name")).value);
+  if (code === Code.OK) location.reload();
+  else if (code === Code.BAD_REQUEST) showStatus("That name is taken or not allowed.");
+  else showError({ code, detail: "" });
+};
+
 byId("again").onclick = play;
+byId("resign").onclick = resign;
 byId("cancel").onclick = () => client.cancel();
 byId("stop").onclick = () => client.setAutoPlay(false);
 byId("here").onclick = () => client.takeOver();
