@@ -8,6 +8,8 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from teahouse_worker import Game
+
 NOISY = """
 import os
 from teahouse_worker import Game, Reject, serve
@@ -203,6 +205,18 @@ class WorkerTest(unittest.TestCase):
         told, ended = conclude(echo, api=1)
         self.assertIn("api=2", told["warnings"][0])
         self.assertEqual(ended, {"id": 7, "ends_round": False, "carry": None})
+
+    def test_members_are_those_of_api_2(self) -> None:
+        """A game may use any other name, so a new member needs a new api number."""
+        released = """
+            absence active after_hand bot bot_strength carry draw_offers expire finished hands help
+            hidden_clocks increment_ms inventory limit_ms max_seats min_seats move moves name
+            no_spectators open_seats options partial_moves perfect_information phase prompt
+            reserve_ms resign result round_over scoring setup stage teams timeout title unrated
+            untimed_rooms validate version view
+        """
+        members = {name for name in (*vars(Game), *Game.__annotations__) if name[0] != "_"}
+        self.assertEqual(members, set(released.split()))
 
     def test_async_is_refused_at_startup(self) -> None:
         replies, printed = run(["-c", NOISY.replace("def move", "async def move")])
