@@ -84,3 +84,26 @@ func TestShedAsksClientsWithoutALiveTableFirst(t *testing.T) {
 		}
 	})
 }
+
+// A gateway that is drained has connections at every stage before the login.
+func TestShedWithClientsThatHaveMadeNoCall(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := newTestHub(t, nil)
+		connect := func() *testClient {
+			ours, theirs := net.Pipe()
+			t.Cleanup(func() { ours.Close() })
+			go d.hub.Serve(theirs, nil, Via{})
+			return d.over(ours)
+		}
+		connect()
+		greeted := connect()
+		greeted.hello()
+		synctest.Wait()
+		if asked, _ := d.hub.ShedCounting(9, 9, time.Minute); asked != 1 {
+			t.Fatalf("%d asked, want the greeted client", asked)
+		}
+		if m := greeted.next(); m.GetGoingAway() == nil {
+			t.Fatalf("got %v", m)
+		}
+	})
+}
