@@ -173,8 +173,11 @@ func (d *diagnosis) checkLeaders() {
 		return
 	}
 	for _, i := range d.disrupted {
-		d.result.Problems[i].Severity = page
+		if p := &d.result.Problems[i]; p.Runbook != DatabaseSlow { // elections need no database
+			p.Severity = page
+		}
 	}
+	slices.SortFunc(groups, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }) // shard 9 before shard 10
 	what := "there is no leader of " + strings.Join(groups, ", ")
 	if d.Asker != "" && 2*len(nodes) < len(d.Members()) {
 		what += ", unless this gateway is cut off together with the nodes that have answered; try another gateway"

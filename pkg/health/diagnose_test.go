@@ -119,7 +119,15 @@ func TestDiagnose(t *testing.T) {
 			c.have("node-1", GroupDegraded, 60, "1", "2")
 			c.have("node-1", NodeOnProbation, 9, "node-2")
 		}, "ticket ProcessDown node-2 60", "is not running"},
-		"bare quorum":   {func(c *cluster) { c.lose("node-2", timeout) }, "ticket ProcessDown node-2 60", "if another node fails, play stops"},
+		"bare quorum": {func(c *cluster) { c.lose("node-2", timeout) }, "ticket ProcessDown node-2 60", "if another node fails, play stops"},
+		"quorum lost a moment ago": {func(c *cluster) {
+			c.lose("node-2", timeout)
+			c.lose("node-3", syscall.ECONNREFUSED)
+		}, "page ProcessDown node-2 60; page ProcessDown node-3 60", "play has stopped"},
+		"one node down, one late": {func(c *cluster) {
+			c.lose("node-2", timeout)
+			c.Nodes["node-3"] = Answer{Err: timeout}
+		}, "ticket ProcessDown node-2 60; unchecked node-3", "if another node fails"},
 		"slow database": {func(c *cluster) { c.have(nodes, DatabaseSlow, 9) }, "ticket DatabaseSlow database 9", "answers every node late"},
 		"multiplier of another role": {func(c *cluster) {
 			for name, value := range map[string]string{"node-1": "6", "node-2": "6", "node-3": "1", "gateway-1": "1"} {
@@ -149,7 +157,11 @@ func TestDiagnose(t *testing.T) {
 			c.lose("node-3", timeout)
 			c.have("node-1", ShardWithoutLeader, 59, "the coordinator", "shard 1")
 			c.have("gateway-1", CertificateEnds, 1)
-		}, "page ProcessDown node-2 60; page ProcessDown node-3 60; page ShardWithoutLeader cluster 59; ticket CertificateEnds gateway-1 1", "the coordinator, shard 1"},
+		}, "page ProcessDown node-2 60; page ProcessDown node-3 60; page ShardWithoutLeader cluster 59; ticket CertificateEnds gateway-1 1", "shard 1, the coordinator"},
+		"late database during an election": {func(c *cluster) {
+			c.have(nodes, ShardWithoutLeader, 59, "shard 1")
+			c.have("node-2", DatabaseSlow, 9)
+		}, "page ShardWithoutLeader cluster 59; ticket DatabaseSlow node-2 9", ""},
 		"asked on the minority's side": {func(c *cluster) {
 			c.Asker = "gateway-1"
 			c.lose("node-2", timeout)

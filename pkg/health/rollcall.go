@@ -28,10 +28,11 @@ func outOfDate(err error) bool {
 
 // callNodes accounts for the members without a report.
 func (d *diagnosis) callNodes() {
+	var lost []Problem
 	for _, name := range d.Members() {
 		a, where := d.Nodes[name], label(peer.RoleNode, name)
 		since, hasPeer := d.lastLink(name)
-		down := func(kind, what string) { d.add(newProblem(kind, since, what+d.margin(), where), true) }
+		down := func(kind, what string) { lost = append(lost, newProblem(kind, since, what, where)) }
 		switch {
 		case a.Report.GetProcess() != nil:
 		case a.Report.GetOldRelease():
@@ -48,19 +49,31 @@ func (d *diagnosis) callNodes() {
 			down(ProcessDown, fmt.Sprintf("does not answer: it is down, frozen, starting or cut off (%v)", a.Err))
 		}
 	}
+	margin, urgent := quorumMargin(len(d.Members()), len(lost))
+	for _, p := range lost {
+		p.What += margin
+		if urgent {
+			p.Severity = page
+		}
+		d.add(p, true)
+	}
 }
 
-// margin warns if the members that have answered are a bare quorum.
-func (d *diagnosis) margin() string {
-	members := d.Members()
-	running := slices.DeleteFunc(slices.Clone(members), func(name string) bool { return !d.Nodes[name].Answered() })
+// quorumMargin says what the lost members mean for play, if the others are at most a bare quorum. With more than three members, that
+// depends on where each group's replicas are.
+func quorumMargin(members, lost int) (words string, urgent bool) {
+	spare := members - lost - (members/2 + 1)
 	switch {
-	case len(running) != len(members)/2+1:
-		return ""
-	case len(members) == 3:
-		return "; if another node fails, play stops"
+	case spare > 0, members < 3:
+		return "", false
+	case spare == 0 && members == 3:
+		return "; if another node fails, play stops", false
+	case spare == 0:
+		return "; if another node fails, play may stop", false
+	case members == 3:
+		return "; unless most nodes reach each other, play has stopped", true
 	}
-	return "; if another node fails, play may stop"
+	return "; unless most nodes reach each other, play may have stopped", true
 }
 
 // lastLink returns since when a process has lacked its link to a node, and whether another node still has one.

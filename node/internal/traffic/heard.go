@@ -92,6 +92,9 @@ func (s *Service) listed(members *linkpb.Members) fleet {
 		}
 		for _, c := range health.Conditions(r.health.Conditions).Lasting() {
 			inLoadReport := c.Name == health.TokenKeyMismatch || c.Name == health.DrainSuspended
+			if c.Name == health.LinkUnsteady && lacksLink(r.health, c.About) { // the node may be down
+				continue
+			}
 			if g.Lost || !inLoadReport {
 				g.Problems = append(g.Problems, c.Text)
 			}
@@ -135,4 +138,8 @@ func (s *Service) Status() (all []GatewayStatus) {
 		}
 	}
 	return all
+}
+
+func lacksLink(r *linkpb.ProcessReport, node string) bool {
+	return slices.ContainsFunc(r.Conditions, func(c *linkpb.Condition) bool { return c.Name == health.NodeUnlinked && c.About == node })
 }

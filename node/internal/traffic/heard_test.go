@@ -204,6 +204,7 @@ func TestListDoesNotRepeatTheLoadReport(t *testing.T) {
 		r.hear("a", &linkpb.ProcessReport{Conditions: []*linkpb.Condition{
 			{Name: health.TokenKeyMismatch, Text: "key", AgeMs: 60_000}, {Name: health.DrainSuspended, Text: "drain", AgeMs: 60_000},
 			{Name: health.ClockSkew, Text: "clock", AgeMs: 60_000},
+			{Name: health.NodeUnlinked, About: "node-1", Text: "no link"}, {Name: health.LinkUnsteady, About: "node-1", Text: "lossy", AgeMs: 60_000},
 		}})
 		got := r.list()
 		time.Sleep(time.Minute)
