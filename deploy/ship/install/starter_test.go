@@ -38,14 +38,19 @@ func startProject(t *testing.T, dir string, env []string, local, language string
 	return project, command
 }
 
-// startScriptProjects starts a project in each script language with the programs of the archive in dir, and without Go.
+// startScriptProjects starts a project in each script language from the archive in dir. The tutorial does so for JavaScript. The
+// others use the archive's programs, without Go.
 func startScriptProjects(t *testing.T, dir string) {
 	failingGo := t.TempDir()
 	if err := os.WriteFile(filepath.Join(failingGo, "go"), []byte("#!/bin/sh\nexit 127\n"), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	env := []string{"PATH=" + failingGo + ":" + os.Getenv("PATH")}
-	for _, language := range []string{"typescript", "javascript", "python"} {
+	t.Run("tutorial", func(t *testing.T) {
+		t.Parallel()
+		checkExamplesFit(t, dir, followTutorial(t, dir), "javascript")
+	})
+	for _, language := range []string{"typescript", "python"} {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
 			project, command := startProject(t, dir, env, "./teahouse-local", language)
