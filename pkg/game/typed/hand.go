@@ -35,7 +35,7 @@ func (h *hand) table(call uint32) Table {
 		Hand: h.Number, Totals: h.TotalsBefore(len(h.Serials)), Carried: bytes.Clone(h.Carried), OpenSeats: h.OpenSeats, Origin: h.Origin,
 	}
 	for seat, p := range h.Seated(t.Seats, h.g.policy.Teams) {
-		t.Players = append(t.Players, Player{p.ID, p.Name, p.Team, bytes.Clone(p.Data), cmp.Or(p.Chair, seat+1), h.g.inventoryOf(p.Inventory)})
+		t.Players = append(t.Players, Player{p.ID, p.Name, p.Team, bytes.Clone(p.Data), cmp.Or(p.Chair, seat+1), bytes.Clone(p.Inventory)})
 	}
 	return t
 }

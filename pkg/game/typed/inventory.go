@@ -82,14 +82,6 @@ func (i *Inventory) declare(g *adapter) error {
 	return nil
 }
 
-// inventoryOf returns a copy of a player's inventory for the rules. The table may have read it before the game gained a key.
-func (g *adapter) inventoryOf(read []byte) []byte {
-	if declared := g.policy.Inventory; declared != nil && declared.Fill {
-		read = declared.Complete(read)
-	}
-	return bytes.Clone(read)
-}
-
 // ChangeInventory implements game.InventoryChanger.
 func (g *adapter) ChangeInventory(inventory, request []byte) ([]byte, error) {
 	if g.changeInventory == nil {

@@ -95,9 +95,16 @@ func TestChangeFuncReadsARequestByValue(t *testing.T) {
 	}
 }
 
-func TestFillCompletesTheCopyOfAnOlderTable(t *testing.T) {
+// Replicas and replays of a release without the key must deal the same hand.
+func TestFillLeavesTheCopyOfAnOlderTable(t *testing.T) {
 	g := tipping(&typed.Inventory{Initial: purse{}, Fill: true})
-	if _, err := g.Deal(game.Setup{Seats: 1, Rules: []byte("{}"), Origin: game.FromQueue, Players: []game.Player{{Inventory: []byte("{}")}}}); err != nil {
-		t.Error(err)
+	if !game.TraitsOf(g).Policy.Inventory.Fill {
+		t.Error("the policy lacks Fill")
 	}
+	defer func() {
+		if got := fmt.Sprint(recover()); !strings.Contains(got, "no inventory") {
+			t.Errorf("the rules have seen coins: %s", got)
+		}
+	}()
+	_, _ = g.Deal(game.Setup{Seats: 1, Rules: []byte("{}"), Origin: game.FromQueue, Players: []game.Player{{Inventory: []byte("{}")}}})
 }
