@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -43,7 +44,9 @@ func TestInventoryGuide(t *testing.T) {
 	if _, err := exec.LookPath("mariadbd"); err != nil {
 		needMariaDB(t).Stop() // skips the test if the server is missing
 	}
-	c := start(t, cluster.Config{Nodes: 3, Gateways: 2, Database: cluster.MariaDB, Scripts: scripts, BotsAfter: time.Second})
+	queues := filepath.Join(t.TempDir(), "queues.json")
+	must(t, os.WriteFile(queues, []byte(duel.Queues), 0o600))
+	c := start(t, cluster.Config{Nodes: 3, Gateways: 2, Database: cluster.MariaDB, Scripts: scripts, Queues: queues})
 	ctx, now := ready(t, c)
 	crowd := duel.Start(t, 8, client.Config{Addr: now.Address})
 	out, err := exec.CommandContext(ctx, "node", dir+"/duel-player.js", "http://"+now.Address).CombinedOutput()

@@ -8,6 +8,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-sql-driver/mysql"
@@ -39,6 +40,28 @@ func (w *world) databaseServer(_ string, p *process) func(context.Context) error
 				io.Copy(conn, conn)
 			})
 		}
+	}
+}
+
+// killDatabaseAfterCommit kills the database's host between the commit of the next purchase and its reply.
+func (w *world) killDatabaseAfterCommit() {
+	committed := make(chan struct{})
+	var lost atomic.Bool
+	lose := func() bool {
+		first := !lost.Swap(true)
+		if first {
+			close(committed)
+		}
+		return first
+	}
+	for _, name := range w.nodes {
+		w.flawsOf(name).loseCommit.Store(&lose)
+	}
+	select {
+	case <-committed:
+		w.kill(databaseHost)
+	case <-time.After(time.Minute):
+		w.t.Fatal("no purchase is committed")
 	}
 }
 
@@ -80,6 +103,7 @@ type remoteConn struct {
 	socket        net.Conn // nil = not connected
 	used          time.Time
 	inTransaction bool
+	purchases     bool // the transaction writes an inventory for a player or a backend
 }
 
 // roundTrip marks its errors as the store does for those of a MySQL server.
@@ -120,6 +144,9 @@ func (c *remoteConn) PrepareContext(ctx context.Context, query string) (driver.S
 	if err := c.roundTrip(ctx); err != nil {
 		return nil, err
 	}
+	if strings.HasPrefix(query, "UPDATE") && strings.Contains(query, "inventories") {
+		c.purchases = true
+	}
 	if c.database.flaws.rejected.Load() && strings.HasPrefix(query, "INSERT") && strings.Contains(query, "archives") {
 		return nil, &mysql.MySQLError{Number: 1142, Message: "INSERT command denied"}
 	}
@@ -144,7 +171,7 @@ func (c *remoteConn) BeginTx(ctx context.Context, opts driver.TxOptions) (driver
 	if err != nil {
 		return nil, err
 	}
-	c.inTransaction = true
+	c.inTransaction, c.purchases = true, false
 	return remoteTx{tx, c}, nil
 }
 
@@ -155,7 +182,11 @@ type remoteTx struct {
 
 func (t remoteTx) Commit() error {
 	t.conn.inTransaction = false
-	return t.Tx.Commit()
+	err := t.Tx.Commit()
+	if lose := t.conn.database.flaws.loseCommit.Load(); err == nil && t.conn.purchases && lose != nil && (*lose)() {
+		return errors.Join(gormstore.ErrUnreachable, io.ErrUnexpectedEOF)
+	}
+	return err
 }
 
 func (t remoteTx) Rollback() error {

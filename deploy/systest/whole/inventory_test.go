@@ -55,7 +55,8 @@ func (w *world) until(table *client.Table, found func(client.Event) bool) client
 
 func TestCoinsSurviveFaults(t *testing.T) {
 	slow(t)
-	simulate(t, 1, 3, 2, withDuel, func(w *world) {
+	queues := queuesFile(t, duel.Queues)
+	simulate(t, 1, 3, 2, func(c *host.Config) { c.Games, c.Queues = []game.Game{duel.New()}, queues }, func(w *world) {
 		crowd := duel.Start(w.t, 10, client.Config{Addr: w.front.addr, Dial: w.front.dialer(&w.front.moves)})
 		playOn := func() {
 			before := crowd.Rounds()
@@ -73,8 +74,16 @@ func TestCoinsSurviveFaults(t *testing.T) {
 			time.Sleep(5 * time.Second)
 			w.start(name)
 		}
+		for range 4 { // the request may also be for a new deck
+			playOn()
+			w.killDatabaseAfterCommit()
+			time.Sleep(5 * time.Second)
+			w.start(databaseHost)
+		}
 		playOn()
-		crowd.Audit(w.database())
+		if repeats := crowd.Audit(w.database()); repeats == 0 {
+			w.t.Error("no player has had to repeat a purchase")
+		}
 	})
 }
 

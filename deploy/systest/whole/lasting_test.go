@@ -227,6 +227,8 @@ type flaws struct {
 
 	syncTakes                                             atomic.Int64 // as a time.Duration
 	diskFull, rejected, workersHang, hasHung, workersDown atomic.Bool
+
+	loseCommit atomic.Pointer[func() bool] // reports whether the reply to a commit that has changed a player's inventory is lost
 }
 
 func (w *world) flawsOf(name string) *flaws {
