@@ -69,6 +69,9 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 	case wirepb.MethodQueueWithdraw:
 		s.hub.withdraw(s)
 		s.finishCall(c, 0, &linkpb.Response{})
+	case wirepb.MethodFriendList:
+		s.friendsAsked()
+		s.callNode(c, &method, req, clientTable, lastEvent)
 	default:
 		s.callNode(c, &method, req, clientTable, lastEvent)
 	}
@@ -217,6 +220,8 @@ func (s *session) applyReplyLocked(c *wirepb.Call, reply protoreflect.MessageDes
 			stillReleased := s.stream.released && again
 			s.stream.released = resumesReleased || stillReleased
 		}
+	case wirepb.MethodFriendList:
+		s.friendsListedLocked(now)
 	case wirepb.MethodChatEnter:
 		if r.Code == wirepb.Code_OK {
 			s.hub.followLobby(s, true)

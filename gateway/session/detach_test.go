@@ -154,7 +154,7 @@ func TestAMatchIsNotTheLiveBinding(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, one := range []*session{s, next} {
-			if got := one.doingLocked(); got != want || one.holdsLocked().ticket != ticket {
+			if got := one.activityLocked().doing; got != want || one.holdsLocked().ticket != ticket {
 				t.Errorf("%v with ticket %d, want %v with %d", got, one.holdsLocked().ticket, want, ticket)
 			}
 		}

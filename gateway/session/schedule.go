@@ -85,7 +85,7 @@ func (s *session) dueLocked() moment {
 	if s.state == loggingIn {
 		return due
 	}
-	unreported := h.cfg.Nodes != nil && s.told != s.doingLocked()
+	unreported := h.cfg.Nodes != nil && s.told != s.activityLocked()
 	if unreported || s.stream.due() {
 		return atOnce
 	}

@@ -85,8 +85,9 @@ type caller struct {
 	reading    reading
 	lag        lag
 	family     family
-	told       linkpb.Doing // the client's activity as last reported to the nodes
-	refusal    wirepb.Code  // of the last login; OK = none was refused, or a later one has succeeded
+	friends    friendList
+	told       activity    // as last reported to the nodes
+	refusal    wirepb.Code // of the last login; OK = none was refused, or a later one has succeeded
 }
 
 // moment is a time relative to the hub's creation, a third of the size of a time.Time. 0 = never.

@@ -60,17 +60,22 @@ func newTopics(random func() uint64) topics {
 	return topics{book: topic.NewBook(random), more: make(chan struct{}, 1), missed: make(map[game.PlayerID]bool)}
 }
 
-// doingLocked returns the client's activity as the player's friends see it.
-func (s *session) doingLocked() linkpb.Doing {
+// activity is what a player's friends see.
+type activity struct {
+	doing linkpb.Doing
+	table game.TableID // with PLAYING
+}
+
+func (s *session) activityLocked() activity {
 	switch {
 	case s.state != open || s.out.closing:
-		return linkpb.Doing_AWAY
+		return activity{doing: linkpb.Doing_AWAY}
 	case s.stream.table != 0 && !s.stream.released && !s.stream.correspondence:
-		return linkpb.Doing_PLAYING
+		return activity{linkpb.Doing_PLAYING, s.stream.table}
 	case s.binding.ticket != 0:
-		return linkpb.Doing_WAITING
+		return activity{doing: linkpb.Doing_WAITING}
 	}
-	return linkpb.Doing_IDLE
+	return activity{doing: linkpb.Doing_IDLE}
 }
 
 // changed returns the client's activity. news is true if that differs from the last report and is not AWAY, and the activity
@@ -81,12 +86,12 @@ func (s *session) changed() (player game.PlayerID, doing linkpb.Doing, news bool
 	if s.caller == nil {
 		return 0, 0, false
 	}
-	doing = s.doingLocked()
-	news = doing != s.told && doing != linkpb.Doing_AWAY // Hub.leave reports disconnects
+	now := s.activityLocked()
+	news = now != s.told && now.doing != linkpb.Doing_AWAY // Hub.leave reports disconnects
 	if news {
-		s.told = doing
+		s.told = now
 	}
-	return s.player, doing, news
+	return s.player, now.doing, news
 }
 
 // followLobby records whether a session follows the lobby's chat.
@@ -179,13 +184,13 @@ func (s *session) firstActivity() (player game.PlayerID, doing linkpb.Doing, new
 	if s.state != open || s.out.closing {
 		return 0, 0, false
 	}
-	doing = s.doingLocked()
+	now := s.activityLocked()
 	if s.binding.told != 0 {
-		doing = linkpb.Doing_PLAYING
+		now = activity{linkpb.Doing_PLAYING, s.binding.told}
 	}
-	news = doing != s.told
-	s.told = doing
-	return s.player, doing, news
+	news = now != s.told
+	s.told = now
+	return s.player, now.doing, news
 }
 
 // noFollower records in the topic book that a session has closed.
@@ -267,6 +272,9 @@ func (h *Hub) hear(ctx context.Context) {
 			t.mu.Lock()
 			t.book.Answered(a.node, a.run, m.Anew)
 			t.mu.Unlock()
+			if m.Anew {
+				h.doubtFriendLists()
+			}
 			if !m.Anew && !old { // poll again at once, unless the node may be gone; then Hub.sweep polls it later
 				h.askNode(a.node)
 			}
@@ -333,6 +341,7 @@ func (s *session) note(now time.Time, notices ...[]byte) {
 	for _, notice := range notices {
 		if s.fits(len(notice)) {
 			s.hub.stats.notices.Add(1)
+			s.friends.noticed(notice)
 			s.pushLocked(wire.Push{Kind: wirepb.Push_NOTICE, Payload: notice, TimeMs: ago(now, 0)}, now)
 		}
 	}

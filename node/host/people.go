@@ -37,7 +37,7 @@ func (n *node) makePeople() (err error) {
 	n.people, err = people.New(people.Config{
 		People: n.store, News: n.store, Results: n.cached, Pool: n.talks, Names: names, Find: n.accounts.Find, Logger: n.log,
 		FriendsOf: n.store.FriendsOf, Public: func() []string { return n.roster.PublicQueues() },
-		Tell: n.topics.Tell,
+		Tell: n.topics.Tell, Unannounced: n.topics.Repeat,
 		Here: func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence {
 			here := make(map[game.PlayerID]wirepb.Friend_Presence)
 			for player, doing := range n.topics.Here(ctx, players) {

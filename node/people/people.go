@@ -67,6 +67,8 @@ type Config struct {
 	// Tell sends a notice to the given players that are online, and returns those. Here returns their presence. Default: all are offline.
 	Tell func(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) []game.PlayerID
 	Here func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence
+	// Unannounced asks for another call of Moved later, because the player's friends could not be notified. Default: they are not.
+	Unannounced func(game.PlayerID)
 	// Tables returns the tables at which players sit, as far as that is known.
 	Tables func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID
 	// Seated reports whether a player has a seat at a live table, even one that cannot be watched. Default: no player has.
@@ -99,6 +101,9 @@ func New(cfg Config) (*Service, error) {
 	}
 	if cfg.Tell == nil {
 		cfg.Tell = func(context.Context, []game.PlayerID, *wirepb.Notice) []game.PlayerID { return nil }
+	}
+	if cfg.Unannounced == nil {
+		cfg.Unannounced = func(game.PlayerID) {}
 	}
 	if cfg.Tables == nil {
 		cfg.Tables = func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID { return nil }

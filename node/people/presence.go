@@ -22,10 +22,11 @@ type move struct {
 	now    wirepb.Friend_Presence
 }
 
-// Moved notifies a player's friends of the player's new presence. It does not wait; a friend who misses the notice sees it in the list.
+// Moved notifies a player's friends of the player's new presence. It does not wait.
 func (s *Service) Moved(player game.PlayerID, now wirepb.Friend_Presence) {
 	if err := s.moves[player%presenceLanes].Add(move{player, now}); err != nil {
-		s.cfg.Logger.Debug("presence update dropped", "player", player, "error", err)
+		s.cfg.Logger.Debug("presence update postponed", "player", player, "error", err)
+		s.cfg.Unannounced(player)
 	}
 }
 
@@ -40,7 +41,11 @@ func (s *Service) announce(moves []move) {
 	defer cancel()
 	friends, err := s.friendsOf(ctx, slices.Collect(maps.Keys(latest)))
 	if err != nil {
-		s.cfg.Logger.Warn("cannot notify friends of a player's presence", "players", len(latest), "error", err)
+		s.cfg.Logger.Debug("presence updates postponed", "players", len(latest), "error", err)
+		for player := range latest {
+			s.cfg.Unannounced(player)
+		}
+		return
 	}
 	for player, now := range latest {
 		if len(friends[player]) > 0 {
@@ -52,6 +57,9 @@ func (s *Service) announce(moves []move) {
 func (s *Service) notify(friends []game.PlayerID, m move) {
 	ctx, cancel := context.WithTimeout(context.Background(), withinPush)
 	defer cancel()
+	if m.now == wirepb.Friend_AWAY && len(s.cfg.Here(ctx, []game.PlayerID{m.player})) > 0 {
+		return // the player has another home node, which announces the presence
+	}
 	friend := &wirepb.Friend{Player: uint64(m.player), Name: s.cfg.Names.Of(ctx, m.player)[m.player], State: wirepb.Friend_FRIENDS, Presence: m.now}
 	s.seat(ctx, friend)
 	s.cfg.Tell(ctx, friends, &wirepb.Notice{Body: &wirepb.Notice_Friend{Friend: friend}})

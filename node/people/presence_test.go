@@ -94,3 +94,44 @@ func TestPresenceSharesQueries(t *testing.T) {
 		}
 	})
 }
+
+// Friends are not told that a player has left if another node has the player, and a failed announcement is requested again.
+func TestPresenceIsNeitherWrongNorLost(t *testing.T) {
+	cfg := newRig(t).cfg
+	synctest.Test(t, func(t *testing.T) {
+		const moved, left, unlucky = 1, 2, 3
+		var told, again sync.Map
+		cfg.Pool = fullPool{}
+		cfg.Names.Stored = func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error) { return nil, nil }
+		cfg.FriendsOf = func(_ context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error) {
+			if players[0] == unlucky {
+				return nil, errors.New("no database")
+			}
+			return map[game.PlayerID][]game.PlayerID{players[0]: {9}}, nil
+		}
+		cfg.Here = func(_ context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence {
+			if players[0] == moved {
+				return map[game.PlayerID]wirepb.Friend_Presence{moved: wirepb.Friend_ONLINE}
+			}
+			return nil
+		}
+		cfg.Tell = func(_ context.Context, to []game.PlayerID, n *wirepb.Notice) []game.PlayerID {
+			told.Store(game.PlayerID(n.GetFriend().GetPlayer()), true)
+			return to
+		}
+		cfg.Unannounced = func(player game.PlayerID) { again.Store(player, true) }
+		s, err := New(cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, player := range []game.PlayerID{moved, left, unlucky} {
+			s.Moved(player, wirepb.Friend_AWAY)
+			synctest.Wait()
+			_, announced := told.Load(player)
+			_, postponed := again.Load(player)
+			if announced != (player == left) || postponed != (player == unlucky) {
+				t.Errorf("player %d: announced %v, postponed %v", player, announced, postponed)
+			}
+		}
+	})
+}

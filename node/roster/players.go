@@ -2,6 +2,7 @@ package roster
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -95,11 +96,17 @@ func (r *Roster) Names(ctx context.Context, players ...game.PlayerID) map[game.P
 	return names
 }
 
-// Tables returns the tables at which players can be watched. It omits a player who is at no such table. While the coordinator's leader
-// is unreachable, it knows only the players in this node's replica, if there is one.
+// Tables returns the tables at which players can be watched. It omits a player who is at no such table. It asks the coordinator's
+// leader, because a replica may not have the table of a player who has just sat down. While the leader is unreachable, it knows only
+// the players in this node's replica, if there is one.
 func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
 	tables := make(map[game.PlayerID]game.TableID)
-	for p, who := range r.who(ctx, players) {
+	known := r.askWho(ctx, players)
+	for _, p := range players {
+		who, answered := known[p]
+		if !answered && r.Replicates() {
+			who = r.cfg.Replica.Who(p)
+		}
 		if who.Table != 0 && !who.Unwatched {
 			tables[p] = who.Table
 		}
@@ -125,9 +132,16 @@ func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.Play
 			return who.Name != ""
 		})
 	}
+	maps.Copy(all, r.askWho(ctx, players))
+	return all
+}
+
+// askWho looks up players on the coordinator's leader.
+func (r *Roster) askWho(ctx context.Context, players []game.PlayerID) map[game.PlayerID]state.Who {
 	if len(players) == 0 {
-		return all
+		return nil
 	}
+	all := make(map[game.PlayerID]state.Who, len(players))
 	ctx, cancel := context.WithTimeout(ctx, whoWithin)
 	defer cancel()
 	for some := range slices.Chunk(players, coordinator.MaxWho) {

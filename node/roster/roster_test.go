@@ -212,7 +212,10 @@ func TestNames(t *testing.T) {
 		expect("by the leader", 3) // its replica is still being filled
 		own.view = voting
 		expect("by the replica", 3)
+		if got := r.Tables(t.Context(), 1); got[1] != 7 {
+			t.Errorf("while the replica lags, the player sits at %v", got)
+		}
 		own.name = ""
-		expect("by the leader", 4) // a new player, whom the replica does not know yet
+		expect("by the leader", 5) // a new player, whom the replica does not know yet
 	})
 }

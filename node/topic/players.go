@@ -14,6 +14,7 @@ type player struct {
 	epoch   uint64
 	doing   linkpb.Doing // AWAY = the connection has closed
 	told    linkpb.Doing // last passed to Config.Changed
+	repeat  bool         // the next report is due even if it equals told
 }
 
 // hearLocked applies a gateway's report about a player. Of two sessions, the newer one counts.
@@ -26,6 +27,9 @@ func (t *Topics) hearLocked(from string, f *linkpb.Follower, now time.Time) {
 		if p == nil {
 			p = new(player)
 			t.players[id] = p
+		}
+		if f.Doing == linkpb.Doing_PLAYING && f.Epoch == p.epoch && p.doing != linkpb.Doing_AWAY {
+			p.repeat = true // at another table
 		}
 		p.gateway, p.epoch, p.doing = from, f.Epoch, f.Doing
 		t.news[id] = now
@@ -45,6 +49,19 @@ func (t *Topics) goneLocked(id game.PlayerID, p *player, now time.Time) {
 	}
 }
 
+// Repeat has Config.Changed receive a player's presence again after Config.Grace, as it is by then.
+func (t *Topics) Repeat(id game.PlayerID) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.players[id] == nil {
+		t.players[id] = new(player)
+	}
+	t.players[id].repeat = true
+	if _, pending := t.news[id]; !pending {
+		t.news[id] = time.Now().Add(t.cfg.Grace)
+	}
+}
+
 // changes returns the presence changes that are due, and forgets the players that are offline.
 func (t *Topics) changes(now time.Time) map[game.PlayerID]linkpb.Doing {
 	t.mu.Lock()
@@ -55,8 +72,8 @@ func (t *Topics) changes(now time.Time) map[game.PlayerID]linkpb.Doing {
 			return false
 		}
 		p := t.players[id]
-		if p.doing != p.told {
-			p.told = p.doing
+		if p.doing != p.told || p.repeat {
+			p.told, p.repeat = p.doing, false
 			changed[id] = p.doing
 		}
 		if p.doing == linkpb.Doing_AWAY {

@@ -2,6 +2,7 @@ package topic
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 
@@ -19,66 +20,80 @@ const maxPlayers = 1000
 // find returns those of the players that are online, and sends them the notice, if there is one.
 //
 // A gateway that cannot reach a player's home node uses the next one on the ring, as may a gateway with an older member list. So a
-// player that is not found on the first node is looked for on the second.
+// player is looked for on the first two nodes that answer.
 func (t *Topics) find(ctx context.Context, players []game.PlayerID, notice []byte) (here []*linkpb.Follower) {
-	tried := make(map[game.PlayerID]string)
-	left := slices.Clone(players)
-	slices.Sort(left)
-	left = slices.Compact(left)
-	for range 2 {
+	left := make(map[uint64]string, len(players)) // the node that has already answered without the player, or ""
+	for _, id := range players {
+		left[uint64(id)] = ""
+	}
+	silent := make(map[string]bool)
+	for len(left) > 0 && ctx.Err() == nil {
 		homes := make(map[string][]uint64)
-		for _, id := range left {
-			if home := t.home(id, tried[id]); home != "" {
-				tried[id] = home
-				homes[home] = append(homes[home], uint64(id))
+		for _, id := range slices.Sorted(maps.Keys(left)) {
+			home := t.home(id, func(node string) bool { return node != left[id] && !silent[node] })
+			if home == "" {
+				delete(left, id)
+				continue
 			}
+			homes[home] = append(homes[home], id)
 		}
-		found := t.askAll(ctx, homes, notice)
-		here = append(here, found...)
-		left = slices.DeleteFunc(left, func(id game.PlayerID) bool {
-			return slices.ContainsFunc(found, func(f *linkpb.Follower) bool { return f.Player == uint64(id) })
-		})
+		for _, a := range t.askAll(ctx, homes, notice) {
+			if a.reply == nil {
+				silent[a.node] = true
+				continue
+			}
+			for _, id := range a.players {
+				if left[id] == "" {
+					left[id] = a.node
+				} else {
+					delete(left, id)
+				}
+			}
+			for _, f := range a.reply.Here {
+				delete(left, f.Player)
+			}
+			here = append(here, a.reply.Here...)
+		}
 	}
 	return here
 }
 
-// home returns the first reachable node on the ring, starting at a player's home node and skipping the node named but.
-func (t *Topics) home(id game.PlayerID, but string) string {
+// home returns the first usable node on the ring, starting at a player's home node, or "".
+func (t *Topics) home(player uint64, usable func(node string) bool) string {
 	homes := t.homes.Load()
 	if homes == nil {
 		return ""
 	}
-	name, _ := homes.OwnerAmong(uint64(id), func(name string) bool {
-		return name != but && (name == t.cfg.Node || t.cfg.Linked(name))
-	})
+	name, _ := homes.OwnerAmong(player, usable)
 	return name
 }
 
-func (t *Topics) askAll(ctx context.Context, homes map[string][]uint64, notice []byte) (here []*linkpb.Follower) {
+// answer is what a node has said about some players.
+type answer struct {
+	node    string
+	players []uint64
+	reply   *linkpb.TellReply // nil = the node is unreachable
+}
+
+func (t *Topics) askAll(ctx context.Context, homes map[string][]uint64, notice []byte) (answers []answer) {
 	var mu sync.Mutex
 	var asking sync.WaitGroup
 	for node, players := range homes {
-		if node == t.cfg.Node {
-			found := t.deliver(players, notice)
-			mu.Lock()
-			here = append(here, found...)
-			mu.Unlock()
-			continue
-		}
 		asking.Go(func() {
 			for some := range slices.Chunk(players, maxPlayers) {
-				found := t.ask(ctx, node, &linkpb.Tell{Players: some, Notice: notice})
+				reply := t.reach(ctx, node, &linkpb.Tell{Players: some, Notice: notice})
 				mu.Lock()
-				here = append(here, found...)
+				answers = append(answers, answer{node, some, reply})
 				mu.Unlock()
 			}
 		})
 	}
 	asking.Wait()
-	return here
+	return answers
 }
 
-func (t *Topics) ask(ctx context.Context, node string, m *linkpb.Tell) []*linkpb.Follower {
+// ask sends m over the link to a node, and returns nil if that fails.
+func (t *Topics) ask(ctx context.Context, node string, m *linkpb.Tell) *linkpb.TellReply {
 	payload, err := proto.Marshal(m)
 	if err != nil {
 		t.cfg.Logger.Error("topic: a notice cannot be encoded", "err", err)
@@ -90,14 +105,18 @@ func (t *Topics) ask(ctx context.Context, node string, m *linkpb.Tell) []*linkpb
 		t.cfg.Logger.Debug("topic: a node did not notify its players", "node", node, "err", err)
 		return nil
 	}
-	return reply.Here
+	return reply
 }
 
-// Told handles another node's notice for players whose home is this node.
+// Told handles another node's notice for players whose home is this node, or a node that the sender cannot reach.
 func (t *Topics) Told(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := new(linkpb.Tell)
 	if err := proto.Unmarshal(req.Payload, m); err != nil || len(m.Players) > maxPlayers {
 		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "no Tell"})
+		return
+	}
+	if m.To != "" {
+		t.queueRelay(m, reply)
 		return
 	}
 	respond(reply, &linkpb.TellReply{Here: t.deliver(m.Players, m.Notice)})
@@ -110,7 +129,13 @@ func (t *Topics) deliver(players []uint64, notice []byte) (here []*linkpb.Follow
 	at := make(map[string][]uint64)
 	for _, id := range players {
 		p := t.players[game.PlayerID(id)]
-		if p != nil && p.doing != linkpb.Doing_AWAY {
+		if p == nil {
+			continue
+		}
+		if len(notice) == 0 && p.doing != p.told { // a list shows a presence that may be over before it is reported
+			p.repeat = true
+		}
+		if p.doing != linkpb.Doing_AWAY {
 			here = append(here, &linkpb.Follower{Player: id, Doing: p.doing})
 			at[p.gateway] = append(at[p.gateway], id)
 		}

@@ -31,7 +31,7 @@ type Config struct {
 	Ask    func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error)
 	Linked func(node string) bool
 	// Changed receives the presence changes of the players whose home is this node. A player counts as away after Grace offline; a
-	// shorter absence is not reported. A new home node repeats what the previous one has reported. Changed is called on one goroutine,
+	// shorter absence is reported only if Here has seen it. A new home node repeats what the previous one has reported. Changed is called on one goroutine,
 	// and must not block. May be nil.
 	Changed func(player game.PlayerID, doing linkpb.Doing)
 	// Grace is how long a player may be disconnected before counting as away. Default 5 s.
@@ -54,6 +54,8 @@ type Stats struct {
 type Topics struct {
 	cfg   Config
 	homes atomic.Pointer[ring.Ring] // nil = no member list yet
+
+	relays chan relayed
 
 	published, told, dropped atomic.Uint64
 
@@ -82,6 +84,7 @@ func New(cfg Config) (*Topics, error) {
 	}
 	return &Topics{
 		cfg: cfg, gateways: make(map[string]*gateway), players: make(map[game.PlayerID]*player), news: make(map[game.PlayerID]time.Time),
+		relays: make(chan relayed, maxQueuedRelays),
 	}, nil
 }
 
@@ -146,8 +149,13 @@ func (t *Topics) Here(ctx context.Context, players []game.PlayerID) map[game.Pla
 // sweepEvery is how often presence changes are reported.
 const sweepEvery = 250 * time.Millisecond
 
-// Run reports presence changes to Config.Changed until ctx ends.
+// Run reports presence changes to Config.Changed, and relays other nodes' notices, until ctx ends.
 func (t *Topics) Run(ctx context.Context) error {
+	var relaying sync.WaitGroup
+	defer relaying.Wait()
+	for range relayWorkers {
+		relaying.Go(func() { t.relay(ctx) })
+	}
 	for {
 		select {
 		case <-ctx.Done():

@@ -21,7 +21,7 @@ import (
 // cluster is a set of nodes that can call each other, except for those in cut.
 type cluster struct {
 	nodes map[string]*Topics
-	cut   map[string]bool // unreachable nodes
+	cut   map[string]bool // unreachable nodes, and broken links as the two names in order
 
 	mu      sync.Mutex
 	changes []string // the calls of Config.Changed
@@ -36,13 +36,14 @@ func newCluster(t *testing.T, names ...string) *cluster {
 	for _, name := range names {
 		node, err := New(Config{
 			Node: name, MaxPending: 1000,
-			Linked: func(other string) bool { return !c.cut[name] && !c.cut[other] },
+			Linked: func(other string) bool { return c.linked(name, other) },
 			Ask: func(_ context.Context, other string, req *linkpb.Request) (r *linkpb.Response, err error) {
-				if c.cut[name] || c.cut[other] {
+				if !c.linked(name, other) {
 					return nil, errors.New("no link")
 				}
-				c.nodes[other].Told(name, req, func(answer *linkpb.Response) { r = answer })
-				return r, nil
+				answered := make(chan *linkpb.Response, 1)
+				c.nodes[other].Told(name, req, func(r *linkpb.Response) { answered <- r })
+				return <-answered, nil
 			},
 			Changed: func(player game.PlayerID, doing linkpb.Doing) {
 				c.mu.Lock()
@@ -57,6 +58,14 @@ func newCluster(t *testing.T, names ...string) *cluster {
 		c.nodes[name] = node
 	}
 	return c
+}
+
+func (c *cluster) linked(a, b string) bool {
+	return !c.cut[a] && !c.cut[b] && !c.cut[min(a, b)+max(a, b)]
+}
+
+func (c *cluster) home(player uint64, but ...string) string {
+	return c.nodes["a"].home(player, func(node string) bool { return !slices.Contains(but, node) })
 }
 
 // said returns and clears the recorded calls of Config.Changed.
@@ -151,7 +160,7 @@ func TestTell(t *testing.T) {
 		g := &follower{name: "gateway", node: c.nodes[node], run: 1}
 		var theirs []*linkpb.Follower
 		for id := range uint64(30) {
-			if c.nodes["a"].home(game.PlayerID(id), "") == node {
+			if c.home(id) == node {
 				theirs = append(theirs, here(id, 1, linkpb.Doing_PLAYING))
 			}
 		}
@@ -191,8 +200,8 @@ func TestTell(t *testing.T) {
 // A gateway that cannot reach a player's home node uses the next on the ring. The player is found there if the home node has no entry.
 func TestSecondHome(t *testing.T) {
 	c := newCluster(t, "a", "b", "c")
-	first := c.nodes["a"].home(7, "")
-	second := c.nodes["a"].home(7, first)
+	first := c.home(7)
+	second := c.home(7, first)
 	g := &follower{name: "gateway", node: c.nodes[second], run: 1}
 	g.call(nil, here(7, 1, linkpb.Doing_IDLE))
 	for name, node := range c.nodes {
@@ -205,6 +214,84 @@ func TestSecondHome(t *testing.T) {
 	if reached := c.nodes[second].Tell(t.Context(), []game.PlayerID{7}, notice("hello")); len(reached) != 1 {
 		t.Errorf("without his home, it reached %v", reached)
 	}
+}
+
+// With any one link broken, a notice from any node reaches a player once, whichever node the gateway has reported the player to.
+func TestBrokenLinkBetweenNodes(t *testing.T) {
+	names := []string{"a", "b", "c", "d"}
+	for _, broken := range []string{"ab", "ac", "ad", "bc", "bd", "cd"} {
+		for dead := range 3 { // nodes at the start of the player's part of the ring
+			synctest.Test(t, func(t *testing.T) {
+				c := newCluster(t, append(names, "e")...)
+				c.cut[broken] = true
+				var gone []string
+				for range dead {
+					gone = append(gone, c.home(7, gone...))
+					c.cut[gone[len(gone)-1]] = true
+				}
+				for _, node := range c.nodes {
+					go func() { _ = node.Run(t.Context()) }()
+				}
+				g := &follower{name: "gateway", node: c.nodes[c.home(7, gone...)], run: 1}
+				g.call(nil, here(7, 1, linkpb.Doing_IDLE))
+				for name, node := range c.nodes {
+					if c.cut[name] {
+						continue
+					}
+					reached := node.Tell(t.Context(), []game.PlayerID{7, 8}, notice("hello"))
+					if !slices.Equal(reached, []game.PlayerID{7}) {
+						t.Errorf("without %s and %v, a notice from %s has reached %v", broken, gone, name, reached)
+					}
+					g.call(nil)
+					want(t, "from "+name, g.heard(), "[7]hello")
+				}
+			})
+		}
+	}
+}
+
+// Whatever a list has shown, the last report is the truth.
+func TestReportsCorrectLists(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, "a")
+		node := c.nodes["a"]
+		go func() { _ = node.Run(t.Context()) }()
+		g := &follower{name: "gateway", node: node, run: 1}
+		report := func(epoch uint64, doing linkpb.Doing) { g.call(nil, here(7, epoch, doing)) }
+		list := func() { node.Here(t.Context(), []game.PlayerID{7}) }
+		expect := func(what string, reports ...string) {
+			t.Helper()
+			time.Sleep(10 * time.Second)
+			synctest.Wait()
+			want(t, what, c.said(), reports...)
+		}
+		report(1, linkpb.Doing_IDLE)
+		list()
+		report(1, linkpb.Doing_AWAY)
+		expect("a short visit", "a: 7 AWAY")
+		report(2, linkpb.Doing_IDLE)
+		expect("a login", "a: 7 IDLE")
+		report(2, linkpb.Doing_AWAY)
+		list()
+		report(3, linkpb.Doing_IDLE)
+		expect("a short absence", "a: 7 IDLE")
+		list()
+		report(3, linkpb.Doing_WAITING)
+		report(3, linkpb.Doing_IDLE)
+		expect("a change that no list has shown")
+		report(3, linkpb.Doing_PLAYING)
+		expect("a table", "a: 7 PLAYING")
+		report(3, linkpb.Doing_PLAYING)
+		expect("the next table", "a: 7 PLAYING")
+		report(4, linkpb.Doing_PLAYING)
+		expect("a reconnect at that table")
+		node.Repeat(7)
+		node.Repeat(8)
+		expect("after failed announcements", "a: 7 PLAYING", "a: 8 AWAY")
+		if players := node.Stats().Players; players != 1 {
+			t.Errorf("%d players are tracked, want 1", players)
+		}
+	})
 }
 
 // Changed reports players going online and offline, but not a short absence, a change of gateway or an older session.

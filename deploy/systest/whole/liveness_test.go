@@ -64,6 +64,7 @@ func TestLastingFaults(t *testing.T) {
 		"drain beside no clients":  {3, 2, haproxy, []fault{cut(first, both, []string{chaos.Clients}, silent), drainedGateway("gateway-2")}},
 		"drain behind leastconn":   {3, 2, leastConn, []fault{drainedGateway("gateway-2"), reconnects.after(5 * time.Second)}},
 		"no database, lossy link":  {3, 2, list, []fault{cut(nodes[:1], both, []string{databaseHost}, silent), cut(second, outbound, nodes, lossy(30))}},
+		"unlinked nodes":           {3, 2, list, []fault{election("node-1"), cut(nodes[1:2], both, nodes[2:], silent)}},
 		"flapping gateway":         {3, 2, haproxy, []fault{cut(second, both, nodes, flapping(rejecting, 3*time.Second, 2*time.Second))}},
 	} {
 		t.Run(name, func(t *testing.T) { p.run(t, 1) })
@@ -167,7 +168,7 @@ func (w *world) inflict(faults []fault) (repair func()) {
 
 // demandPlay watches the cluster for holdsFor, and returns the first breach of the guarantee. A player may move once, as in a drain.
 // wait is as in longestWait.
-func (w *world) demandPlay(visitors []*client.Client, wait time.Duration) error {
+func (w *world) demandPlay(visitors []visitor, wait time.Duration) error {
 	timely := wait > 0
 	ctx, cancel := context.WithTimeout(w.t.Context(), holdsFor)
 	breaches := make(chan error, 1)
@@ -211,35 +212,8 @@ func (w *world) demandPlay(visitors []*client.Client, wait time.Duration) error 
 	if playing := w.rounds.playersWith(2); timely && playing < w.players { // the second table has dealt since the start
 		return fmt.Errorf("only %d of %d players have finished two rounds", playing, w.players)
 	}
-	return nil
-}
-
-// visitors logs in players that stay in the lobby. They are enough for every node to be the home of one, as a rule.
-func (w *world) visitors() (all []*client.Client) {
-	for range 2 * len(w.nodes) {
-		c, err := w.front.newcomer(w.t.Context())
-		w.must(err)
-		context.AfterFunc(w.front.life, func() { c.Close() })
-		all = append(all, c)
-	}
-	return all
-}
-
-// serves checks that no visitor's session has ended, and that a call which needs the home node and its database is answered in time.
-func serves(visitors []*client.Client, wait time.Duration) error {
-	for _, c := range visitors {
-		if err := c.Err(); err != nil {
-			return fmt.Errorf("a session has ended: %w", err)
-		}
-		if wait == 0 {
-			continue
-		}
-		ctx, cancel := context.WithTimeout(context.Background(), wait)
-		err := c.Repeat(ctx, wirepb.MethodAccountHands, 0, new(wirepb.HandsRequest), nil)
-		cancel()
-		if err != nil {
-			return fmt.Errorf("a player's call has failed: %w", err)
-		}
+	if timely {
+		return invitationsArrive(visitors, wait)
 	}
 	return nil
 }

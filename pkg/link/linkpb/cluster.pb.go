@@ -6006,6 +6006,7 @@ type Tell struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Players       []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"` // 1000 at most
 	Notice        []byte                 `protobuf:"bytes,2,opt,name=notice,proto3" json:"notice,omitempty"`           // a teahouse.v1.Notice; empty = only report which of the players are connected
+	To            string                 `protobuf:"bytes,3,opt,name=to,proto3" json:"to,omitempty"`                   // the node to relay it to, because the sender cannot reach that one; empty = the receiver itself
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6052,6 +6053,13 @@ func (x *Tell) GetNotice() []byte {
 		return x.Notice
 	}
 	return nil
+}
+
+func (x *Tell) GetTo() string {
+	if x != nil {
+		return x.To
+	}
+	return ""
 }
 
 // Stale invalidates the cached ratings, scores and names of these players. No decision depends on it, so it may be lost.
@@ -7929,10 +7937,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04Told\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x14\n" +
 	"\x05topic\x18\x02 \x01(\tR\x05topic\x12\x16\n" +
-	"\x06notice\x18\x03 \x01(\fR\x06notice\"8\n" +
+	"\x06notice\x18\x03 \x01(\fR\x06notice\"H\n" +
 	"\x04Tell\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x16\n" +
-	"\x06notice\x18\x02 \x01(\fR\x06notice\"Q\n" +
+	"\x06notice\x18\x02 \x01(\fR\x06notice\x12\x0e\n" +
+	"\x02to\x18\x03 \x01(\tR\x02to\"Q\n" +
 	"\x05Stale\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12.\n" +
 	"\aremoved\x18\x02 \x01(\v2\x14.teahouse.v1.RemovedR\aremoved\";\n" +
