@@ -83,8 +83,7 @@ type Config struct {
 	Versions versions.Range
 
 	Timings Timings // zero fields take the values of DefaultTimings
-	// Slack, if set, returns how much longer a follower should wait before it campaigns early against a silent leader. Raft's own
-	// timeout is not affected.
+	// Slack, if set, returns how much longer Timings.Heartbeat, Election and Lease should be now, because peers are probably paused.
 	Slack func() time.Duration
 
 	// CommitInterval is the tick of the host's Pacer, at most MaxCommitInterval. 0 turns off group commit and deferred replication.

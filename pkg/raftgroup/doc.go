@@ -29,7 +29,7 @@
 // # Unreliable networks
 //
 //   - Pauses. Timeouts count only time in which this process ran. Raft's lease is the exception: a leader that stalls for 500 ms
-//     steps down.
+//     steps down. A host that keeps being paused waits longer for its peers (Config.Slack).
 //   - Low bandwidth. Heartbeats and votes have their own connection. While the connection for entries is silent they use that one
 //     instead, so a leader whose entries do not arrive is replaced.
 //   - High latency. A group's timeouts and lease are 1 to 4 times 500 ms, depending on the round trip to its farthest voter. The

@@ -6,6 +6,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -237,6 +238,31 @@ func TestTrailingBytes(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Hosts that keep being paused sit out each other's silences, and are as quick as before once the pauses have ended.
+func TestPausedHostsWaitLonger(t *testing.T) {
+	var slack atomic.Int64
+	paused := func(cfg *Config) { cfg.Slack = func() time.Duration { return time.Duration(slack.Load()) } }
+	simulated(t, 1, paused, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		slack.Store(int64(time.Second))
+		for range 5 {
+			c.play(3*time.Second, nil)
+			c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
+			c.play(550*time.Millisecond, nil)
+			c.net.Mend()
+		}
+		slack.Store(0)
+		c.play(5*time.Second, nil)
+		if c.term() != term {
+			t.Fatalf("%d elections", c.term()-term)
+		}
+		c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
+		if after := c.nextLeader(1, nodes[0], time.Now()); after >= usualTimings().Heartbeat {
+			t.Errorf("another leader after %v", after)
+		}
+	})
 }
 
 func TestTimeoutsFollowTheRoundTrip(t *testing.T) {

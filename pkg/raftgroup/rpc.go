@@ -112,7 +112,7 @@ func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntrie
 		}
 		return err
 	}
-	// Raft's leader lease is fixed at its start, but a group with distant voters needs a longer one. To emulate that, report success
+	// Raft's leader lease is fixed at its start, but a group with distant or paused voters needs a longer one. To emulate that, report success
 	// without waiting for the answer, as long as the last answer is more recent than the difference between the two leases.
 	if g.unanswered(ServerID(to), term) < timings.Lease-g.host.cfg.Timings.Lease {
 		g.host.net.Go(func() { _ = send(new(raft.AppendEntriesResponse)) })

@@ -10,15 +10,15 @@ import (
 	"teahouse/pkg/raftgroup/transport"
 )
 
-// timings returns the host's Timings, stretched for the round-trip time to this group's farthest voter.
+// timings returns the host's Timings, stretched for the round-trip time to this group's farthest voter and for Config.Slack.
 func (g *Group) timings() Timings {
 	t := g.host.cfg.Timings
-	roundTrip := time.Duration(g.roundTrip.Load())
-	if roundTrip == 0 {
+	roundTrip, slack := time.Duration(g.roundTrip.Load()), time.Duration(g.host.slack.Load())
+	if roundTrip == 0 && slack == 0 {
 		return t
 	}
 	times := transport.Stretch(t.Heartbeat, roundTrip)
-	t.Heartbeat, t.Election, t.Lease = times*t.Heartbeat, times*t.Election, times*t.Lease
+	t.Heartbeat, t.Election, t.Lease = times*t.Heartbeat+slack, times*t.Election+slack, times*t.Lease+slack
 	t.Survey, t.Stagger = t.Survey+2*roundTrip, t.Stagger+4*roundTrip
 	return t
 }
@@ -47,6 +47,9 @@ func (h *Host) monitor() {
 
 // tick advances the transport's clock, and acts on the peers that have been silent for too long.
 func (h *Host) tick(passed time.Duration) {
+	if h.cfg.Slack != nil {
+		h.slack.Store(int64(h.cfg.Slack()))
+	}
 	h.net.Tick(passed, h.cfg.Timings.tick())
 	h.detector.Tick()
 }

@@ -29,9 +29,6 @@ func (w watched) Done() <-chan struct{}      { return w.g.done }
 
 func (w watched) Timings() failover.Timings {
 	t := w.g.timings()
-	if slack := w.g.host.cfg.Slack; slack != nil {
-		t.Heartbeat += slack()
-	}
 	return failover.Timings{Heartbeat: t.Heartbeat, Survey: t.Survey, Stagger: t.Stagger}
 }
 
