@@ -123,11 +123,13 @@ func (g *Group) noteAnswer(id ServerID, term uint64) {
 }
 
 // unanswered returns the time since a server last accepted this replica as the leader of the term, or never if it has not.
+// Accepted entries count too, because a busy group sends no heartbeats.
 func (g *Group) unanswered(id ServerID, term uint64) time.Duration {
+	silence := min(never, time.Since(g.matchOf(id, term).sent))
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if a := g.accepted[id]; a.term == term {
-		return time.Since(a.at)
+		return min(silence, time.Since(a.at))
 	}
-	return never
+	return silence
 }

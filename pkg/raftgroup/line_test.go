@@ -247,11 +247,14 @@ func TestPausedHostsWaitLonger(t *testing.T) {
 	simulated(t, 1, paused, func(t *testing.T, c *cluster, nodes []*node) {
 		term := c.term()
 		slack.Store(int64(time.Second))
+		c.play(time.Second, nil)
 		for range 5 {
-			c.play(3*time.Second, nil)
-			c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
-			c.play(550*time.Millisecond, nil)
+			for _, follower := range nodes[1:] {
+				c.net.Set(string(nodes[0].id), string(follower.id), simnet.Line{Delay: 700 * time.Millisecond})
+			}
+			c.play(700*time.Millisecond, nil)
 			c.net.Mend()
+			c.play(3*time.Second, nil)
 		}
 		slack.Store(0)
 		c.play(5*time.Second, nil)
