@@ -9004,6 +9004,16 @@ var post = (body) => ({
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(body)
 });
+/** Passes a value to each listener. An exception reaches the runtime in a task of its own, and so disturbs neither the caller nor other listeners. */
+function notify(listeners, value) {
+	for (const listener of [...listeners]) try {
+		listener(value);
+	} catch (err) {
+		queueMicrotask(() => {
+			throw err;
+		});
+	}
+}
 init_wire();
 var starting = () => ({
 	connection: {
@@ -9616,9 +9626,10 @@ var Line = class {
 		if (p.coding === Push_Coding.DELTA) p.payload = patch(this.base, p.payload);
 		if (p.coding) this.base = p.payload;
 	}
-	/** When a push happened, by the monotonic clock: what the gateway's said, or now while that is not known. */
+	/** Returns a function that says when a push happened, by the monotonic clock: by the latest estimate of the gateway's, or else now. */
 	when(p) {
-		return Math.min(this.clock.local(p.timeMs) ?? this.heard, this.heard);
+		const { heard } = this;
+		return () => Math.min(this.clock.local(p.timeMs) ?? heard, heard);
 	}
 };
 init_esm();
@@ -9626,6 +9637,7 @@ init_wire();
 var shortestPause = 50;
 var longestPause = 5e3;
 var checkClockEvery = 1e3;
+var longestDoubt = 1500;
 var Session = class {
 	engine;
 	cfg;
@@ -9640,6 +9652,7 @@ var Session = class {
 	settling = false;
 	faults = 0;
 	times = /* @__PURE__ */ new WeakMap();
+	doubtTimer;
 	shownPing = 0;
 	steps = new ClockSteps(() => this.cfg.clockJumped?.() ?? (() => void 0));
 	clockTimer;
@@ -9670,7 +9683,11 @@ var Session = class {
 	}
 	/** When a push that was received happened: Date.now() of then. */
 	when(p) {
-		return toWall(this.times.get(p) ?? monotonic());
+		return toWall(this.times.get(p)?.() ?? monotonic());
+	}
+	/** Whether the clock has just jumped. After a sleep, `when` is wrong until a Pong has measured the gateway's clock again. */
+	get timesInDoubt() {
+		return this.doubtTimer !== void 0;
 	}
 	/** The shortest round trip lately in ms; 0 = not known. */
 	get ping() {
@@ -9690,18 +9707,28 @@ var Session = class {
 	}
 	/** After a jump, the Pong tells a step from a sleep, and shows that the connection has survived. */
 	checkClock() {
-		if (this.steps.check() && this.stage === "online") this.line?.probe();
+		if (!this.steps.check() || this.stage !== "online") return;
+		this.doubtTimer ??= setTimeout(() => this.endDoubt(), longestDoubt);
+		this.line?.probe();
+	}
+	endDoubt() {
+		if (!this.timesInDoubt) return;
+		clearTimeout(this.doubtTimer);
+		this.doubtTimer = void 0;
+		this.cfg.timesKnown?.();
 	}
 	measured(line) {
 		if (line !== this.line) return;
 		this.steps.check();
 		this.steps.measured(line.clock.offset());
+		this.endDoubt();
 		if (this.ping === this.shownPing) return;
 		this.shownPing = this.ping;
 		this.cfg.changed();
 	}
 	stop(why) {
 		clearInterval(this.clockTimer);
+		clearTimeout(this.doubtTimer);
 		clearTimeout(this.timer);
 		this.departure?.stop();
 		this.line?.close();
@@ -11953,7 +11980,7 @@ var Playing = class {
 		this.published = true;
 		queueMicrotask(() => {
 			this.published = false;
-			for (const run of [...this.runs]) run(this.state);
+			for (const run of [...this.runs]) notify([run], this.state);
 		});
 	}
 	notice(code, about, more = {}) {
@@ -12195,7 +12222,8 @@ var Playing = class {
 				if (this.session) this.changed();
 			},
 			told: (n) => this.told(n),
-			clockJumped: () => this.correction()
+			clockJumped: () => this.correction(),
+			timesKnown: () => this.seat && this.read()
 		});
 		this.sharing?.took(this.state.player.id);
 		if (standby && this.match?.settled && !this.match.table) this.match.search();
@@ -12314,7 +12342,7 @@ var Playing = class {
 		].includes(missed.table) ? void 0 : missed;
 	}
 	hear(told) {
-		for (const ear of [...this.ears]) ear(told);
+		notify(this.ears, told);
 	}
 	told({ body }) {
 		this.hear(body);
@@ -12517,7 +12545,7 @@ var Playing = class {
 			this.load();
 			return;
 		}
-		while (seat && seat === this.seat) {
+		while (seat && seat === this.seat && !this.session?.timesInDoubt) {
 			let push;
 			try {
 				push = seat.receive();

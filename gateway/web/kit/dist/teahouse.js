@@ -5649,8 +5649,17 @@ var yu = (e) => ({
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
+function bu(e, t) {
+	for (let n of [...e]) try {
+		n(t);
+	} catch (e) {
+		queueMicrotask(() => {
+			throw e;
+		});
+	}
+}
 I();
-var bu = () => ({
+var xu = () => ({
 	connection: {
 		stage: "starting",
 		since: Date.now(),
@@ -5664,7 +5673,7 @@ var bu = () => ({
 	notices: []
 });
 to(), I();
-var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, Su = class {
+var Su = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, Cu = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
@@ -5689,7 +5698,7 @@ var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 	async join({ queue: e, mode: t, hands: n }, i) {
 		let { ticket: a } = await this.repeat("match.join", Bl, {
-			key: xu(),
+			key: Su(),
 			queue: e,
 			mode: t,
 			hands: n
@@ -5703,13 +5712,13 @@ var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	sendChallenge(e) {
 		return this.challengeCall("challenge.send", jl, {
 			...e,
-			key: xu()
+			key: Su()
 		});
 	}
 	challengeRematch(e) {
 		return this.challengeCall("match.rematch", Ml, {
 			id: e,
-			key: xu()
+			key: Su()
 		});
 	}
 	challenge(e, t) {
@@ -5729,7 +5738,7 @@ var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			id: e,
 			talk: {
 				...t,
-				key: t.key || (n ? xu() : 0n)
+				key: t.key || (n ? Su() : 0n)
 			}
 		}, eo);
 	}
@@ -5757,7 +5766,7 @@ var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			released: !0
 		};
 	}
-}, Cu = 5e3, wu = class {
+}, wu = 5e3, Tu = class {
 	id;
 	bound;
 	on;
@@ -5777,7 +5786,7 @@ var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, Cu));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, wu));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5787,7 +5796,7 @@ var xu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 };
 z();
-var Tu = {
+var Eu = {
 	"account.hands": "me/hands",
 	"account.profile": "me",
 	"board.show": "boards",
@@ -5799,13 +5808,13 @@ var Tu = {
 	"player.profile": "players",
 	"queue.list": "queues",
 	"room.list": "rooms"
-}, Eu = (e) => Object.hasOwn(Tu, e);
-async function Du(e, t, n, r, i) {
+}, Du = (e) => Object.hasOwn(Eu, e);
+async function Ou(e, t, n, r, i) {
 	let a = x(n, r), o = n.fields.filter((e) => Xt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
-	return T(i, await e.read(o.length > 0 ? `${Tu[t]}?${s}` : Tu[t]));
+	return T(i, await e.read(o.length > 0 ? `${Eu[t]}?${s}` : Eu[t]));
 }
 I();
-var Ou = 1e3, ku = class {
+var ku = 1e3, Au = class {
 	s;
 	old;
 	line;
@@ -5840,7 +5849,7 @@ var Ou = 1e3, ku = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, Ou), this.changed());
+		}, ku), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
@@ -5859,7 +5868,7 @@ var Ou = 1e3, ku = class {
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, Au = (e) => e.back - e.sent, ju = (e) => e.sent + Au(e) / 2, Mu = 10, Nu = 864e5, Pu = 2 ** 32, Fu = 2 ** 43, Iu = class {
+}, ju = (e) => e.back - e.sent, Mu = (e) => e.sent + ju(e) / 2, Nu = 10, Pu = 864e5, Fu = 2 ** 32, Iu = 2 ** 43, Lu = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5872,35 +5881,35 @@ var Ou = 1e3, ku = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > Fu) return;
+		if (r === 0 || r > Iu) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && Lu(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && Ru(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || Au(t) <= Au(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || ju(t) <= ju(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && Au(e);
+		return e && ju(e);
 	}
 	offset() {
 		let e = this.best();
-		return e && ju(e) - e.time;
+		return e && Mu(e) - e.time;
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > Fu || n - t.time > Nu || t.time - n > Pu)) return ju(t) + n - t.time;
+		if (!(!t || n === 0 || n > Iu || n - t.time > Pu || t.time - n > Fu)) return Mu(t) + n - t.time;
 	}
 };
-function Lu(e, t) {
-	return Math.abs(ju(t) - ju(e) - (t.time - e.time)) > (Au(e) + Au(t)) / 2 + Mu;
+function Ru(e, t) {
+	return Math.abs(Mu(t) - Mu(e) - (t.time - e.time)) > (ju(e) + ju(t)) / 2 + Nu;
 }
-var Ru = 16 << 20;
-function zu(e, t) {
+var zu = 16 << 20;
+function Bu(e, t) {
 	let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 	function i(e) {
 		for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -5910,7 +5919,7 @@ function zu(e, t) {
 		}
 		throw n();
 	}
-	let a = new Uint8Array(i(Ru)), o = 0;
+	let a = new Uint8Array(i(zu)), o = 0;
 	function s(e) {
 		return a.set(e, o), o += e.length, e.length;
 	}
@@ -5926,9 +5935,9 @@ function zu(e, t) {
 	return a;
 }
 z(), I();
-var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = class {
+var Vu = 2, Hu = 16384, Uu = 8e3, Wu = 3e3, Gu = 5e3, Ku = 2e3, qu = 3e4, Ju = class {
 	owner;
-	clock = new Iu();
+	clock = new Lu();
 	welcome;
 	away = 0;
 	socket;
@@ -5951,7 +5960,7 @@ var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = c
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: Bu,
+						version: Vu,
 						client: n,
 						openTables: !0,
 						tableMoves: !0,
@@ -5962,7 +5971,7 @@ var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = c
 			received: (e) => this.received(e),
 			progressed: () => this.hear(),
 			closed: (e) => this.end(e)
-		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(Hu, r));
+		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(Uu, r));
 	}
 	login(e) {
 		this.ping(), this.call(e);
@@ -5970,7 +5979,7 @@ var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Gu, this.watched = !0, this.due = U(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Ku, this.watched = !0, this.due = U(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5982,21 +5991,21 @@ var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Ku, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Gu;
-		e >= r && !i && (this.open = r - Gu, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= qu, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Ku;
+		e >= r && !i && (this.open = r - Ku, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= Uu && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= Uu && e - this.probed >= Wu) {
+		if (a >= Wu && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= Wu && e - this.probed >= Gu) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Wu - e) : this.open && this.lookIn(this.open + Uu - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Gu - e) : this.open && this.lookIn(this.open + Wu - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= U() - Uu, this.beat();
+		this.open ||= U() - Wu, this.beat();
 	}
 	lookIn(e) {
 		let t = U() + Math.max(e, 0);
@@ -6027,10 +6036,10 @@ var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = c
 	}
 	send(e) {
 		let t = S(Bi, x(Bi, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || Vu)) return !1;
+		if (t.length > (this.welcome?.maxFrame || Hu)) return !1;
 		this.sent = U();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Uu)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Wu)), this.socket.send(t), !0;
 	}
 	hear() {
 		let { doubtful: e } = this;
@@ -6082,14 +6091,15 @@ var Bu = 2, Vu = 16384, Hu = 8e3, Uu = 3e3, Wu = 5e3, Gu = 2e3, Ku = 3e4, qu = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${t.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Xi.DELTA && (e.payload = zu(this.base, e.payload)), e.coding && (this.base = e.payload);
+		e.coding === Xi.DELTA && (e.payload = Bu(this.base, e.payload)), e.coding && (this.base = e.payload);
 	}
 	when(e) {
-		return Math.min(this.clock.local(e.timeMs) ?? this.heard, this.heard);
+		let { heard: t } = this;
+		return () => Math.min(this.clock.local(e.timeMs) ?? t, t);
 	}
 };
 z(), I();
-var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
+var Yu = 50, Xu = 5e3, Zu = 1e3, Qu = 1500, $u = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -6103,6 +6113,7 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 	settling = !1;
 	faults = 0;
 	times = /* @__PURE__ */ new WeakMap();
+	doubtTimer;
 	shownPing = 0;
 	steps = new fu(() => this.cfg.clockJumped?.() ?? (() => void 0));
 	clockTimer;
@@ -6121,14 +6132,17 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 			cookie: e.cookie,
 			device: t,
 			maxEvents: e.maxEvents ?? 1024
-		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), Xu);
+		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), Zu);
 	}
 	do(e) {
 		let t = e(this.engine);
 		return this.settle(), t;
 	}
 	when(e) {
-		return du(this.times.get(e) ?? U());
+		return du(this.times.get(e)?.() ?? U());
+	}
+	get timesInDoubt() {
+		return this.doubtTimer !== void 0;
 	}
 	get ping() {
 		return this.line?.clock.roundTrip() ?? 0;
@@ -6143,13 +6157,16 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 		this.stop(/* @__PURE__ */ Error("the client was closed"));
 	}
 	checkClock() {
-		this.steps.check() && this.stage === "online" && this.line?.probe();
+		this.steps.check() && this.stage === "online" && (this.doubtTimer ??= setTimeout(() => this.endDoubt(), Qu), this.line?.probe());
+	}
+	endDoubt() {
+		this.timesInDoubt && (clearTimeout(this.doubtTimer), this.doubtTimer = void 0, this.cfg.timesKnown?.());
 	}
 	measured(e) {
-		e === this.line && (this.steps.check(), this.steps.measured(e.clock.offset()), this.ping !== this.shownPing && (this.shownPing = this.ping, this.cfg.changed()));
+		e === this.line && (this.steps.check(), this.steps.measured(e.clock.offset()), this.endDoubt(), this.ping !== this.shownPing && (this.shownPing = this.ping, this.cfg.changed()));
 	}
 	stop(e) {
-		clearInterval(this.clockTimer), clearTimeout(this.timer), this.departure?.stop(), this.line?.close(), this.line = this.departure = void 0, this.nextTry = 0, this.stage = "ended", this.engine.end(e), this.settle();
+		clearInterval(this.clockTimer), clearTimeout(this.doubtTimer), clearTimeout(this.timer), this.departure?.stop(), this.line?.close(), this.line = this.departure = void 0, this.nextTry = 0, this.stage = "ended", this.engine.end(e), this.settle();
 	}
 	connect() {
 		clearTimeout(this.timer), this.nextTry = 0, this.stage = "connecting", this.line = this.dial({
@@ -6173,7 +6190,7 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new qu((e) => this.cfg.open(e, this.failures), {
+		return new Ju((e) => this.cfg.open(e, this.failures), {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
@@ -6183,12 +6200,12 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 			doubted: () => this.cfg.changed(),
 			measured: (e) => this.measured(e),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new ku(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new Au(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new ku(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new Au(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -6210,7 +6227,7 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 		this.stage = "connecting", this.nextTry = Date.now() + i, this.timer = setTimeout(() => this.connect(), i), this.settle(), this.cfg.changed();
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(Ju * 2 ** Math.min(e, 20), Yu);
+		return this.cfg.random() * Math.min(Yu * 2 ** Math.min(e, 20), Xu);
 	}
 	settle() {
 		if (this.settling) return;
@@ -6236,7 +6253,7 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, Qu = 1e3, $u = 3, ed = 2e3, td = 6e4, nd = class {
+}, ed = 1e3, td = 3, nd = 2e3, rd = 6e4, id = class {
 	holds = !1;
 	lost;
 	attended = !1;
@@ -6247,7 +6264,7 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 		return this.wish?.at;
 	}
 	opened(e, t) {
-		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, $u, t);
+		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, td, t);
 	}
 	touched(e) {
 		this.attended = !0, this.needed(e);
@@ -6256,14 +6273,14 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 		this.attended && this.want(e, 1, !0);
 	}
 	abandoned(e, t, n) {
-		this.wish?.displaces || (this.wish = void 0), this.want(e + ed + (t ? 0 : 1e3) + n * 1e3, $u, !1);
+		this.wish?.displaces || (this.wish = void 0), this.want(e + nd + (t ? 0 : 1e3) + n * 1e3, td, !1);
 	}
 	checked(e, t, n) {
 		let { wish: r } = this;
 		if (!r) return !1;
 		let i = r.displaces && n.visible;
 		if (t === "nobody" || i && this.mayDisplace(t, n.needsSession)) return !0;
-		this.notBefore = e + Qu;
+		this.notBefore = e + ed;
 		let a = t === "live" && this.lost === "live", o = t === "unknown" || a;
 		return this.wish = r.checks > 1 ? {
 			at: this.notBefore,
@@ -6279,8 +6296,8 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 	}
 	superseded(e, t, n) {
 		this.lost = t;
-		let r = e - this.returnedAt < (n ? td : Qu), { attended: i } = this;
-		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + Qu, r ? this.opened(e, !0) : i && this.want(e + Qu, $u, !1);
+		let r = e - this.returnedAt < (n ? rd : ed), { attended: i } = this;
+		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + ed, r ? this.opened(e, !0) : i && this.want(e + ed, td, !1);
 	}
 	want(e, t, n) {
 		if (this.holds) return;
@@ -6293,13 +6310,13 @@ var Ju = 50, Yu = 5e3, Xu = 1e3, Zu = class {
 	}
 };
 D(), to(), ba();
-var W = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), rd = /*@__PURE__*/ C(W, 0), id = /*@__PURE__*/ C(W, 1), ad = /*@__PURE__*/ C(W, 2), od = /*@__PURE__*/ C(W, 3), sd = /*@__PURE__*/ C(W, 4), cd = /*@__PURE__*/ C(W, 5), ld = /*@__PURE__*/ C(W, 6), ud = /*@__PURE__*/ C(W, 7), dd = /*@__PURE__*/ C(W, 8), fd = /*@__PURE__*/ C(W, 9), pd = /*@__PURE__*/ C(W, 10), md = /*@__PURE__*/ C(W, 11), hd = /*@__PURE__*/ C(W, 12), gd = /*@__PURE__*/ C(W, 13), _d = /*@__PURE__*/ C(W, 14), vd = /*@__PURE__*/ C(W, 15), yd = /*@__PURE__*/ C(W, 16), bd = /*@__PURE__*/ C(W, 17), xd = /*@__PURE__*/ C(W, 18), Sd = /*@__PURE__*/ C(W, 19), Cd = /*@__PURE__*/ C(W, 20), wd = /*@__PURE__*/ C(W, 21), Td = /*@__PURE__*/ C(W, 22), Ed = /*@__PURE__*/ C(W, 23), Dd = /*@__PURE__*/ C(W, 24), Od = /*@__PURE__*/ C(W, 25), kd = /*@__PURE__*/ C(W, 26), Ad = /*@__PURE__*/ C(W, 27), jd = /*@__PURE__*/ C(W, 28), Md = /*@__PURE__*/ C(W, 29), Nd = /*@__PURE__*/ C(W, 30), Pd = /*@__PURE__*/ C(W, 31), Fd = /*@__PURE__*/ C(W, 32), Id = /*@__PURE__*/ C(W, 33), Ld = /*@__PURE__*/ C(W, 34);
+var W = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), ad = /*@__PURE__*/ C(W, 0), od = /*@__PURE__*/ C(W, 1), sd = /*@__PURE__*/ C(W, 2), cd = /*@__PURE__*/ C(W, 3), ld = /*@__PURE__*/ C(W, 4), ud = /*@__PURE__*/ C(W, 5), dd = /*@__PURE__*/ C(W, 6), fd = /*@__PURE__*/ C(W, 7), pd = /*@__PURE__*/ C(W, 8), md = /*@__PURE__*/ C(W, 9), hd = /*@__PURE__*/ C(W, 10), gd = /*@__PURE__*/ C(W, 11), _d = /*@__PURE__*/ C(W, 12), vd = /*@__PURE__*/ C(W, 13), yd = /*@__PURE__*/ C(W, 14), bd = /*@__PURE__*/ C(W, 15), xd = /*@__PURE__*/ C(W, 16), Sd = /*@__PURE__*/ C(W, 17), Cd = /*@__PURE__*/ C(W, 18), wd = /*@__PURE__*/ C(W, 19), Td = /*@__PURE__*/ C(W, 20), Ed = /*@__PURE__*/ C(W, 21), Dd = /*@__PURE__*/ C(W, 22), Od = /*@__PURE__*/ C(W, 23), kd = /*@__PURE__*/ C(W, 24), Ad = /*@__PURE__*/ C(W, 25), jd = /*@__PURE__*/ C(W, 26), Md = /*@__PURE__*/ C(W, 27), Nd = /*@__PURE__*/ C(W, 28), Pd = /*@__PURE__*/ C(W, 29), Fd = /*@__PURE__*/ C(W, 30), Id = /*@__PURE__*/ C(W, 31), Ld = /*@__PURE__*/ C(W, 32), Rd = /*@__PURE__*/ C(W, 33), zd = /*@__PURE__*/ C(W, 34);
 z(), ba(), I();
-var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((t) => setTimeout(t, e)), Wd = class {
+var Bd = 150, Vd = 3e3, Hd = 3e3, Ud = 5e3, Wd = 15e3, Gd = (e) => new Promise((t) => setTimeout(t, e)), Kd = class {
 	tab;
 	api;
 	owner;
-	claim = new nd();
+	claim = new id();
 	player = 0n;
 	standby;
 	sibling;
@@ -6325,7 +6342,7 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 		}
 	}
 	giveWay(e) {
-		this.givesWayUntil = U() + Vd, this.reset(0n), this.begin(e, !0), this.announce("wait");
+		this.givesWayUntil = U() + Ud, this.reset(0n), this.begin(e, !0), this.announce("wait");
 	}
 	async demand() {
 		this.claim.needed(U()), this.claim.due !== void 0 && await this.nextCheck();
@@ -6350,7 +6367,7 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 		this.claim.holds && this.announce("closed"), this.reset(0n), this.deafen();
 	}
 	reset(e) {
-		this.stop(), this.player = e, this.claim = new nd(), this.loginChanged = !1;
+		this.stop(), this.player = e, this.claim = new id(), this.loginChanged = !1;
 	}
 	stop() {
 		clearTimeout(this.checkTimer);
@@ -6370,7 +6387,7 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 		this.claim.holds && (this.owner.stake() !== "unknown" && this.tab.bequeath(`${this.player}`), this.announce("closed"));
 	}
 	received(e) {
-		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + Vd + Qu / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
+		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + Ud + ed / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
 	}
 	report() {
 		let e = this.owner.stake(), t = e === "live" && !this.tab.visible() ? "hidden" : e;
@@ -6410,7 +6427,7 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 	}
 	async askTabs() {
 		let { reports: e } = this;
-		return this.announce("who"), await Ud(Rd), this.reports !== e;
+		return this.announce("who"), await Gd(Bd), this.reports !== e;
 	}
 	async rollCall() {
 		this.sibling && (await this.askTabs() ? await this.updateReason() : this.abandoned());
@@ -6419,15 +6436,15 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 		let { timers: e } = this;
 		if (!this.tab.visible() || U() < this.givesWayUntil) return;
 		let t = this.sibling ?? await this.askCluster("unknown");
-		this.standby && e === this.timers && this.standby.reason !== Kd[t] && this.show(t);
+		this.standby && e === this.timers && this.standby.reason !== Jd[t] && this.show(t);
 	}
 	askCluster(e = "nobody") {
-		let t = Du(this.api, "player.profile", Md, { player: this.player }, Nd).then(({ friend: t }) => t ? Gd[t.presence] ?? "live" : e, (t) => {
+		let t = Ou(this.api, "player.profile", Pd, { player: this.player }, Fd).then(({ friend: t }) => t ? qd[t.presence] ?? "live" : e, (t) => {
 			let n = R(t);
 			return Yc(n) && this.owner.identify(), n === r.NOT_FOUND || n === r.UNKNOWN_METHOD ? e : "unknown";
 		});
 		return new Promise((e) => {
-			let n = setTimeout(() => e("unknown"), zd);
+			let n = setTimeout(() => e("unknown"), Vd);
 			t.then(e).finally(() => clearTimeout(n));
 		});
 	}
@@ -6436,13 +6453,13 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 		this.standby = {
 			turns: 0,
 			...this.standby,
-			reason: Kd[e]
-		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), Hd), setInterval(() => void this.rollCall(), Bd)], this.list());
+			reason: Jd[e]
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), Wd), setInterval(() => void this.rollCall(), Hd)], this.list());
 	}
 	async list() {
 		let { timers: e } = this, t;
 		try {
-			t = await Du(this.api, "match.list", Rl, {}, zl);
+			t = await Ou(this.api, "match.list", Rl, {}, zl);
 		} catch (e) {
 			Yc(R(e)) && this.owner.identify();
 			return;
@@ -6452,21 +6469,21 @@ var Rd = 150, zd = 3e3, Bd = 3e3, Vd = 5e3, Hd = 15e3, Ud = (e) => new Promise((
 		this.standby = {
 			...this.standby,
 			list: t,
-			turns: t.matches.filter(qd).length
+			turns: t.matches.filter(Yd).length
 		}, this.owner.show(this.standby);
-		for (let e of n ? Jd(n, t) : []) this.owner.tell(e);
+		for (let e of n ? Xd(n, t) : []) this.owner.tell(e);
 	}
-}, Gd = {
+}, qd = {
 	[ma.AWAY]: "nobody",
 	[ma.ONLINE]: "idle"
-}, Kd = {
+}, Jd = {
 	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",
 	unknown: "unknown"
-}, qd = (e) => e.state === H.OPEN && e.yourTurn;
-function Jd(e, t) {
+}, Yd = (e) => e.state === H.OPEN && e.yourTurn;
+function Xd(e, t) {
 	return t.matches.flatMap((t) => {
 		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
 			case: "matchChanged",
@@ -6477,25 +6494,25 @@ function Jd(e, t) {
 			})
 		}];
 		if (t.state === H.FINISHED) return n && n.state !== H.FINISHED ? r(N.FINISHED) : [];
-		let i = qd(t) && !(n && qd(n));
+		let i = Yd(t) && !(n && Yd(n));
 		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
 	});
 }
-var Yd = "teahouse.v1", Xd = 43, Zd = 46, Qd = 16 << 20;
-function $d(e) {
+var Zd = "teahouse.v1", Qd = 43, $d = 46, ef = 16 << 20;
+function tf(e) {
 	let t = [], n = 0;
 	return (r) => {
-		if (r[0] !== Xd && r[0] !== Zd) return e.received(r), !0;
-		if (n += r.length - 1, n > Qd) return !1;
-		if (t.push(r.subarray(1)), r[0] === Xd) return e.progressed?.(), !0;
+		if (r[0] !== Qd && r[0] !== $d) return e.received(r), !0;
+		if (n += r.length - 1, n > ef) return !1;
+		if (t.push(r.subarray(1)), r[0] === Qd) return e.progressed?.(), !0;
 		let i = new Uint8Array(n), a = 0;
 		for (let e of t) i.set(e, a), a += e.length;
 		return [t, n] = [[], 0], e.received(i), !0;
 	};
 }
-function ef(e, t = (e, t) => new WebSocket(e, t)) {
+function nf(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, Yd), i = $d(n);
+		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, Zd), i = tf(n);
 		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
 			e.data instanceof ArrayBuffer && i(new Uint8Array(e.data)) || r.close();
 		};
@@ -6510,28 +6527,28 @@ function ef(e, t = (e, t) => new WebSocket(e, t)) {
 		};
 	};
 }
-var tf, nf, rf, af, of = t((() => {
-	D(), tf = /*@__PURE__*/ E("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), nf = /*@__PURE__*/ C(tf, 0), rf = /*@__PURE__*/ C(tf, 3), af = /*@__PURE__*/ C(tf, 8);
-})), sf = t((() => {
-	of();
-})), cf, lf, uf, G, df, ff, pf, K, mf, hf, gf = t((() => {
-	D(), cf = /*@__PURE__*/ E("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), lf = /*@__PURE__*/ C(cf, 0), uf = /*@__PURE__*/ C(cf, 2), G = /* @__PURE__ */ function(e) {
+var rf, af, of, sf, cf = t((() => {
+	D(), rf = /*@__PURE__*/ E("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), af = /*@__PURE__*/ C(rf, 0), of = /*@__PURE__*/ C(rf, 3), sf = /*@__PURE__*/ C(rf, 8);
+})), lf = t((() => {
+	cf();
+})), uf, df, ff, G, pf, mf, hf, K, gf, _f, vf = t((() => {
+	D(), uf = /*@__PURE__*/ E("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), df = /*@__PURE__*/ C(uf, 0), ff = /*@__PURE__*/ C(uf, 2), G = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), df = /* @__PURE__ */ function(e) {
+	}({}), pf = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), ff = /*@__PURE__*/ C(cf, 20), pf = /*@__PURE__*/ C(cf, 23), K = /* @__PURE__ */ function(e) {
+	}({}), mf = /*@__PURE__*/ C(uf, 20), hf = /*@__PURE__*/ C(uf, 23), K = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), mf = /*@__PURE__*/ C(cf, 24), hf = /*@__PURE__*/ C(cf, 25);
-})), _f = t((() => {
-	gf();
+	}({}), gf = /*@__PURE__*/ C(uf, 24), _f = /*@__PURE__*/ C(uf, 25);
+})), yf = t((() => {
+	vf();
 }));
-function vf(e, t, n, r) {
-	if (t.body.case === "deal") return bf(t.body.value, n, r);
+function bf(e, t, n, r) {
+	if (t.body.case === "deal") return Sf(t.body.value, n, r);
 	if (e?.seats.length !== 4) throw new q("an event before the deal");
-	let i = xf(e, t, n, r);
+	let i = Cf(e, t, n, r);
 	if (t.items.length === 0) return i;
 	let a = i.seats.map((e) => e.score);
-	for (let e of t.items) a[yf(e.from)] -= e.points, a[yf(e.to)] += e.points;
+	for (let e of t.items) a[xf(e.from)] -= e.points, a[xf(e.to)] += e.points;
 	return {
 		...i,
 		seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -6540,28 +6557,28 @@ function vf(e, t, n, r) {
 		})
 	};
 }
-function yf(e) {
+function xf(e) {
 	if (e >= 4) throw new q(`no seat ${e}`);
 	return e;
 }
-function bf(e, t, n) {
-	return x(pf, {
+function Sf(e, t, n) {
+	return x(hf, {
 		seat: t < 0 ? void 0 : t,
-		dealer: yf(e.dealer),
+		dealer: xf(e.dealer),
 		phase: n.swap === !1 ? K.VOID : K.SWAP,
 		wall: 55,
 		hand: e.hand,
-		seats: Array.from({ length: 4 }, (t, n) => x(mf, { concealed: n === e.dealer ? 14 : 13 }))
+		seats: Array.from({ length: 4 }, (t, n) => x(gf, { concealed: n === e.dealer ? 14 : 13 }))
 	});
 }
-function xf(e, t, n, r) {
+function Cf(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
 		case "answered": {
 			let t = i.value.move?.answer;
 			return t?.case === "swap" ? {
 				...e,
-				given: Nf(t.value.tiles)
+				given: Ff(t.value.tiles)
 			} : t?.case === "void" ? {
 				...e,
 				void: t.value
@@ -6578,7 +6595,7 @@ function xf(e, t, n, r) {
 		case "voids": {
 			let t = i.value.suits;
 			if (t.length !== 4) throw new q(`${t.length} void suits`);
-			return Cf({
+			return Tf({
 				...e,
 				seats: e.seats.map((e, n) => ({
 					...e,
@@ -6586,19 +6603,19 @@ function xf(e, t, n, r) {
 				}))
 			}, e.dealer);
 		}
-		case "draw": return Tf(e, i.value, n);
-		case "discard": return Ef(e, i.value, n);
-		case "buGangDeclared": return wf(e, K.ROB, yf(i.value.seat), i.value.tile);
+		case "draw": return Df(e, i.value, n);
+		case "discard": return Of(e, i.value, n);
+		case "buGangDeclared": return Ef(e, K.ROB, xf(i.value.seat), i.value.tile);
 		case "peng":
-		case "gang": return Cf(kf(e, i.value.seat, i.value.meld, n), i.value.seat);
-		case "win": return jf(e, i.value, n, r.mode === "xueliu");
-		case "left": return Sf(e, i.value.seat, () => ({ out: !0 }));
-		case "handOver": return Mf(e, i.value);
+		case "gang": return Tf(jf(e, i.value.seat, i.value.meld, n), i.value.seat);
+		case "win": return Nf(e, i.value, n, r.mode === "xueliu");
+		case "left": return wf(e, i.value.seat, () => ({ out: !0 }));
+		case "handOver": return Pf(e, i.value);
 	}
 	throw new q("an event of no kind");
 }
-function Sf(e, t, n) {
-	return yf(t), {
+function wf(e, t, n) {
+	return xf(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -6606,7 +6623,7 @@ function Sf(e, t, n) {
 		} : e)
 	};
 }
-function Cf(e, t) {
+function Tf(e, t) {
 	return {
 		...e,
 		phase: K.TURN,
@@ -6615,7 +6632,7 @@ function Cf(e, t) {
 		drawn: void 0
 	};
 }
-function wf(e, t, n, r) {
+function Ef(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6624,39 +6641,39 @@ function wf(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function Tf(e, t, n) {
-	if (e = Cf(Sf(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+function Df(e, t, n) {
+	if (e = Tf(wf(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
 	if (t.tile === void 0) throw new q("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: Nf([...e.hand, t.tile])
+		hand: Ff([...e.hand, t.tile])
 	};
 }
-function Ef(e, t, n) {
+function Of(e, t, n) {
 	let r = t.tile;
 	if (r === void 0) throw new q("a discard without a tile");
-	return e = Sf(Df(e, t.seat, r, 1, n), t.seat, (e) => ({
+	return e = wf(kf(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), wf(e, K.CLAIM, t.seat, r);
+	})), Ef(e, K.CLAIM, t.seat, r);
 }
-function Df(e, t, n, r, i) {
-	if (e = Sf(e, t, (e) => {
+function kf(e, t, n, r, i) {
+	if (e = wf(e, t, (e) => {
 		if (e.concealed < r) throw new q(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = Of(e.hand, n, r);
+	let a = Af(e.hand, n, r);
 	if (a.length !== e.hand.length - r) throw new q(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function Of(e, t, n) {
+function Af(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function kf(e, t, n, r) {
+function jf(e, t, n, r) {
 	let i = {
 		[G.TYPE_UNSPECIFIED]: 0,
 		[G.PENG]: 2,
@@ -6666,24 +6683,24 @@ function kf(e, t, n, r) {
 	}, a = n && i[n.type];
 	if (!n || !a || n.kind === void 0 && n.type !== G.AN_GANG) throw new q("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = Df(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = Sf(e, t, (e) => ({ hand: Of(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = Af(e, n.from ?? 0, t)), Sf(e, t, (e) => {
+	return e = kf(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = wf(e, t, (e) => ({ hand: Af(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = Mf(e, n.from ?? 0, t)), wf(e, t, (e) => {
 		if (n.type !== G.BU_GANG) return { melds: [...e.melds, n] };
 		let t = e.melds.findIndex((e) => e.type === G.PENG && e.kind === o);
 		if (t < 0) throw new q("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function Af(e, t, n) {
-	return Sf(e, t, (e) => {
+function Mf(e, t, n) {
+	return wf(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
 		if (r < 0) throw new q(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function jf(e, t, n, r) {
+function Nf(e, t, n, r) {
 	if (t.tile === void 0) throw new q("a win without a tile");
 	if (e.turn === void 0) throw new q("a win before the first turn");
-	return t.how === df.DIANPAO && (e = Af(e, t.from, t.seat)), t.how === df.QIANGGANG && e.phase === K.ROB && (e = Df(e, t.from, t.tile, 1, n)), t.how === df.ZIMO && r && (e = Df(e, t.seat, t.tile, 1, n)), Sf(Cf(e, e.turn), t.seat, (e) => ({
+	return t.how === pf.DIANPAO && (e = Mf(e, t.from, t.seat)), t.how === pf.QIANGGANG && e.phase === K.ROB && (e = kf(e, t.from, t.tile, 1, n)), t.how === pf.ZIMO && r && (e = kf(e, t.seat, t.tile, 1, n)), wf(Tf(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6693,7 +6710,7 @@ function jf(e, t, n, r) {
 		}]
 	}));
 }
-function Mf(e, t) {
+function Pf(e, t) {
 	if (t.hands.length !== 4 || t.melds.length !== 4) throw new q("an end without all hands");
 	return {
 		...e,
@@ -6709,16 +6726,16 @@ function Mf(e, t) {
 		}))
 	};
 }
-function Nf(e) {
+function Ff(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var q, Pf = t((() => {
-	z(), _f(), q = class extends Error {};
+var q, If = t((() => {
+	z(), yf(), q = class extends Error {};
 }));
-function Ff(e) {
-	return Promise.all(e.revealed.map((t) => If(e, t, e.deals.find((e) => e.hand === t.hand))));
+function Lf(e) {
+	return Promise.all(e.revealed.map((t) => Rf(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function If(e, t, n) {
+async function Rf(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6727,7 +6744,7 @@ async function If(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!Uf(await zf(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!Gf(await Vf(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
@@ -6736,24 +6753,24 @@ async function If(e, t, n) {
 	let i = e.chairs ? n?.seat ?? -1 : e.seat;
 	if (i < 0) return {
 		...r,
-		mixed: t.nonces.some((e) => !!n?.nonce && Uf(e, n.nonce))
+		mixed: t.nonces.some((e) => !!n?.nonce && Gf(e, n.nonce))
 	};
 	if (n?.nonce) {
-		if (!Uf(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!Gf(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
 		r.mixed = !0;
 	}
 	if (n?.tiles && e.game === "mahjong") {
-		let { wall: a, direction: o } = Vf(await Bf(t.seed, t.nonces));
-		return Hf(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
+		let { wall: a, direction: o } = Uf(await Hf(t.seed, t.nonces));
+		return Wf(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
-			...Lf(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
+			...zf(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
 		} : {
 			...r,
 			wrong: "tiles"
@@ -6761,8 +6778,8 @@ async function If(e, t, n) {
 	}
 	return r;
 }
-function Lf(e, t, n, r, i) {
-	let a = Array.from({ length: 4 }, (n, r) => Hf(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+function zf(e, t, n, r, i) {
+	let a = Array.from({ length: 4 }, (n, r) => Wf(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 	for (let { body: t } of i) if (t.case === "draw") {
 		let n = Math.floor(e[c++] / 4);
 		if ((t.value.tile ?? n) !== n) return {
@@ -6770,46 +6787,46 @@ function Lf(e, t, n, r, i) {
 			wrong: "draws"
 		};
 		o[t.value.seat].push(n);
-	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === df.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === pf.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 	if (!u) return { whole: !1 };
 	for (let [e, t] of s.entries()) {
 		t.push(...u.hands[e].tiles);
 		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === G.AN_GANG ? 4 : n === G.ZHI_GANG ? 3 : 2).fill(r));
 	}
 	let d = (e, t) => {
-		let n = t && Rf([...o[e], ...t], s[e]);
-		return n && n.length === t.length && Rf(a[e], n) ? n : void 0;
+		let n = t && Bf([...o[e], ...t], s[e]);
+		return n && n.length === t.length && Bf(a[e], n) ? n : void 0;
 	}, f = (e, t) => {
 		let [n, r] = [e, t];
 		do
 			r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 		while (n !== e);
-		return r?.join() === Nf(t).join();
+		return r?.join() === Ff(t).join();
 	};
-	return (l?.direction !== 2 || Kf(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+	return (l?.direction !== 2 || Jf(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 		whole: !1,
 		wrong: "hands"
 	};
 }
-function Rf(e, t) {
-	let n = t.reduce((e, t) => Of(e, t, 1), Nf(e));
+function Bf(e, t) {
+	let n = t.reduce((e, t) => Af(e, t, 1), Ff(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function zf(e, t, n) {
+async function Vf(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function Bf(e, t) {
+async function Hf(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function Vf(e) {
-	let t = Wf(e), n = (e) => {
+function Uf(e) {
+	let t = Kf(e), n = (e) => {
 		let n = 2n ** 64n % BigInt(e);
 		for (;;) {
 			let r = t.next().value;
@@ -6825,7 +6842,7 @@ function Vf(e) {
 		direction: 1 + n(3)
 	};
 }
-function Hf(e, t, n) {
+function Wf(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6836,24 +6853,24 @@ function Hf(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), Nf(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), Ff(i.map((t) => Math.floor(e[t] / 4)));
 }
-function Uf(e, t) {
+function Gf(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* Wf(e) {
+function* Kf(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = Gf(n, t), i = Math.floor(t / qf) * Jf;
-			for (let n = 0; n < 16; n++) e[i + n * qf + t % qf] = r[n];
+			let r = qf(n, t), i = Math.floor(t / Yf) * Xf;
+			for (let n = 0; n < 16; n++) e[i + n * Yf + t % Yf] = r[n];
 		}
-		for (let t = 0; t < e.length - Yf; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - Zf; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function Gf(e, t) {
+function qf(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		1634760805,
@@ -6875,16 +6892,16 @@ function Gf(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var Kf, qf, Jf, Yf, Xf = t((() => {
-	_f(), Pf(), Kf = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var Jf, Yf, Xf, Zf, Qf = t((() => {
+	yf(), If(), Jf = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), qf = 4, Jf = 64, Yf = 8;
+	]))), Yf = 4, Xf = 64, Zf = 8;
 }));
-function Zf(e, t, n) {
+function $f(e, t, n) {
 	let r = t.body;
-	if (r.case === "begun") return x(af, {
+	if (r.case === "begun") return x(sf, {
 		size: r.value.size,
 		black: r.value.black,
 		turn: r.value.black,
@@ -6903,14 +6920,14 @@ function Zf(e, t, n) {
 	};
 	throw new q("an event of no kind");
 }
-var Qf = t((() => {
-	z(), sf(), Pf();
+var ep = t((() => {
+	z(), lf(), If();
 }));
-function $f(e, t) {
+function tp(e, t) {
 	let n = (e) => !e || e.resigned ? -Infinity : e.total + e.score;
 	return e.places?.[t] ?? 1 + e.seats.filter((r) => n(r) > n(e.seats[t])).length;
 }
-function ep({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
+function np({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 	return {
 		moves: n,
 		autoMoves: r,
@@ -6922,15 +6939,15 @@ function ep({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 		}
 	};
 }
-var tp, np = t((() => {
-	I(), tp = {
+var rp, ip = t((() => {
+	I(), rp = {
 		[cs.PLAYED]: "played",
 		[cs.TIMEOUT]: "timeout",
 		[cs.RESIGNATION]: "resignation",
 		[cs.VOIDED]: "voided"
 	};
 }));
-function rp(e, t) {
+function ap(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6954,17 +6971,17 @@ function rp(e, t) {
 		released: !1
 	};
 }
-function ip(e, t, n) {
-	return t.kind === Ji.SNAPSHOT ? Np(e, T(ns, t.payload), n) : t.kind === Ji.EVENT ? ap(e, T(wo, t.payload), t.number, n) : e;
+function op(e, t, n) {
+	return t.kind === Ji.SNAPSHOT ? Fp(e, T(ns, t.payload), n) : t.kind === Ji.EVENT ? sp(e, T(wo, t.payload), t.number, n) : e;
 }
-function ap(e, t, n, r) {
-	return e = _p(e, t, n, r), t.turn ? {
+function sp(e, t, n, r) {
+	return e = yp(e, t, n, r), t.turn ? {
 		...e,
-		turn: Sp(t.turn, r.at)
+		turn: wp(t.turn, r.at)
 	} : e;
 }
-function op(e, t) {
-	let n = t.rules.length > 0 ? Lp(t.rules) : {};
+function cp(e, t) {
+	let n = t.rules.length > 0 ? zp(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -6986,10 +7003,10 @@ function op(e, t) {
 			chairs: t.chairs,
 			minSeats: t.minSeats
 		},
-		seats: t.seats.map(sp)
+		seats: t.seats.map(lp)
 	};
 }
-function sp(e, t) {
+function lp(e, t) {
 	return {
 		seat: t,
 		player: e.player,
@@ -7006,11 +7023,11 @@ function sp(e, t) {
 		...e.chair > 0 && { chair: e.chair }
 	};
 }
-function cp(e, t) {
+function up(e, t) {
 	let n = (n, r) => {
 		let i = e.seats[r];
 		return {
-			...!t.reseated && i?.player === n.player ? i : sp(n, r),
+			...!t.reseated && i?.player === n.player ? i : lp(n, r),
 			total: Number(t.totals[r] ?? 0n)
 		};
 	};
@@ -7029,9 +7046,9 @@ function cp(e, t) {
 		}] : [])
 	};
 }
-function lp(e, t, n) {
+function dp(e, t, n) {
 	let r = e;
-	return e = cp(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
+	return e = up(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
 		...e,
 		log: e.log.slice(-1),
 		view: void 0,
@@ -7041,9 +7058,9 @@ function lp(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		drawOffer: void 0
-	}), r.bystanders ? up(r, e, n) : e;
+	}), r.bystanders ? fp(r, e, n) : e;
 }
-function up(e, t, n) {
+function fp(e, t, n) {
 	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
 	for (let [e, r, o] of [[
 		"departed",
@@ -7060,29 +7077,29 @@ function up(e, t, n) {
 	}));
 	return t;
 }
-function dp(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
-	return yp(e, t, {
+function pp(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return xp(e, t, {
 		finished: n || void 0,
 		left: r || void 0,
 		sitsOut: i || void 0,
 		moved: a || void 0
 	});
 }
-function fp(e, t, n) {
+function mp(e, t, n) {
 	let r = e;
-	return e = dp(e, t), t.left && t.seat === e.seat && (e = {
+	return e = pp(e, t), t.left && t.seat === e.seat && (e = {
 		...e,
 		question: void 0
 	}), t.finished && !r.seats[t.seat].finished && (e = J(e, n, {
 		kind: "finished",
 		seat: t.seat
-	})), e.chairs ? up(r, e, n) : e;
+	})), e.chairs ? fp(r, e, n) : e;
 }
-function pp(e, t, n) {
+function hp(e, t, n) {
 	let r = e.drawOffer ? void 0 : t.seats[0];
 	return e = {
 		...e,
-		drawOffer: zp(t)
+		drawOffer: Vp(t)
 	}, t.declinedBy === void 0 ? r === void 0 ? e : J(e, n, {
 		kind: "draw-offered",
 		seat: r
@@ -7091,29 +7108,29 @@ function pp(e, t, n) {
 		seat: t.declinedBy
 	});
 }
-function mp(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+function gp(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 	return {
 		hand: t,
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? T(hf, i) : void 0,
+		mahjong: e.game === "mahjong" ? T(_f, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
 }
-function hp(e, { ended: t, view: n }) {
+function _p(e, { ended: t, view: n }) {
 	if (!t) return;
-	let r = mp(e, t);
-	return n.length > 0 && e.json && (r.view = Lp(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = T(af, n)), r;
+	let r = gp(e, t);
+	return n.length > 0 && e.json && (r.view = zp(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = T(sf, n)), r;
 }
-function gp(e, t, n) {
+function vp(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
 		...r,
 		view: e.view,
 		gomoku: e.gomoku
 	} : void 0;
-	return e.chairs && (e = bp(e, t, () => ({ seat: e.seat }))), {
+	return e.chairs && (e = Sp(e, t, () => ({ seat: e.seat }))), {
 		...e,
 		hand: t,
 		dealer: n,
@@ -7134,23 +7151,23 @@ function gp(e, t, n) {
 		log: e.log.filter((e) => e.hand >= t - 1)
 	};
 }
-function _p(e, t, n, r) {
+function yp(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
-		case "opened": return op(e, i.value);
-		case "handStarted": return gp(e, i.value.hand, i.value.dealer);
-		case "seating": return lp(e, i.value, r);
-		case "seatStatus": return fp(e, i.value, r);
-		case "drawOffer": return pp(e, i.value, r);
-		case "game": return Ep(e, i.value, r);
+		case "opened": return cp(e, i.value);
+		case "handStarted": return vp(e, i.value.hand, i.value.dealer);
+		case "seating": return dp(e, i.value, r);
+		case "seatStatus": return mp(e, i.value, r);
+		case "drawOffer": return hp(e, i.value, r);
+		case "game": return Op(e, i.value, r);
 		case "prompt": return {
 			...e,
-			question: Cp(e, n, i.value, r.at)
+			question: Tp(e, n, i.value, r.at)
 		};
-		case "closed": return e.question?.number === i.value.prompt ? Bp(e) : e;
+		case "closed": return e.question?.number === i.value.prompt ? Hp(e) : e;
 		case "resigned": {
 			let { seat: t } = i.value;
-			return e = yp(t === e.seat ? {
+			return e = xp(t === e.seat ? {
 				...e,
 				question: void 0
 			} : e, t, { resigned: !0 }), J(e, r, {
@@ -7160,7 +7177,7 @@ function _p(e, t, n, r) {
 		}
 		case "autoPlay": {
 			let { seat: t, on: n, reason: a } = i.value;
-			return e = yp(e, t, {
+			return e = xp(e, t, {
 				autoPlay: n,
 				autoPlayWhy: a
 			}), J(e, r, {
@@ -7171,7 +7188,7 @@ function _p(e, t, n, r) {
 			});
 		}
 		case "handEnded": {
-			let t = mp(e, i.value);
+			let t = gp(e, i.value);
 			return {
 				...e,
 				between: !0,
@@ -7201,7 +7218,7 @@ function _p(e, t, n, r) {
 				hand: t
 			});
 		}
-		case "roundEnded": return Tp(e, i.value, r);
+		case "roundEnded": return Dp(e, i.value, r);
 		case "paused": return {
 			...e,
 			paused: !i.value.over || void 0
@@ -7209,7 +7226,7 @@ function _p(e, t, n, r) {
 		case "released": return {
 			...e,
 			released: !0,
-			...Rp(i.value)
+			...Bp(i.value)
 		};
 		case "committed": {
 			let { hand: t, commitment: n, waitMs: a } = i.value;
@@ -7220,7 +7237,7 @@ function _p(e, t, n, r) {
 					commitment: n,
 					dealBy: r.at + a
 				}
-			}, e = bp(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
+			}, e = Sp(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
 		}
 		case "delayed": return J({
 			...e,
@@ -7231,23 +7248,23 @@ function _p(e, t, n, r) {
 		});
 		case "endDelayed": return {
 			...e,
-			...Ip
+			...Rp
 		};
 		case "seatChanged": {
 			let { seat: t, here: n } = i.value;
-			return e = yp(n ? e : vp(e, t), t, { here: n }), J(e, r, {
+			return e = xp(n ? e : bp(e, t), t, { here: n }), J(e, r, {
 				kind: "here",
 				seat: t,
 				here: n
 			});
 		}
-		case "ready": return J(yp(e, i.value.seat, { ready: !0 }), r, {
+		case "ready": return J(xp(e, i.value.seat, { ready: !0 }), r, {
 			kind: "ready",
 			seat: i.value.seat,
 			hand: i.value.hand
 		});
 		case "prolonged": {
-			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = xp(r.at, n, a);
+			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Cp(r.at, n, a);
 			return t === 0n ? e.turn ? {
 				...e,
 				turn: {
@@ -7267,7 +7284,7 @@ function _p(e, t, n, r) {
 	}
 	return t.turn ? e : J(e, r, { kind: "unknown" });
 }
-function vp(e, t) {
+function bp(e, t) {
 	if (!e.turn?.reconnecting?.includes(t)) return e;
 	let n = e.turn.reconnecting.filter((e) => e !== t);
 	return {
@@ -7278,7 +7295,7 @@ function vp(e, t) {
 		}
 	};
 }
-function yp(e, t, n) {
+function xp(e, t, n) {
 	if (t >= e.seats.length) throw new q(`no seat ${t}`);
 	return {
 		...e,
@@ -7288,7 +7305,7 @@ function yp(e, t, n) {
 		} : e)
 	};
 }
-function bp(e, t, n) {
+function Sp(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -7320,10 +7337,10 @@ function J(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < Fp ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < Lp ? e.log : e.log.slice(-399), i]
 	};
 }
-function xp(e, t, n) {
+function Cp(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -7332,11 +7349,11 @@ function xp(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function Sp(e, t) {
+function wp(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...xp(t, e.limitMs, e.reserveMs)
+		...Cp(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -7345,28 +7362,28 @@ function Sp(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), e.reconnecting.length > 0 && (n.reconnecting = e.reconnecting), n;
 }
-function Cp({ game: e, json: t }, n, r, i) {
+function Tp({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...xp(i, r.limitMs, r.reserveMs)
+		...Cp(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = T(ff, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Lp(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = T(mf, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = zp(r.game).moves), a;
 }
-function wp(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
+function Ep(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
 	return {
-		...tp[t] && { ending: tp[t] },
+		...rp[t] && { ending: rp[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
 		...i && { unratedReason: i },
 		...a.length > 0 && { lostOnTime: a },
-		...o.length > 0 && { seatResults: o.map(ep) },
+		...o.length > 0 && { seatResults: o.map(np) },
 		...s && { drawn: s },
 		...c && { aborted: c },
-		...e.json && l.length > 0 && { finalView: Lp(l) }
+		...e.json && l.length > 0 && { finalView: zp(l) }
 	};
 }
-function Tp(e, t, n) {
+function Dp(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -7382,7 +7399,7 @@ function Tp(e, t, n) {
 		drawOffer: void 0,
 		drawn: void 0,
 		previous: void 0,
-		...wp(e, t, t.view),
+		...Ep(e, t, t.view),
 		...t.voided && !e.between && { unfinished: !0 },
 		seats: e.seats.map((e, t) => ({
 			...e,
@@ -7395,15 +7412,15 @@ function Tp(e, t, n) {
 		voided: t.voided
 	});
 }
-function Ep(e, t, n) {
+function Op(e, t, n) {
 	if (e.json) return J({
 		...e,
-		view: Lp(t)
+		view: zp(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = T(rf, t), i = Zf(e.gomoku, r, e.rules.exact === !0);
+		let r = T(of, t), i = $f(e.gomoku, r, e.rules.exact === !0);
 		return J({
-			...Bp(e),
+			...Hp(e),
 			gomoku: i,
 			turn: void 0
 		}, n, {
@@ -7416,26 +7433,26 @@ function Ep(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = T(uf, t), i = vf(e.mahjong, r, e.seat, e.rules);
-	if (e = Dp({
-		...Bp(e),
+	let r = T(ff, t), i = bf(e.mahjong, r, e.seat, e.rules);
+	if (e = kp({
+		...Hp(e),
 		mahjong: i
-	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Op(e.lastDiscard, i, r), r.body.case === "deal") {
+	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Ap(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = bp(e, e.hand, () => ({
+		e = Sp(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = bp(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = Sp(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = bp(e, e.hand, () => ({ direction: t }));
+		e = Sp(e, e.hand, () => ({ direction: t }));
 	}
-	return J(e, n, Ap(r), r.items);
+	return J(e, n, Mp(r), r.items);
 }
-function Dp(e) {
+function kp(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -7445,14 +7462,14 @@ function Dp(e) {
 		})
 	};
 }
-function Op(e, t, n) {
-	if (n.body.case === "discard") return kp(t);
+function Ap(e, t, n) {
+	if (n.body.case === "discard") return jp(t);
 	if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 		...e,
 		open: !1
 	} : e;
 }
-function kp(e) {
+function jp(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
 	if (e.phase === K.CLAIM && t?.length) return {
 		seat: e.turn,
@@ -7461,7 +7478,7 @@ function kp(e) {
 		open: !0
 	};
 }
-function Ap(e) {
+function Mp(e) {
 	let t = e.body;
 	switch (t.case) {
 		case "deal": return {
@@ -7525,7 +7542,7 @@ function Ap(e) {
 		event: e
 	};
 }
-function jp(e, t, { finished: n, roundEnded: r }) {
+function Np(e, t, { finished: n, roundEnded: r }) {
 	let i = t.filter((t) => t.hand < e.hand || t.hand === e.hand && e.between).map((e) => e.settled ? e : {
 		...e,
 		settled: r,
@@ -7533,22 +7550,22 @@ function jp(e, t, { finished: n, roundEnded: r }) {
 	});
 	if (!n?.ended) return i;
 	let a = {
-		...mp(e, n.ended),
+		...gp(e, n.ended),
 		settled: n.settled
 	};
 	return [...i.filter((e) => e.hand !== a.hand), a].slice(-16);
 }
-function Mp(e, t) {
+function Pp(e, t) {
 	let n = t.seats.every((t, n) => t.player === e.seats[n]?.player) ? t.log : [];
 	return {
 		log: n,
 		gapAfter: e.hand === 0 || t.hand === e.hand && t.between ? t.gapAfter : n.at(-1)?.id ?? 0
 	};
 }
-function Np(e, t, n) {
+function Fp(e, t, n) {
 	if (!t.opened) throw new q("a view of no table");
 	let r = e;
-	if (e = op(rp(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = cp(e, t.seating)), e = t.statuses.reduce(dp, e), e = {
+	if (e = cp(ap(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = up(e, t.seating)), e = t.statuses.reduce(pp, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -7556,10 +7573,10 @@ function Np(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
-		drawOffer: zp(t.drawOffer),
-		previous: t.previous && hp(e, t.previous),
+		drawOffer: Vp(t.drawOffer),
+		previous: t.previous && _p(e, t.previous),
 		...r.places && { places: r.places },
-		...wp(e, t, t.finalView),
+		...Ep(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -7568,10 +7585,10 @@ function Np(e, t, n) {
 		voided: t.voided,
 		...t.reason && { reason: t.reason },
 		released: t.released,
-		...Rp(t.release),
+		...Bp(t.release),
 		revealed: t.revealed,
 		delayed: t.delayed?.code,
-		...t.endDelayed && Ip,
+		...t.endDelayed && Rp,
 		seats: e.seats.map((e, n) => ({
 			...e,
 			total: Number(t.totals[n] ?? e.total),
@@ -7587,76 +7604,76 @@ function Np(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = bp(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = Sp(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = T(pf, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = kp(e.mahjong), e = Dp(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = T(af, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = Lp(t.game)), e = {
+	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = T(hf, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = jp(e.mahjong), e = kp(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = T(sf, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = zp(t.game)), e = {
 		...e,
-		...Mp(e, r),
-		results: jp(e, r.results, t)
+		...Pp(e, r),
+		results: Np(e, r.results, t)
 	};
 	let i = t.hand === 0 || t.finished !== void 0 || e.results.at(-1)?.hand === t.hand;
-	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = Cp(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = Sp(t.turn, n.at)), e;
+	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = Tp(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = wp(t.turn, n.at)), e;
 }
-function Pp(e, t) {
+function Ip(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var Fp, Ip, Lp, Rp, zp, Bp, Vp = t((() => {
-	z(), sf(), _f(), I(), Qf(), Pf(), np(), Fp = 400, Ip = {
+var Lp, Rp, zp, Bp, Vp, Hp, Up = t((() => {
+	z(), lf(), yf(), I(), ep(), If(), ip(), Lp = 400, Rp = {
 		delayed: r.SETTLEMENT_DELAYED,
 		endDelayed: !0
-	}, Lp = (e) => JSON.parse(new TextDecoder().decode(e)), Rp = (e) => e?.reason ? {
+	}, zp = (e) => JSON.parse(new TextDecoder().decode(e)), Bp = (e) => e?.reason ? {
 		unseated: e.reason,
 		moveOffered: void 0
-	} : {}, zp = (e) => e?.seats.length ? e.seats : void 0, Bp = (e) => e.question ? {
+	} : {}, Vp = (e) => e?.seats.length ? e.seats : void 0, Hp = (e) => e.question ? {
 		...e,
 		question: void 0,
 		previous: void 0
 	} : e;
-})), Hp = /* @__PURE__ */ n({
-	answered: () => Up,
-	dealt: () => bp,
+})), Wp = /* @__PURE__ */ n({
+	answered: () => Gp,
+	dealt: () => Sp,
 	mayLeave: () => nl,
-	paused: () => Pp,
-	placed: () => Wp,
-	shown: () => Np,
-	sitDown: () => rp,
-	take: () => ip,
-	verify: () => Ff
-}), Up, Wp, Gp = t((() => {
-	z(), sf(), _f(), Xf(), Vp(), Up = (e) => S(lf, x(lf, { answer: e })), Wp = (e) => S(nf, x(nf, { answer: e ? {
+	paused: () => Ip,
+	placed: () => Kp,
+	shown: () => Fp,
+	sitDown: () => ap,
+	take: () => op,
+	verify: () => Lf
+}), Gp, Kp, qp = t((() => {
+	z(), lf(), yf(), Qf(), Up(), Gp = (e) => S(df, x(df, { answer: e })), Kp = (e) => S(af, x(af, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), Kp, qp, Jp = t((() => {
-	D(), gf(), Kp = /*@__PURE__*/ E("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [cf]), qp = /*@__PURE__*/ C(Kp, 0);
-})), Yp, Xp, Zp, Qp = t((() => {
-	D(), Yp = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Xp = /*@__PURE__*/ C(Yp, 0), Zp = /*@__PURE__*/ C(Yp, 1);
-})), $p = t((() => {
-	Jp(), Qp();
-})), em = /* @__PURE__ */ n({
-	HintsReplySchema: () => Zp,
-	HintsRequestSchema: () => Xp,
-	read: () => tm
-}), tm, nm = t((() => {
-	z(), $p(), tm = (e) => T(qp, e);
+})), Jp, Yp, Xp = t((() => {
+	D(), vf(), Jp = /*@__PURE__*/ E("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [uf]), Yp = /*@__PURE__*/ C(Jp, 0);
+})), Zp, Qp, $p, em = t((() => {
+	D(), Zp = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Qp = /*@__PURE__*/ C(Zp, 0), $p = /*@__PURE__*/ C(Zp, 1);
+})), tm = t((() => {
+	Xp(), em();
+})), nm = /* @__PURE__ */ n({
+	HintsReplySchema: () => $p,
+	HintsRequestSchema: () => Qp,
+	read: () => rm
+}), rm, im = t((() => {
+	z(), tm(), rm = (e) => T(Yp, e);
 }));
 z(), I();
-var rm = 1e3;
-function im(e) {
-	return new pm(e);
+var am = 1e3;
+function om(e) {
+	return new hm(e);
 }
-var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ */ new Set([
+var sm = 1500, cm = 1e3, lm = 3e3, um = 2e3, dm = 5, fm = 3, pm = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), fm = {
+]), mm = {
 	offerDraw: F.OFFER_DRAW,
 	acceptDraw: F.ACCEPT_DRAW,
 	declineDraw: F.DECLINE_DRAW,
@@ -7664,12 +7681,12 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	sitOut: F.SIT_OUT,
 	sitIn: F.SIT_IN,
 	changeTable: F.MOVE_TABLE
-}, pm = class {
+}, hm = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new Su((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
+	correspondence = new Cu((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
 	sharing;
 	match;
 	session;
@@ -7694,9 +7711,9 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	undecodable = 0n;
 	published = !1;
 	closed = !1;
-	state = bu();
+	state = xu();
 	constructor(e) {
-		this.options = e, this.api = new mu(e.url), e.tab && !e.socket && (this.sharing = new Wd(e.tab, this.api, {
+		this.options = e, this.api = new mu(e.url), e.tab && !e.socket && (this.sharing = new Kd(e.tab, this.api, {
 			stake: () => this.session?.stage === "online" ? this.stake(this.session) : "unknown",
 			start: () => this.start(),
 			show: (e) => this.showStandby(e),
@@ -7716,11 +7733,11 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			...e
 		}, this.published || (this.published = !0, queueMicrotask(() => {
 			this.published = !1;
-			for (let e of [...this.runs]) e(this.state);
+			for (let e of [...this.runs]) bu([e], this.state);
 		}));
 	}
 	notice(e, t, n = {}) {
-		if (dm.has(e) || Xc(e)) return;
+		if (pm.has(e) || Xc(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7758,7 +7775,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		try {
 			({player: n, live: i} = await this.api.enter(e, {
 				...t,
-				device: gm()
+				device: vm()
 			}));
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
@@ -7890,7 +7907,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({
 			sending: void 0,
 			standby: void 0
-		}), this.session = new Zu({
+		}), this.session = new $u({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7898,12 +7915,13 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			idToken: e?.idToken,
 			token: e ? "" : t,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? pu(this.options.url, ef(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? pu(this.options.url, nf(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			changed: () => {
 				this.session && this.changed();
 			},
 			told: (e) => this.told(e),
-			clockJumped: () => this.correction()
+			clockJumped: () => this.correction(),
+			timesKnown: () => this.seat && this.read()
 		}), this.sharing?.took(this.state.player.id), n && this.match?.settled && !this.match.table && this.match.search(), this.changed();
 	}
 	correction() {
@@ -7950,7 +7968,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: ym(e.stage === "ended" ? t.err : e.lastEnd),
+			code: xm(e.stage === "ended" ? t.err : e.lastEnd),
 			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
@@ -7992,7 +8010,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		].includes(e.table) ? void 0 : e;
 	}
 	hear(e) {
-		for (let t of [...this.ears]) t(e);
+		bu(this.ears, e);
 	}
 	told({ body: e }) {
 		this.hear(e), (e.case === "matchChanged" || e.case === "challengeChanged") && this.sharing?.announce("news"), e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && (this.show({ lastEnded: e.value.table }), this.show({
@@ -8006,7 +8024,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, om);
+		}, cm);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -8053,15 +8071,15 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let i = this.leaving?.done, a = new wu(e, this.session.engine.queue.table, {
+		let i = this.leaving?.done, a = new Tu(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && hm(sm, i)
+				i && _m(lm, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = vm(e, t);
+				let n = bm(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -8117,7 +8135,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (Gp(), Hp));
+			this.games = await Promise.resolve().then(() => (qp(), Wp));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -8126,7 +8144,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	read() {
 		let { seat: e, games: t } = this;
 		if (!t) this.load();
-		else for (; e && e === this.seat;) {
+		else for (; e && e === this.seat && !this.session?.timesInDoubt;) {
 			let n;
 			try {
 				n = e.receive();
@@ -8145,7 +8163,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			try {
 				let r = this.table?.id === e.id ? this.table : t.sitDown(e.id, e.seat), a = {
 					at: i,
-					late: Date.now() - i > am,
+					late: Date.now() - i > sm,
 					replayed: n.number <= e.newest
 				};
 				if (this.table = {
@@ -8154,7 +8172,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < um ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < fm ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -8180,7 +8198,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
 				let a = t.move(x(mc, e), (e, t) => i({
-					code: t instanceof Zl ? r.NOT_SENT : vm(t),
+					code: t instanceof Zl ? r.NOT_SENT : bm(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
@@ -8227,7 +8245,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), a = await new Promise((t, n) => {
-			r.do((r) => r.call(`app.${e}`, 0n, i, ws, (e, r) => r && e === void 0 ? t(r.json) : n(new L(vm(e), Y(e), { cause: e }))));
+			r.do((r) => r.call(`app.${e}`, 0n, i, ws, (e, r) => r && e === void 0 ? t(r.json) : n(new L(bm(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(a || "null");
 	}
@@ -8248,7 +8266,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (nm(), em)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (im(), nm)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {
 			return;
@@ -8263,7 +8281,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: fm[e] });
+		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: mm[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
@@ -8278,7 +8296,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		let { seat: t, session: n, table: i } = this;
 		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
-		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), rm), a.done;
+		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), am), a.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -8288,7 +8306,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(vm(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(bm(e, r))));
 			}
 		};
 		return this.leaving = o, this.show(i ? {
@@ -8322,7 +8340,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	pollLater() {
 		clearTimeout(this.polling), this.watching === 0 || this.closed || (this.polling = setTimeout(() => {
 			!this.session && this.options.tab?.visible() === !1 ? this.pollLater() : this.poll();
-		}, cm));
+		}, um));
 	}
 	async join(e, t) {
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
@@ -8336,7 +8354,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			since: Date.now()
 		}, new Promise((n) => {
 			i.do((i) => i.queue.join(x(Zs, e), (e, i) => {
-				let a = vm(e, t);
+				let a = bm(e, t);
 				a !== r.NO_TICKET && this.notice(a, "queue", a === r.POINTS_LOW ? {
 					floor: Number(i?.floor),
 					points: Number(i?.points)
@@ -8348,7 +8366,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		let { session: t } = this, n = t?.engine.queue;
 		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? r.OK : r.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = vm(t, e);
+				let r = bm(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
@@ -8358,7 +8376,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (o) => {
-				let s = vm(o, n);
+				let s = bm(o, n);
 				s === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (s = r.OK);
 				let c = s === r.NO_ROOM && e === "leave", l = t.play?.game || i.rooms.room?.play?.game;
 				s !== r.NO_TICKET && !c && this.notice(s, "room", s === r.RULES_INVALID ? {
@@ -8390,13 +8408,13 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 				text: t
 			}, _c, n.id), r.OK;
 		} catch (e) {
-			return vm(e);
+			return bm(e);
 		}
 	}
 	async ask(e, t, n, r, i = 0n) {
-		let a = _m(t, n), o = this.state.player?.id, s = !1;
+		let a = ym(t, n), o = this.state.player?.id, s = !1;
 		for (let c = 1;; c++) {
-			if (this.readsOverHTTP(e)) return Du(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return Ou(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let l = this.sessionFor(e, o, s);
 			try {
@@ -8406,7 +8424,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 			} catch (t) {
 				let n = Xc(R(t));
 				if (s ||= n && _l(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
-				if (!n || c >= lm) throw s ? mm(e, t, l) : t;
+				if (!n || c >= dm) throw s ? gm(e, t, l) : t;
 			}
 		}
 	}
@@ -8416,17 +8434,17 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 	async repeat(e, t, n, r, i = 0n, a) {
 		let o, s = !1;
 		for (;;) {
-			if (this.readsOverHTTP(e)) return Du(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return Ou(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let c = this.sessionFor(e, o, s);
 			o = this.state.player?.id;
 			try {
 				return await new Promise((o, s) => {
-					let l = c.do((a) => a.repeat(e, i, _m(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
+					let l = c.do((a) => a.repeat(e, i, ym(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
 					a?.addEventListener("abort", () => c.do((e) => e.queue.withdraw(l)));
 				});
 			} catch (t) {
-				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? mm(e, t, c) : t;
+				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? gm(e, t, c) : t;
 				s ||= Xc(R(t)) && _l(e);
 			}
 		}
@@ -8438,7 +8456,7 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		return r;
 	}
 	readsOverHTTP(e) {
-		return !!this.sharing?.waits && Eu(e);
+		return !!this.sharing?.waits && Du(e);
 	}
 	replaced(e, t) {
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
@@ -8447,18 +8465,18 @@ var am = 1500, om = 1e3, sm = 3e3, cm = 2e3, lm = 5, um = 3, dm = /* @__PURE__ *
 		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.runs.clear();
 	}
 };
-function mm(e, t, n) {
+function gm(e, t, n) {
 	return n.engine.err ? yl(e, t) : vl(e, t);
 }
-async function hm(e, t) {
+async function _m(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function gm() {
+function vm() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function _m(e, t) {
+function ym(e, t) {
 	try {
 		return S(e, x(e, t));
 	} catch (e) {
@@ -8468,15 +8486,15 @@ function _m(e, t) {
 function Y(e) {
 	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function vm(e, t) {
+function bm(e, t) {
 	let n = Y(e);
 	return n && t?.(n), e === void 0 ? r.OK : R(e) || r.OUTCOME_UNKNOWN;
 }
-function ym(e) {
+function xm(e) {
 	return e instanceof su ? e.bye.code : R(e);
 }
-var bm = 2e3;
-function xm(e, t = () => !0) {
+var Sm = 2e3;
+function Cm(e, t = () => !0) {
 	let n = `teahouse.session ${e}`, r = () => document.visibilityState === "visible", i;
 	return {
 		visible: r,
@@ -8507,7 +8525,7 @@ function xm(e, t = () => !0) {
 				let [t, r] = sessionStorage.getItem(n)?.split(" ") ?? [];
 				sessionStorage.removeItem(n);
 				let i = Date.now(), a = i - performance.now();
-				return t === e && Number(r) > a - bm && Number(r) <= i + bm;
+				return t === e && Number(r) > a - Sm && Number(r) <= i + Sm;
 			} catch {
 				return !1;
 			}
@@ -8515,12 +8533,12 @@ function xm(e, t = () => !0) {
 	};
 }
 to(), ba(), D();
-var Sm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Cm = /*@__PURE__*/ C(Sm, 0), wm = /*@__PURE__*/ C(Sm, 1), Tm = /*@__PURE__*/ C(Sm, 2);
+var wm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Tm = /*@__PURE__*/ C(wm, 0), Em = /*@__PURE__*/ C(wm, 1), Dm = /*@__PURE__*/ C(wm, 2);
 I();
-var Em = { [r.NOT_SEATED]: "the player is not at a table" };
+var Om = { [r.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let i, a = await t((e) => i = e);
-	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Em[a]].filter(Boolean).join(": "));
+	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Om[a]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
@@ -8534,7 +8552,7 @@ function Q(e, t) {
 	return BigInt(t);
 }
 I();
-var Dm = (e) => `${e}`.padStart(6, "0"), Om = [
+var km = (e) => `${e}`.padStart(6, "0"), Am = [
 	"game",
 	"rules",
 	"data",
@@ -8551,26 +8569,26 @@ var Dm = (e) => `${e}`.padStart(6, "0"), Om = [
 	"watchDelayS",
 	"openSeats"
 ];
-function km(e) {
+function jm(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !Om.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Om.join(", ")}`);
+	let t = Object.keys(e).find((e) => !Am.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Am.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Am("rules", n),
-		data: Am("data", i)
+		rules: Mm("rules", n),
+		data: Mm("data", i)
 	};
 }
-function Am(e, t) {
+function Mm(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function jm(e) {
+function Nm(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8589,9 +8607,9 @@ function jm(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function Mm({ room: e, player: t }) {
+function Pm({ room: e, player: t }) {
 	if (e?.play) return {
-		code: Dm(e.code),
+		code: km(e.code),
 		isHost: e.members[0]?.player === t?.id,
 		members: e.members.map(({ player: e, name: t, ready: n, away: r, playing: i, seat: a }) => ({
 			player: e,
@@ -8601,7 +8619,7 @@ function Mm({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: jm(e.play),
+		settings: Nm(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0,
 		...e.listed && { listed: !0 },
@@ -8611,32 +8629,32 @@ function Mm({ room: e, player: t }) {
 		} }
 	};
 }
-function Nm({ rooms: e, total: t, next: n }) {
+function Fm({ rooms: e, total: t, next: n }) {
 	return {
 		rooms: e.map(({ code: e, host: t, taken: n, play: r, moreOptions: i }) => ({
-			code: Dm(e),
+			code: km(e),
 			host: {
 				player: t?.player ?? 0n,
 				name: t?.name ?? ""
 			},
 			title: r?.title || r?.game || "",
 			taken: n,
-			settings: r ? jm(r) : { game: "" },
+			settings: r ? Nm(r) : { game: "" },
 			moreOptions: i
 		})),
 		total: t,
 		...n > 0 && { next: n }
 	};
 }
-function Pm({ reason: e, code: t, host: n }) {
+function Im({ reason: e, code: t, host: n }) {
 	return {
 		reason: e === r.KICKED ? "kicked" : "away",
-		...t > 0 && { code: Dm(t) },
+		...t > 0 && { code: km(t) },
 		isHost: n
 	};
 }
 I();
-var Fm = [
+var Lm = [
 	"players",
 	"names",
 	"linkSeats",
@@ -8644,9 +8662,9 @@ var Fm = [
 	"queue",
 	"rated"
 ];
-function Im(e) {
-	let t = Object.keys(e).find((e) => !Fm.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Fm.join(", ")}`);
+function Rm(e) {
+	let t = Object.keys(e).find((e) => !Lm.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Lm.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -8655,21 +8673,21 @@ function Im(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? km(o) : l
+		play: o ? jm(o) : l
 	};
 }
-var Lm = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Rm = {
+var zm = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Bm = {
 	[Ol.WAITING]: "waiting",
 	[Ol.STARTED]: "started"
-}, zm = {
+}, Vm = {
 	[so.DECLINED]: "declined",
 	[so.WITHDRAWN]: "withdrawn",
 	[so.EXPIRED]: "expired"
 };
-function Bm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function Hm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: Rm[t] ?? "ended",
+		state: Bm[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8677,25 +8695,25 @@ function Bm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? jm(r) : { game: "" },
+		settings: r ? Nm(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: zm[l],
+		outcome: Vm[l],
 		endedBy: u || void 0
 	};
 }
-var Vm = {
+var Um = {
 	[so.RECEIVED]: "received",
 	[so.ACCEPTED]: "accepted",
-	...zm
+	...Vm
 };
-function Hm({ kind: e, id: t, by: n, title: r }) {
-	return Vm[e] && {
-		kind: Vm[e],
+function Wm({ kind: e, id: t, by: n, title: r }) {
+	return Um[e] && {
+		kind: Um[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8705,7 +8723,7 @@ function Hm({ kind: e, id: t, by: n, title: r }) {
 	};
 }
 I();
-function Um({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
+function Gm({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
 		id: `${n}-${e || t}`,
@@ -8719,36 +8737,36 @@ function Um({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: 
 		...a && { emote: Xa[a]?.toLowerCase() }
 	};
 }
-function Wm(e, t, n, r) {
+function Km(e, t, n, r) {
 	return Z(t, e.ask(t, $a, n, eo, r));
 }
-function Gm(e) {
+function qm(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function Km(e, t, n, r) {
-	return Gm(n), (await Wm(e, t, {
+async function Jm(e, t, n, r) {
+	return qm(n), (await Km(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-var qm = {
+var Ym = {
 	[fa.FRIENDS]: "friend",
 	[fa.ASKS]: "incoming"
-}, Jm = {
+}, Xm = {
 	[ma.ONLINE]: "online",
 	[ma.WAITING]: "queued",
 	[ma.PLAYING]: "playing"
 };
-function Ym({ player: e, name: t, state: n, presence: r, table: i }) {
-	return qm[n] && {
+function Zm({ player: e, name: t, state: n, presence: r, table: i }) {
+	return Ym[n] && {
 		player: e,
 		name: t,
-		state: qm[n],
-		presence: Jm[r] ?? "offline",
+		state: Ym[n],
+		presence: Xm[r] ?? "offline",
 		...i !== 0n && { table: i }
 	};
 }
-function Xm({ by: e, room: t }) {
+function Qm({ by: e, room: t }) {
 	return {
 		by: {
 			player: e?.player ?? 0n,
@@ -8757,29 +8775,29 @@ function Xm({ by: e, room: t }) {
 		code: `${t}`.padStart(6, "0")
 	};
 }
-np(), I();
-var Zm = {
+ip(), I();
+var $m = {
 	[os.RESIGNED]: "resigned",
 	[os.TIMEOUT]: "timeout",
 	[os.FINISHED]: "finished"
-}, Qm = {
+}, eh = {
 	[H.OPEN]: "open",
 	[H.PAUSED]: "paused",
 	[H.FINISHED]: "finished"
-}, $m = {
+}, th = {
 	[N.STARTED]: "started",
 	[N.YOUR_TURN]: "turn",
 	[N.FINISHED]: "finished",
 	[N.UNQUEUED]: "unqueued"
-}, eh = (e) => Number(e) || void 0;
-function th(e) {
+}, nh = (e) => Number(e) || void 0;
+function rh(e) {
 	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === H.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: Qm[e.state] ?? "unreachable",
+		state: eh[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8796,28 +8814,28 @@ function th(e) {
 			place: e.places[a],
 			team: r || void 0,
 			rating: Number(i) || void 0,
-			...e.seatResults[a] && ep(e.seatResults[a])
+			...e.seatResults[a] && np(e.seatResults[a])
 		})),
 		drawn: e.drawn || void 0,
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: Zm[e.out],
+		out: $m[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: eh(e.deadlineUnixMs),
-		restoredAt: eh(e.restoredUnixMs),
-		ending: tp[e.ending],
+		deadline: nh(e.deadlineUnixMs),
+		restoredAt: nh(e.restoredUnixMs),
+		ending: rp[e.ending],
 		reason: e.reason || void 0,
-		endedAt: eh(e.endedUnixMs),
+		endedAt: nh(e.endedUnixMs),
 		...e.lostOnTime.length > 0 && { lostOnTime: e.lostOnTime }
 	};
 }
-function nh({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function ih({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(th),
-		challenges: n.map(Bm),
-		endedChallenges: r.map(Bm),
+		matches: e.map(rh),
+		challenges: n.map(Hm),
+		endedChallenges: r.map(Hm),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8829,33 +8847,33 @@ function nh({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function rh({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return $m[e] && {
-		kind: $m[e],
+function ah({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return th[e] && {
+		kind: th[e],
 		id: t || void 0,
-		deadline: eh(n),
+		deadline: nh(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function ih({ id: e, body: t }) {
+function oh({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
-		message: Um(t.value, "match")
+		message: Gm(t.value, "match")
 	};
 	if (t.case === "drawOffered") return {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? Zm[t.value] : void 0;
+	let n = t.case === "out" ? $m[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
-np();
-function ah({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
-	let l = c.map(ep), u = o.map((e, t) => ({
+ip();
+function sh({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
+	let l = c.map(np), u = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
 		score: Number(a[t] ?? 0n),
@@ -8872,12 +8890,12 @@ function ah({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function oh(e) {
+function ch(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, unratedReason: s, lostOnTime: c, finalView: l } = e, u = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
 		score: r,
-		place: $f(e, t),
+		place: tp(e, t),
 		...i && { team: i },
 		...e.seatResults?.[t]
 	}));
@@ -8896,15 +8914,15 @@ function oh(e) {
 		...e.unseated && { unseated: e.unseated }
 	};
 }
-Pf(), Vp();
-function sh(e, t, n) {
+If(), Up();
+function lh(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? rp(t.table, -1)
+			table: e?.table ?? ap(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -8912,8 +8930,8 @@ function sh(e, t, n) {
 		at: n,
 		late: i.length > 8
 	};
-	for (let { body: e } of i) if (e.case === "view") r = Np(r, e.value, a);
-	else if (e.case === "event") r = ap(r, e.value, 0n, a);
+	for (let { body: e } of i) if (e.case === "view") r = Fp(r, e.value, a);
+	else if (e.case === "event") r = sp(r, e.value, 0n, a);
 	else throw new q("an item of no kind");
 	return {
 		hand: e.hand,
@@ -8922,10 +8940,10 @@ function sh(e, t, n) {
 		table: r
 	};
 }
-function ch(e, t, n) {
+function uh(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = sh(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = lh(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8937,7 +8955,7 @@ function ch(e, t, n) {
 	return i;
 }
 I();
-var lh = 1e3, uh = [
+var dh = 1e3, fh = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8945,7 +8963,7 @@ var lh = 1e3, uh = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], dh = /* @__PURE__ */ new WeakMap(), fh = class e {
+], ph = /* @__PURE__ */ new WeakMap(), mh = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8962,10 +8980,10 @@ var lh = 1e3, uh = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = dh.get(t);
+		let r = ph.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		dh.set(t, i), i.#f();
+		ph.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -8988,7 +9006,7 @@ var lh = 1e3, uh = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await Km(this.#e, "table.cheer", e, this.id));
+		return this.#g(await Jm(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
 		this.#s || (this.#d(), this.#e.ask("table.unwatch", bc, {}, xc, this.id).catch(() => {}));
@@ -9012,14 +9030,14 @@ var lh = 1e3, uh = [
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (uh.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), lh) : (this.#d(), this.#v("error", [e])));
+			this.#s || (fh.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), dh) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? ch(this.#i, e, Date.now()) : [sh(void 0, e, Date.now())];
+			t = this.#i ? uh(this.#i, e, Date.now()) : [lh(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -9032,19 +9050,19 @@ var lh = 1e3, uh = [
 		}
 	}
 	#g(e) {
-		let t = Um(e, "spectators");
+		let t = Gm(e, "spectators");
 		return this.#n.has(t.id) || this.#v("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [oh(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [ch(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
 il(), I();
-var ph = class {
+var hh = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -9068,29 +9086,29 @@ var ph = class {
 	}
 	get leftRoom() {
 		let { leftRoom: e } = this.core.state;
-		return e && Pm(e);
+		return e && Im(e);
 	}
 	get missedResult() {
 		let { missedResult: e } = this.core.state;
-		return e && ah(e);
+		return e && sh(e);
 	}
 	get room() {
-		return Mm(this.core.state);
+		return Pm(this.core.state);
 	}
 	get queueStage() {
-		return hh(this.core.state);
-	}
-	get capacityWait() {
-		return gh(this.core.state);
-	}
-	get inventoryWait() {
 		return _h(this.core.state);
 	}
-	get autoPlay() {
+	get capacityWait() {
 		return vh(this.core.state);
 	}
-	get standby() {
+	get inventoryWait() {
 		return yh(this.core.state);
+	}
+	get autoPlay() {
+		return bh(this.core.state);
+	}
+	get standby() {
+		return xh(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -9103,11 +9121,11 @@ var ph = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in bh) return this.#a(bh[e], t);
-		let n = e === "lost" ? Sh.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in Sh) return this.#a(Sh[e], t);
+		let n = e === "lost" ? wh.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = Sh[e](r);
-			i !== n && (n = i, (i !== void 0 || xh.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = wh[e](r);
+			i !== n && (n = i, (i !== void 0 || Ch.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -9116,7 +9134,7 @@ var ph = class {
 		let n = this.core.listen(({ case: e, value: n }) => {
 			if (e !== "said" || !n.line || n.line.player === this.player?.id) return;
 			let { place: r, line: i } = n;
-			r.case === "room" && t(Um(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Um(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
+			r.case === "room" && t(Gm(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Gm(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
 		});
 		return () => {
 			this.#e.delete(t), n();
@@ -9129,16 +9147,16 @@ var ph = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).queues.map(mh);
+		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).queues.map(gh);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).correspondence.map(mh);
+		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).correspondence.map(gh);
 	}
 	async matches() {
-		return this.#r = !0, nh(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, ih(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(th);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(rh);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -9148,10 +9166,10 @@ var ph = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return Bm(await Z("sending the challenge", this.core.sendChallenge(Im(e))));
+		return Hm(await Z("sending the challenge", this.core.sendChallenge(Rm(e))));
 	}
 	async challengeRematch(e) {
-		return Bm(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return Hm(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -9169,13 +9187,13 @@ var ph = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return Bm(await Z(`${e}Challenge`, this.core.challenge(e, Lm(t))));
+		return Hm(await Z(`${e}Challenge`, this.core.challenge(e, zm(t))));
 	}
 	async sayInMatch(e, t) {
-		return Gm(t), Um((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return qm(t), Gm((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
-		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Um(e, "match"));
+		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Gm(e, "match"));
 	}
 	async openMatch(e) {
 		let t = Q("match", e);
@@ -9285,7 +9303,7 @@ var ph = class {
 		return this.#p("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
 	}
 	async listRooms(e = {}) {
-		return Nm(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
+		return Fm(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
 	}
 	async joinRoom(e) {
 		let t = typeof e == "object" && !!e?.host, n = t ? e.code : e;
@@ -9308,7 +9326,7 @@ var ph = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, km(e);
+		return this.#r ||= !!e?.correspondence, jm(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -9345,31 +9363,31 @@ var ph = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = Um(await Km(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = Gm(await Jm(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await Wm(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Um(n, e, t));
+		return (await Km(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Gm(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async friends() {
-		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", wd, {}, Td));
-		return e.flatMap((e) => Ym(e) ?? []);
+		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", Ed, {}, Dd));
+		return e.flatMap((e) => Zm(e) ?? []);
 	}
 	async addFriend(e) {
-		await Z("addFriend", this.core.ask("friend.ask", Ed, { player: Q("player", e) }, Dd));
+		await Z("addFriend", this.core.ask("friend.ask", Od, { player: Q("player", e) }, kd));
 	}
 	async addFriendByName(e) {
 		if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "an account's name must be a non-empty string");
-		await Z("addFriendByName", this.core.ask("friend.ask", Ed, { name: e }, Dd));
+		await Z("addFriendByName", this.core.ask("friend.ask", Od, { name: e }, kd));
 	}
 	async removeFriend(e) {
-		await Z("removeFriend", this.core.ask("friend.drop", Od, { player: Q("player", e) }, kd));
+		await Z("removeFriend", this.core.ask("friend.drop", Ad, { player: Q("player", e) }, jd));
 	}
 	async inviteFriend(e) {
 		let t = {
@@ -9377,7 +9395,7 @@ var ph = class {
 			room: this.core.state.room?.code
 		};
 		if (!t.room) throw new L(r.NO_ROOM, "the player is in no room");
-		return (await Z("inviteFriend", this.core.ask("friend.invite", Ad, t, jd))).there;
+		return (await Z("inviteFriend", this.core.ask("friend.invite", Md, t, Nd))).there;
 	}
 	block(e) {
 		return this.#h(e, !1);
@@ -9386,20 +9404,20 @@ var ph = class {
 		return this.#h(e, !0);
 	}
 	async #h(e, t) {
-		await Z(t ? "unblock" : "block", this.core.ask("chat.block", vd, {
+		await Z(t ? "unblock" : "block", this.core.ask("chat.block", bd, {
 			player: Q("player", e),
 			undo: t
-		}, yd));
+		}, xd));
 	}
 	async blocked() {
-		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", bd, {}, xd));
+		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", Sd, {}, Cd));
 		return e.map(({ player: e, name: t }) => ({
 			player: e,
 			name: t
 		}));
 	}
 	async watch(e) {
-		return fh.open(this.core, Q("table", e));
+		return mh.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -9417,14 +9435,14 @@ var ph = class {
 		};
 	}
 	async inventory(e) {
-		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", Cm, { game: e }, Tm))).json);
+		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", Tm, { game: e }, Dm))).json);
 	}
 	async changeInventory(e, t, n) {
-		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", wm, {
+		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", Em, {
 			game: e,
 			json: JSON.stringify(t),
 			idempotencyKey: r
-		}, Tm);
+		}, Dm);
 		return JSON.parse((await Z("changing the inventory", i)).json);
 	}
 	app(e, t, n) {
@@ -9434,7 +9452,7 @@ var ph = class {
 		this.core.close();
 	}
 };
-function mh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function gh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9456,33 +9474,33 @@ function mh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function hh({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function _h({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-function gh({ ticket: e }) {
+function vh({ ticket: e }) {
 	return e?.progress?.full ? { place: e.progress.place } : void 0;
 }
-var _h = ({ ticket: e }) => !!e?.progress?.unsettled;
-function vh({ table: e }) {
+var yh = ({ ticket: e }) => !!e?.progress?.unsettled;
+function bh({ table: e }) {
 	let t = e?.seats[e.seat];
 	return !(e?.ended || e?.released || t?.resigned || t?.left) && !!t?.autoPlay;
 }
-var yh = ({ standby: e }) => e && {
+var xh = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, bh = {
-	match: (e) => e.case === "matchChanged" && rh(e.value),
-	matchNews: (e) => e.case === "matchNews" && ih(e.value),
-	challenge: (e) => e.case === "challengeChanged" && Hm(e.value),
-	friend: (e) => e.case === "friend" && Ym(e.value),
-	invited: (e) => e.case === "invited" && Xm(e.value),
-	result: (e) => e.case === "roundResult" && ah(e.value),
+}, Sh = {
+	match: (e) => e.case === "matchChanged" && ah(e.value),
+	matchNews: (e) => e.case === "matchNews" && oh(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Wm(e.value),
+	friend: (e) => e.case === "friend" && Zm(e.value),
+	invited: (e) => e.case === "invited" && Qm(e.value),
+	result: (e) => e.case === "roundResult" && sh(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, xh = [
+}, Ch = [
 	"prompt",
 	"turn",
 	"room",
@@ -9494,7 +9512,7 @@ var yh = ({ standby: e }) => e && {
 	"inventoryWait",
 	"autoPlay",
 	"standby"
-], Sh = {
+], wh = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9512,36 +9530,36 @@ var yh = ({ standby: e }) => e && {
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && el(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, oh(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, ch(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, Mm(e)],
-	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Pm(e)] : [],
-	missedResult: ({ missedResult: e }) => e ? [e.table, ah(e)] : [],
-	queue: (e) => [hh(e), hh(e)],
-	capacityWait: (e) => [gh(e)?.place, gh(e)],
-	inventoryWait: (e) => [_h(e) || void 0, _h(e)],
-	autoPlay: (e) => [vh(e) || void 0, vh(e)],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, yh(e)] : [],
+	room: (e) => [e.room, Pm(e)],
+	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Im(e)] : [],
+	missedResult: ({ missedResult: e }) => e ? [e.table, sh(e)] : [],
+	queue: (e) => [_h(e), _h(e)],
+	capacityWait: (e) => [vh(e)?.place, vh(e)],
+	inventoryWait: (e) => [yh(e) || void 0, yh(e)],
+	autoPlay: (e) => [bh(e) || void 0, bh(e)],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, xh(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
 D();
-var Ch = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), wh = /*@__PURE__*/ C(Ch, 0), Th = /*@__PURE__*/ C(Ch, 1), Eh = /*@__PURE__*/ C(Ch, 2), Dh = /*@__PURE__*/ C(Ch, 3), Oh = /*@__PURE__*/ C(Ch, 4), kh = /*@__PURE__*/ C(Ch, 5), Ah = /*@__PURE__*/ C(Ch, 6);
+var Th = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), Eh = /*@__PURE__*/ C(Th, 0), Dh = /*@__PURE__*/ C(Th, 1), Oh = /*@__PURE__*/ C(Th, 2), kh = /*@__PURE__*/ C(Th, 3), Ah = /*@__PURE__*/ C(Th, 4), jh = /*@__PURE__*/ C(Th, 5), Mh = /*@__PURE__*/ C(Th, 6);
 D();
-var jh = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Mh = /*@__PURE__*/ C(jh, 0), Nh = /*@__PURE__*/ C(jh, 1), Ph = /*@__PURE__*/ C(jh, 2), Fh = /*@__PURE__*/ C(jh, 3), Ih = /*@__PURE__*/ C(jh, 4);
+var Nh = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ph = /*@__PURE__*/ C(Nh, 0), Fh = /*@__PURE__*/ C(Nh, 1), Ih = /*@__PURE__*/ C(Nh, 2), Lh = /*@__PURE__*/ C(Nh, 3), Rh = /*@__PURE__*/ C(Nh, 4);
 D(), us();
-var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), Lh = /*@__PURE__*/ C($, 0), Rh = /*@__PURE__*/ C($, 1), zh = /*@__PURE__*/ C($, 2), Bh = /*@__PURE__*/ C($, 3), Vh = /*@__PURE__*/ C($, 4), Hh = /*@__PURE__*/ C($, 5), Uh = /*@__PURE__*/ C($, 6), Wh = /*@__PURE__*/ C($, 7), Gh = /*@__PURE__*/ C($, 8), Kh = /*@__PURE__*/ C($, 9), qh = /*@__PURE__*/ C($, 10), Jh = /*@__PURE__*/ C($, 11), Yh = /*@__PURE__*/ C($, 12), Xh = /*@__PURE__*/ C($, 13), Zh = /*@__PURE__*/ C($, 14), Qh = /*@__PURE__*/ C($, 15), $h = /*@__PURE__*/ C($, 16), eg = /*@__PURE__*/ C($, 17), tg = /*@__PURE__*/ C($, 18), ng = /*@__PURE__*/ C($, 19), rg = /*@__PURE__*/ C($, 20), ig = /*@__PURE__*/ C($, 21), ag = /* @__PURE__ */ n({
-	AgainReplySchema: () => ng,
-	AgainRequestSchema: () => tg,
-	AnalyseReplySchema: () => $h,
-	AnalyseRequestSchema: () => Qh,
+var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), zh = /*@__PURE__*/ C($, 0), Bh = /*@__PURE__*/ C($, 1), Vh = /*@__PURE__*/ C($, 2), Hh = /*@__PURE__*/ C($, 3), Uh = /*@__PURE__*/ C($, 4), Wh = /*@__PURE__*/ C($, 5), Gh = /*@__PURE__*/ C($, 6), Kh = /*@__PURE__*/ C($, 7), qh = /*@__PURE__*/ C($, 8), Jh = /*@__PURE__*/ C($, 9), Yh = /*@__PURE__*/ C($, 10), Xh = /*@__PURE__*/ C($, 11), Zh = /*@__PURE__*/ C($, 12), Qh = /*@__PURE__*/ C($, 13), $h = /*@__PURE__*/ C($, 14), eg = /*@__PURE__*/ C($, 15), tg = /*@__PURE__*/ C($, 16), ng = /*@__PURE__*/ C($, 17), rg = /*@__PURE__*/ C($, 18), ig = /*@__PURE__*/ C($, 19), ag = /*@__PURE__*/ C($, 20), og = /*@__PURE__*/ C($, 21), sg = /* @__PURE__ */ n({
+	AgainReplySchema: () => ig,
+	AgainRequestSchema: () => rg,
+	AnalyseReplySchema: () => tg,
+	AnalyseRequestSchema: () => eg,
 	App: () => Rc,
 	AppReplySchema: () => ws,
 	AppRequestSchema: () => Cs,
 	ArchiveEntrySchema: () => Uc,
 	ArchiveEntry_Kind: () => Wc,
 	ArchiveEntry_KindSchema: () => Gc,
-	AskFriendReplySchema: () => Dd,
-	AskFriendRequestSchema: () => Ed,
+	AskFriendReplySchema: () => kd,
+	AskFriendRequestSchema: () => Od,
 	AttachReplySchema: () => dc,
 	AttachRequestSchema: () => uc,
 	AuthOptionsReplySchema: () => Ss,
@@ -9555,10 +9573,10 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	AutoPlaySchema: () => Ic,
 	BindingReplySchema: () => ic,
 	BindingRequestSchema: () => rc,
-	BlockReplySchema: () => yd,
-	BlockRequestSchema: () => vd,
-	BlockedReplySchema: () => xd,
-	BlockedRequestSchema: () => bd,
+	BlockReplySchema: () => xd,
+	BlockRequestSchema: () => bd,
+	BlockedReplySchema: () => Cd,
+	BlockedRequestSchema: () => Sd,
 	Board: () => Lc,
 	BoardLineSchema: () => jc,
 	BoardReplySchema: () => Ac,
@@ -9590,13 +9608,13 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	CodesReplySchema: () => Ls,
 	CodesRequestSchema: () => Is,
 	CommittedSchema: () => Bo,
-	DailyEventSchema: () => Ah,
-	DailyFieldSchema: () => Dh,
-	DailyPlayReplySchema: () => kh,
-	DailyPlayRequestSchema: () => Oh,
-	DailyReplySchema: () => Th,
-	DailyRequestSchema: () => wh,
-	DailyResultSchema: () => Eh,
+	DailyEventSchema: () => Mh,
+	DailyFieldSchema: () => kh,
+	DailyPlayReplySchema: () => jh,
+	DailyPlayRequestSchema: () => Ah,
+	DailyReplySchema: () => Dh,
+	DailyRequestSchema: () => Eh,
+	DailyResultSchema: () => Oh,
 	DelayedSchema: () => Vo,
 	DeleteReplySchema: () => Vs,
 	DeleteRequestSchema: () => Bs,
@@ -9607,16 +9625,16 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	DrawOfferSchema: () => Mo,
 	DropBotReplySchema: () => Js,
 	DropBotRequestSchema: () => qs,
-	DropFriendReplySchema: () => kd,
-	DropFriendRequestSchema: () => Od,
+	DropFriendReplySchema: () => jd,
+	DropFriendRequestSchema: () => Ad,
 	EndDelayedSchema: () => Ho,
 	Ending: () => cs,
 	EndingSchema: () => ls,
-	EnterChatReplySchema: () => id,
-	EnterChatRequestSchema: () => rd,
+	EnterChatReplySchema: () => od,
+	EnterChatRequestSchema: () => ad,
 	EnvelopeSchema: () => Bi,
-	EventsReplySchema: () => Rh,
-	EventsRequestSchema: () => Lh,
+	EventsReplySchema: () => Bh,
+	EventsRequestSchema: () => zh,
 	ExchangeReplySchema: () => ys,
 	ExchangeRequestSchema: () => vs,
 	FinishedHandSchema: () => rs,
@@ -9626,14 +9644,14 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	Friend_PresenceSchema: () => ha,
 	Friend_State: () => fa,
 	Friend_StateSchema: () => pa,
-	FriendsReplySchema: () => Td,
-	FriendsRequestSchema: () => wd,
+	FriendsReplySchema: () => Dd,
+	FriendsRequestSchema: () => Ed,
 	GoingAwaySchema: () => Qi,
 	GuestRequestSchema: () => ds,
 	HandArchiveSchema: () => Vc,
 	HandEndedSchema: () => Jo,
-	HandEventSchema: () => Bh,
-	HandInfoSchema: () => zh,
+	HandEventSchema: () => Hh,
+	HandInfoSchema: () => Vh,
 	HandLineSchema: () => Oc,
 	HandReplySchema: () => Nc,
 	HandRequestSchema: () => Mc,
@@ -9642,38 +9660,38 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	HandsReplySchema: () => Dc,
 	HandsRequestSchema: () => Ec,
 	HelloSchema: () => Vi,
-	HideReplySchema: () => Zh,
-	HideRequestSchema: () => Xh,
-	HintsReplySchema: () => Zp,
-	HintsRequestSchema: () => Xp,
+	HideReplySchema: () => $h,
+	HideRequestSchema: () => Qh,
+	HintsReplySchema: () => $p,
+	HintsRequestSchema: () => Qp,
 	HttpLoginSchema: () => Os,
 	HttpOidcSchema: () => hs,
 	HttpRegisterSchema: () => Ds,
 	HttpResumeSchema: () => Es,
 	HttpSchema: () => ta,
-	InventoryChangeRequestSchema: () => wm,
-	InventoryReplySchema: () => Tm,
-	InventoryRequestSchema: () => Cm,
-	InviteReplySchema: () => jd,
-	InviteRequestSchema: () => Ad,
+	InventoryChangeRequestSchema: () => Em,
+	InventoryReplySchema: () => Dm,
+	InventoryRequestSchema: () => Tm,
+	InviteReplySchema: () => Nd,
+	InviteRequestSchema: () => Md,
 	InvitedSchema: () => ga,
 	JoinReplySchema: () => Qs,
 	JoinRequestSchema: () => Zs,
-	JudgementSchema: () => eg,
-	LadderPlayReplySchema: () => Ih,
-	LadderPlayRequestSchema: () => Fh,
-	LadderReplySchema: () => Nh,
-	LadderRequestSchema: () => Mh,
-	LeaveChatReplySchema: () => od,
-	LeaveChatRequestSchema: () => ad,
+	JudgementSchema: () => ng,
+	LadderPlayReplySchema: () => Rh,
+	LadderPlayRequestSchema: () => Lh,
+	LadderReplySchema: () => Fh,
+	LadderRequestSchema: () => Ph,
+	LeaveChatReplySchema: () => cd,
+	LeaveChatRequestSchema: () => sd,
 	LeaveReplySchema: () => Cc,
 	LeaveRequestSchema: () => Sc,
 	LimitSchema: () => Eo,
-	LinesReplySchema: () => ud,
-	LinesRequestSchema: () => ld,
-	LinkSchema: () => Kh,
-	LinksReplySchema: () => Gh,
-	LinksRequestSchema: () => Wh,
+	LinesReplySchema: () => fd,
+	LinesRequestSchema: () => dd,
+	LinkSchema: () => Jh,
+	LinksReplySchema: () => qh,
+	LinksRequestSchema: () => Kh,
 	ListReplySchema: () => oc,
 	ListRequestSchema: () => ac,
 	ListedRoomSchema: () => ja,
@@ -9708,13 +9726,13 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	Matches: () => Yl,
 	MissedSchema: () => ho,
 	ModeInfoSchema: () => cc,
-	ModeRecordSchema: () => Pd,
+	ModeRecordSchema: () => Id,
 	ModeratedSchema: () => ya,
 	MoveReplySchema: () => hc,
 	MoveRequestSchema: () => mc,
 	MovingSchema: () => yo,
-	NewsReplySchema: () => Ld,
-	NewsRequestSchema: () => Id,
+	NewsReplySchema: () => zd,
+	NewsRequestSchema: () => Rd,
 	NewsSchema: () => _a,
 	NoticeSchema: () => no,
 	OidcProviderSchema: () => bs,
@@ -9726,8 +9744,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	PasswordReplySchema: () => Fs,
 	PasswordRequestSchema: () => Ps,
 	PausedSchema: () => Fo,
-	PersonReplySchema: () => Nd,
-	PersonRequestSchema: () => Md,
+	PersonReplySchema: () => Fd,
+	PersonRequestSchema: () => Pd,
 	PersonSchema: () => ua,
 	PingSchema: () => Ui,
 	PlainHandSchema: () => Hc,
@@ -9738,7 +9756,7 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	ProgressSchema: () => bo,
 	ProlongedSchema: () => zo,
 	PromptSchema: () => Wo,
-	PublicHandSchema: () => Fd,
+	PublicHandSchema: () => Ld,
 	PushSchema: () => qi,
 	Push_Coding: () => Xi,
 	Push_CodingSchema: () => Zi,
@@ -9746,8 +9764,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	Push_KindSchema: () => Yi,
 	QueueInfoSchema: () => sc,
 	RatingChangeSchema: () => Qo,
-	ReadTalkReplySchema: () => _d,
-	ReadTalkRequestSchema: () => gd,
+	ReadTalkReplySchema: () => yd,
+	ReadTalkRequestSchema: () => vd,
 	ReadySchema: () => No,
 	ReleasedSchema: () => es,
 	RematchDeclinedSchema: () => fo,
@@ -9757,8 +9775,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	RenameRequestSchema: () => Ms,
 	RenewedSchema: () => _o,
 	ReplySchema: () => Ki,
-	ReportLineReplySchema: () => Cd,
-	ReportLineRequestSchema: () => Sd,
+	ReportLineReplySchema: () => Td,
+	ReportLineRequestSchema: () => wd,
 	ReportReplySchema: () => _c,
 	ReportRequestSchema: () => gc,
 	ResignedSchema: () => Io,
@@ -9789,12 +9807,12 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	RoomStartRequestSchema: () => za,
 	RoundEndedSchema: () => Xo,
 	RoundResultSchema: () => lo,
-	RungSchema: () => Ph,
-	SaidReplySchema: () => fd,
-	SaidRequestSchema: () => dd,
+	RungSchema: () => Ih,
+	SaidReplySchema: () => md,
+	SaidRequestSchema: () => pd,
 	SaidSchema: () => Qa,
-	SayReplySchema: () => cd,
-	SayRequestSchema: () => sd,
+	SayReplySchema: () => ud,
+	SayRequestSchema: () => ld,
 	Scope: () => aa,
 	ScopeSchema: () => oa,
 	ScreenReplySchema: () => qa,
@@ -9806,12 +9824,12 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	SeatResultSchema: () => Zo,
 	SeatStatusSchema: () => jo,
 	SeatingSchema: () => ko,
-	SeatsToldSchema: () => Vh,
+	SeatsToldSchema: () => Uh,
 	SettingsReplySchema: () => As,
 	SettingsRequestSchema: () => ks,
-	ShareReplySchema: () => Uh,
-	ShareRequestSchema: () => Hh,
-	SharedRequestSchema: () => Yh,
+	ShareReplySchema: () => Gh,
+	ShareRequestSchema: () => Wh,
+	SharedRequestSchema: () => Zh,
 	SignOutReplySchema: () => zs,
 	SignOutRequestSchema: () => Rs,
 	TableAction: () => F,
@@ -9820,21 +9838,21 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	TableViewSchema: () => ns,
 	TalkReplySchema: () => eo,
 	TalkRequestSchema: () => $a,
-	TalkSchema: () => hd,
-	TalksReplySchema: () => md,
-	TalksRequestSchema: () => pd,
+	TalkSchema: () => _d,
+	TalksReplySchema: () => gd,
+	TalksRequestSchema: () => hd,
 	TermsSchema: () => ea,
 	TileField: () => sa,
 	TileFieldSchema: () => ca,
 	TurnSchema: () => Lo,
 	UnqueuedSchema: () => So,
 	UnseatedSchema: () => ts,
-	UnshareReplySchema: () => Jh,
-	UnshareRequestSchema: () => qh,
+	UnshareReplySchema: () => Xh,
+	UnshareRequestSchema: () => Yh,
 	UnwatchReplySchema: () => xc,
 	UnwatchRequestSchema: () => bc,
-	UploadReplySchema: () => ig,
-	UploadRequestSchema: () => rg,
+	UploadReplySchema: () => og,
+	UploadRequestSchema: () => ag,
 	WaitingSchema: () => vo,
 	WatchReplySchema: () => yc,
 	WatchRequestSchema: () => vc,
@@ -9849,11 +9867,11 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	file_pkg_wire_wirepb_challenge: () => B,
 	file_pkg_wire_wirepb_chat: () => j,
 	file_pkg_wire_wirepb_correspondence: () => V,
-	file_pkg_wire_wirepb_daily: () => Ch,
+	file_pkg_wire_wirepb_daily: () => Th,
 	file_pkg_wire_wirepb_envelope: () => O,
-	file_pkg_wire_wirepb_hints: () => Yp,
-	file_pkg_wire_wirepb_inventory: () => Sm,
-	file_pkg_wire_wirepb_ladder: () => jh,
+	file_pkg_wire_wirepb_hints: () => Zp,
+	file_pkg_wire_wirepb_inventory: () => wm,
+	file_pkg_wire_wirepb_ladder: () => Nh,
 	file_pkg_wire_wirepb_methods: () => P,
 	file_pkg_wire_wirepb_people: () => k,
 	file_pkg_wire_wirepb_replay: () => $,
@@ -9861,16 +9879,16 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	file_pkg_wire_wirepb_social: () => W,
 	file_pkg_wire_wirepb_table: () => M
 });
-Qp(), I(), il(), I(), i();
-async function og(e, t = {}) {
+em(), I(), il(), I(), i();
+async function cg(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = ef(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
+	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = nf(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
 		...e,
 		closed: (t) => {
 			ee = `: ${t.message}`, e.closed(t);
 		}
-	}), ne = t.standby && u && typeof document < "u" ? xm(e, t.needsSession) : void 0, p = im({
+	}), ne = t.standby && u && typeof document < "u" ? Cm(e, t.needsSession) : void 0, p = om({
 		url: e,
 		program: c,
 		token: n,
@@ -9901,6 +9919,6 @@ async function og(e, t = {}) {
 	} finally {
 		clearTimeout(ie), ae?.();
 	}
-	return new ph(p);
+	return new hh(p);
 }
-export { r as Code, ph as GameClient, L as Refused, og as connect, tl as mayAbort, el as mayAcceptDraw, nl as mayLeave, $c as mayOfferDraw, im as openClient, ag as protocol, al as timeLeft, ef as webSocket };
+export { r as Code, hh as GameClient, L as Refused, cg as connect, tl as mayAbort, el as mayAcceptDraw, nl as mayLeave, $c as mayOfferDraw, om as openClient, sg as protocol, al as timeLeft, nf as webSocket };

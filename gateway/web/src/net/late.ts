@@ -4,6 +4,7 @@
 import { codeOf, isNobody } from "../engine/outcome";
 import { Code } from "../proto/wire";
 import type { Client, ClientState } from "./client";
+import { notify } from "./listeners";
 
 export const starting = (): ClientState => ({
   connection: { stage: "starting", since: Date.now(), tries: 0, nextTry: 0, code: Code.OK, ping: 0 },
@@ -22,7 +23,7 @@ export function late(known: Promise<unknown>, load: () => Promise<Client>): Clie
   const runs = new Set<(s: ClientState) => void>();
   const show = (next: ClientState) => {
     state = next;
-    for (const run of [...runs]) run(state);
+    notify(runs, state);
   };
 
   known.catch((err) => {

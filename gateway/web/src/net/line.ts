@@ -252,8 +252,9 @@ export class Line {
     if (p.coding) this.base = p.payload;
   }
 
-  /** When a push happened, by the monotonic clock: what the gateway's said, or now while that is not known. */
-  when(p: Push): number {
-    return Math.min(this.clock.local(p.timeMs) ?? this.heard, this.heard);
+  /** Returns a function that says when a push happened, by the monotonic clock: by the latest estimate of the gateway's, or else now. */
+  when(p: Push): () => number {
+    const { heard } = this;
+    return () => Math.min(this.clock.local(p.timeMs) ?? heard, heard);
   }
 }

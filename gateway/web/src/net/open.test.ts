@@ -370,6 +370,52 @@ test("a prompt that arrives just after a clock step has its full time", async ()
   expect(c.client.state.table!.question!.askedAt).toBe(askedAt);
 });
 
+test.each([0, 5000])("a prompt that was sent %i ms into a sleep has only its remaining time", async (sentAfter) => {
+  let epoch = 1e12;
+  const c = await Cluster.seated(() => epoch + performance.now());
+  c.roundTrip = 40;
+  const sentAt = Date.now() + sentAfter;
+  vi.setSystemTime(Date.now() + 8000);
+  epoch += sentAfter;
+  c.tell(hand.findIndex((p, i) => i > asked && p.payload[0] === 0x22) + 1);
+  epoch += 8000 - sentAfter;
+  await vi.advanceTimersByTimeAsync(100);
+  expect(c.client.state.table!.question!.askedAt).toBe(sentAt);
+});
+
+test("events are shown after a clock jump even if no Pong arrives", async () => {
+  const c = await Cluster.seated();
+  const before = c.client.state.table!.question;
+  vi.setSystemTime(Date.now() + 8000);
+  c.tell(hand.findIndex((p, i) => i > asked && p.payload[0] === 0x22) + 1);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(c.client.state.table!.question!.askedAt).toBeGreaterThan(before!.askedAt);
+});
+
+test("a listener that throws affects neither the other listeners nor the state", async () => {
+  const c = await Cluster.seated();
+  const queue = globalThis.queueMicrotask, thrown: unknown[] = [], heard: unknown[] = [];
+  vi.spyOn(globalThis, "queueMicrotask").mockImplementation((task) => queue(() => {
+    try {
+      task();
+    } catch (err) {
+      thrown.push(err);
+    }
+  }));
+  c.client.listen(() => {
+    throw new Error("listen");
+  });
+  c.client.subscribe(({ maintenance }) => {
+    if (maintenance) throw new Error("subscribe");
+  });
+  c.client.listen((told) => heard.push(told.case));
+  c.client.subscribe(({ maintenance }) => maintenance && heard.push("state"));
+  c.notice({ case: "maintenance", value: { inMs: 1000 } });
+  await tick();
+  expect(heard).toEqual(["maintenance", "state"]);
+  expect(thrown).toEqual([new Error("listen"), new Error("subscribe")]);
+});
+
 test("the ping follows the Pongs while nothing else happens", async () => {
   const c = new Cluster();
   c.clock = () => 1e12 + performance.now();

@@ -21,6 +21,7 @@ import { Api, type Known, type Mine } from "./api";
 import type { ChallengeAsk, ChallengeRef, ChallengeWish, Client, ClientState, Explain, MatchTalk, MatchWish, Notice, Standby, TableAct, Wish } from "./client";
 import { starting } from "./late";
 import type { Ears, Socket } from "./line";
+import { notify } from "./listeners";
 import { Matches, OpenMatch } from "./matches";
 import { diagnosed } from "./origin";
 import { isRead, read } from "./reads";
@@ -136,7 +137,7 @@ class Playing implements Client {
     this.published = true;
     queueMicrotask(() => {
       this.published = false;
-      for (const run of [...this.runs]) run(this.state);
+      for (const run of [...this.runs]) notify([run], this.state); // a listener may change the state
     });
   }
 
@@ -343,6 +344,7 @@ class Playing implements Client {
       },
       told: (n) => this.told(n),
       clockJumped: () => this.correction(),
+      timesKnown: () => this.seat && this.read(),
     });
     this.sharing?.took(this.state.player!.id);
     if (standby && this.match?.settled && !this.match.table) this.match.search();
@@ -433,7 +435,7 @@ class Playing implements Client {
   }
 
   private hear(told: Told["body"]): void {
-    for (const ear of [...this.ears]) ear(told);
+    notify(this.ears, told);
   }
 
   private told({ body }: Told): void {
@@ -648,7 +650,7 @@ class Playing implements Client {
       void this.load(); // what the table tells waits in the seat
       return;
     }
-    while (seat && seat === this.seat) {
+    while (seat && seat === this.seat && !this.session?.timesInDoubt) {
       let push;
       try {
         push = seat.receive();

@@ -29,6 +29,7 @@ export interface SessionConfig {
   changed: () => void; // something to show has changed
   told?: (notice: Notice) => void;
   clockJumped?: () => Correction; // see ClockSteps
+  timesKnown?: () => void; // Session.timesInDoubt has ended
 }
 
 export type Stage = "connecting" | "greeting" | "resuming" | "online" | "ended";
@@ -36,6 +37,7 @@ export type Stage = "connecting" | "greeting" | "resuming" | "online" | "ended";
 const shortestPause = 50;
 const longestPause = 5000;
 const checkClockEvery = 1000;
+const longestDoubt = 1500; // ms for which times wait for a Pong
 
 export class Session {
   readonly engine: Engine;
@@ -50,7 +52,8 @@ export class Session {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private settling = false;
   private faults = 0; // connections in a row that undecodable messages have ended; a login does not reset their backoff
-  private times = new WeakMap<Push, number>(); // monotonic
+  private times = new WeakMap<Push, () => number>(); // monotonic
+  private doubtTimer: ReturnType<typeof setTimeout> | undefined;
   private shownPing = 0;
   private readonly steps = new ClockSteps(() => this.cfg.clockJumped?.() ?? (() => undefined));
   private readonly clockTimer: ReturnType<typeof setInterval>;
@@ -72,7 +75,12 @@ export class Session {
 
   /** When a push that was received happened: Date.now() of then. */
   when(p: Push): number {
-    return toWall(this.times.get(p) ?? monotonic());
+    return toWall(this.times.get(p)?.() ?? monotonic());
+  }
+
+  /** Whether the clock has just jumped. After a sleep, `when` is wrong until a Pong has measured the gateway's clock again. */
+  get timesInDoubt(): boolean {
+    return this.doubtTimer !== undefined;
   }
 
   /** The shortest round trip lately in ms; 0 = not known. */
@@ -97,13 +105,23 @@ export class Session {
 
   /** After a jump, the Pong tells a step from a sleep, and shows that the connection has survived. */
   private checkClock(): void {
-    if (this.steps.check() && this.stage === "online") this.line?.probe();
+    if (!this.steps.check() || this.stage !== "online") return;
+    this.doubtTimer ??= setTimeout(() => this.endDoubt(), longestDoubt);
+    this.line?.probe();
+  }
+
+  private endDoubt(): void {
+    if (!this.timesInDoubt) return;
+    clearTimeout(this.doubtTimer);
+    this.doubtTimer = undefined;
+    this.cfg.timesKnown?.();
   }
 
   private measured(line: Line): void {
     if (line !== this.line) return;
     this.steps.check();
     this.steps.measured(line.clock.offset());
+    this.endDoubt();
     if (this.ping === this.shownPing) return;
     this.shownPing = this.ping;
     this.cfg.changed();
@@ -111,6 +129,7 @@ export class Session {
 
   private stop(why: unknown): void {
     clearInterval(this.clockTimer);
+    clearTimeout(this.doubtTimer);
     clearTimeout(this.timer);
     this.departure?.stop();
     this.line?.close();

@@ -65,6 +65,6 @@ export declare class Line {
     private received;
     /** Replaces a view delta with the whole payload. */
     private expand;
-    /** When a push happened, by the monotonic clock: what the gateway's said, or now while that is not known. */
-    when(p: Push): number;
+    /** Returns a function that says when a push happened, by the monotonic clock: by the latest estimate of the gateway's, or else now. */
+    when(p: Push): () => number;
 }

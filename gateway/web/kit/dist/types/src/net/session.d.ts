@@ -18,6 +18,7 @@ export interface SessionConfig {
     changed: () => void;
     told?: (notice: Notice) => void;
     clockJumped?: () => Correction;
+    timesKnown?: () => void;
 }
 export type Stage = "connecting" | "greeting" | "resuming" | "online" | "ended";
 export declare class Session {
@@ -34,6 +35,7 @@ export declare class Session {
     private settling;
     private faults;
     private times;
+    private doubtTimer;
     private shownPing;
     private readonly steps;
     private readonly clockTimer;
@@ -42,6 +44,8 @@ export declare class Session {
     do<T>(ask: (e: Engine) => T): T;
     /** When a push that was received happened: Date.now() of then. */
     when(p: Push): number;
+    /** Whether the clock has just jumped. After a sleep, `when` is wrong until a Pong has measured the gateway's clock again. */
+    get timesInDoubt(): boolean;
     /** The shortest round trip lately in ms; 0 = not known. */
     get ping(): number;
     /** Whether it is logged in and the gateway answers. */
@@ -51,6 +55,7 @@ export declare class Session {
     close(): void;
     /** After a jump, the Pong tells a step from a sleep, and shows that the connection has survived. */
     private checkClock;
+    private endDoubt;
     private measured;
     private stop;
     private connect;

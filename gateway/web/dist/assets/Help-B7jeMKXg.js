@@ -1,1 +1,0 @@
-import{Cn as e,Nn as t,Pn as n,en as r,gn as i,in as a,nn as o}from"./index-CHon2vXL.js";var s=a(`<p data-help="" dir="auto" class="svelte-1v1m9g7"> </p>`);function c(a,c){n(c,!0);var l=s(),u=e(l,!0);i(e=>{r(u,e),l.dir=l.dir},[()=>c.text.trim()]),o(a,l),t()}export{c as t};

@@ -1,1 +1,0 @@
-import{Cn as e,Nn as t,Pn as n,Z as r,en as i,gn as a,in as o,nn as s}from"./index-CHon2vXL.js";import{n as c}from"./words-DgOI-mKp.js";var l=o(`<p class="card soon svelte-111h369" role="status"> </p>`);function u(o,u){n(u,!0);var d=l(),f=e(d,!0);a(e=>i(f,e),[()=>u.starts>Date.now()?c(`maintenanceAt`,{time:r(u.starts)}):c(`maintenanceNow`)]),s(o,d),t()}export{u as default};

@@ -1,0 +1,2 @@
+/** Passes a value to each listener. An exception reaches the runtime in a task of its own, and so disturbs neither the caller nor other listeners. */
+export declare function notify<T>(listeners: Iterable<(value: T) => void>, value: T): void;
