@@ -8,8 +8,8 @@ import (
 )
 
 // Divert disconnects the clients that need one of these groups, so that they reconnect to a gateway that can reach it.
-// A client needs the shard of its table, or the coordinator if it has no table. With newcomers, new clients are refused too,
-// until the next call.
+// A client needs the shard of the table that it has or is attaching to, or else the coordinator. With newcomers, new clients are
+// refused too, until the next call.
 func (h *Hub) Divert(groups []game.GroupID, newcomers bool) {
 	h.cfg.Availability.Set(availability.Surpassed, newcomers)
 	if len(groups) == 0 {
@@ -37,12 +37,20 @@ func (s *session) divert(groups []game.GroupID) {
 	now := s.hub.cfg.Now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	needs := game.Coordinator
-	if s.caller != nil && s.stream.table != 0 {
-		needs = s.stream.table.Shard()
-	}
-	if slices.Contains(groups, needs) {
+	if slices.Contains(groups, s.neededGroupLocked()) {
 		code, detail := availability.Surpassed.Refusal()
 		s.byeLocked(code, detail, now)
 	}
+}
+
+func (s *session) neededGroupLocked() game.GroupID {
+	switch {
+	case s.caller == nil:
+		return game.Coordinator
+	case s.stream.open > 0 && s.stream.opening != 0:
+		return s.stream.opening.Shard()
+	case s.stream.table != 0:
+		return s.stream.table.Shard()
+	}
+	return game.Coordinator
 }

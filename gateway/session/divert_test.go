@@ -42,3 +42,13 @@ func TestFinishedDiversionDoesNotDelayRefusedClients(t *testing.T) {
 		t.Errorf("got %v", bye)
 	}
 }
+
+// A client that was just matched waits for its table's shard, although it is attached to none yet.
+func TestDivertDuringAttach(t *testing.T) {
+	d := newTestHub(t, nil).listen()
+	c := d.client().login(9, 4)
+	c.call(wirepb.MethodTableAttach, table, &wirepb.AttachRequest{})
+	receive(t, d.up.calls)
+	d.hub.Divert([]game.GroupID{table.Shard()}, false)
+	c.bye(wirepb.Code_UNAVAILABLE, true)
+}
