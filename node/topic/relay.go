@@ -13,7 +13,9 @@ const (
 	maxRelays       = 2  // nodes that are asked to relay one call
 	relayWorkers    = 8  // calls that a node relays at once
 	maxQueuedRelays = 64 // calls that wait for a worker; each is within a link's frame limit
-	relayWithin     = 2 * time.Second
+
+	// relayWithin is short, because the target is most often down or silent for all, and a player waits for the lookup.
+	relayWithin = 500 * time.Millisecond
 )
 
 // relayed is a call that this node passes on for a sender without a link to the target.
@@ -22,17 +24,16 @@ type relayed struct {
 	reply func(*linkpb.Response)
 }
 
-// reach sends m to a node, through another one if the link fails. It returns nil if the node is unreachable. A link that breaks
-// during the call may cause a notice to arrive twice.
+// reach sends m to a node, through another one if there is no link. It returns nil if the node is unreachable.
 func (t *Topics) reach(ctx context.Context, node string, m *linkpb.Tell) *linkpb.TellReply {
 	if node == t.cfg.Node {
 		return &linkpb.TellReply{Here: t.deliver(m.Players, m.Notice)}
 	}
 	if t.cfg.Linked(node) {
-		if reply := t.ask(ctx, node, m); reply != nil {
-			return reply
-		}
+		return t.ask(ctx, node, m)
 	}
+	ctx, cancel := context.WithTimeout(ctx, relayWithin)
+	defer cancel()
 	m.To = node
 	tried := []string{t.cfg.Node, node}
 	for range maxRelays {
