@@ -48,7 +48,7 @@ func TestInventoryGuide(t *testing.T) {
 	must(t, os.WriteFile(queues, []byte(duel.Queues), 0o600))
 	c := start(t, cluster.Config{Nodes: 3, Gateways: 2, Database: cluster.MariaDB, Scripts: scripts, Queues: queues})
 	ctx, now := ready(t, c)
-	crowd := duel.Start(t, 8, client.Config{Addr: now.Address})
+	crowd := duel.Start(t, 8, client.Config{Addr: now.Address, OpenTables: true})
 	out, err := exec.CommandContext(ctx, "node", dir+"/duel-player.js", "http://"+now.Address).CombinedOutput()
 	if err != nil || !regexp.MustCompile(`(?s)coins: 1, deck: \[ 2, 3, 4 \].*after the duel: .* coins: (3|6|9|12),`).Match(out) {
 		t.Errorf("the guide's player: %v\n%s", err, out)

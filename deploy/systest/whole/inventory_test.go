@@ -57,7 +57,7 @@ func TestCoinsSurviveFaults(t *testing.T) {
 	slow(t)
 	queues := queuesFile(t, duel.Queues)
 	simulate(t, 1, 3, 2, func(c *host.Config) { c.Games, c.Queues = []game.Game{duel.New()}, queues }, func(w *world) {
-		crowd := duel.Start(w.t, 10, client.Config{Addr: w.front.addr, Dial: w.front.dialer(&w.front.moves)})
+		crowd := duel.Start(w.t, 10, client.Config{Addr: w.front.addr, Dial: w.front.dialer(&w.front.moves), OpenTables: true})
 		playOn := func() {
 			before := crowd.Rounds()
 			w.await(func() error {

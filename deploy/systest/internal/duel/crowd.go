@@ -26,7 +26,7 @@ const lastRound = 3 * time.Minute
 // patience is how long a player waits for the answer to a purchase, or for a turn at an open table, before giving up.
 const patience = 3 * time.Second
 
-// Queues is the queue file that a Crowd needs.
+// Queues is the queue file for a Crowd that resigns and leaves early.
 const Queues = `{"queues": [
 	{"name": "duel", "bots_after": "1s", "modes": [{"name": "duel", "game": "duel"}]},
 	{"name": "open", "open_seats": true, "bots_after": "1s", "modes": [{"name": "duel", "game": "duel"}]}]}`
@@ -45,6 +45,7 @@ type Crowd struct {
 
 type player struct {
 	*client.Client
+	quits     bool  // the player resigns and leaves early
 	round     int   // starts at another number for each player
 	spent     int64 // the prices of the acknowledged purchases
 	repeats   int   // of purchases whose outcome the player has not learned
@@ -59,17 +60,17 @@ type outcome struct {
 	earned int64
 }
 
-// Start logs n guests in. They play until Audit is called or the test ends.
+// Start logs n guests in. They play until Audit is called or the test ends. Only with cfg.OpenTables, which needs Queues, do they
+// resign and leave early.
 func Start(t *testing.T, n int, cfg client.Config) *Crowd {
 	ctx, cancel := context.WithCancel(t.Context())
 	c := &Crowd{t: t, cancel: cancel}
-	cfg.OpenTables = true
 	for i := range n {
 		guest, err := client.Dial(t.Context(), cfg)
 		if err != nil {
 			t.Fatal(err)
 		}
-		p := &player{Client: guest, round: i}
+		p := &player{Client: guest, round: i, quits: cfg.OpenTables}
 		c.players = append(c.players, p)
 		c.playing.Go(func() {
 			defer p.Close()
@@ -102,7 +103,7 @@ func (p *player) playRound(ctx context.Context) error {
 		return err
 	}
 	least, exits := before.Coins, p.exits
-	if p.round%4 == 0 {
+	if p.quits && p.round%4 == 0 {
 		err = p.leaveEarly(ctx, before)
 	}
 	if p.exits > exits {
@@ -246,7 +247,7 @@ func (p *player) answer(ctx context.Context, table *client.Table, prompt uint64,
 		return nil
 	}
 	time.Sleep(pace)
-	if resigns := p.round%3 == 0 && table.Seat() == 0 && len(view.Hand) == 2; !resigns {
+	if resigns := p.quits && p.round%3 == 0 && table.Seat() == 0 && len(view.Hand) == 2; !resigns {
 		_, err := table.Move(ctx, prompt, fmt.Append(nil, view.Hand[table.Seat()%len(view.Hand)]))
 		return err
 	}
@@ -290,7 +291,7 @@ func (c *Crowd) Audit(dsn string) (repeats int) {
 		settled, purchases = settled+len(hands), purchases+len(own.Cards)-3
 		resignations, exits, repeats = resignations+len(p.resigned), exits+p.exits, repeats+p.repeats
 	}
-	if resignations == 0 || exits == 0 {
+	if untried := resignations == 0 || exits == 0; untried && c.players[0].quits {
 		t.Error("no player has resigned, or none has left early")
 	}
 	t.Logf("%d hands and %d purchases add up, with %d resignations, %d early exits and %d repeats", settled, purchases, resignations, exits, repeats)
