@@ -60,12 +60,12 @@ type NumericKey<I> = { [K in keyof I]-?: NonNullable<I[K]> extends number ? K : 
  */
 export interface Inventory<I = Untyped, R = Untyped> {
   /** The inventory of a new player, and of every bot. */
-  initial: Named<I, I, object>;
+  initial: Named<I, I & object, object>;
   /**
    * Returns the inventory after a player's request, which may be any JSON, or throws Reject. It may run several times for one request.
    * Without it, players can only read their inventories.
    */
-  change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I, object>>;
+  change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I & object, object>>;
   /** Lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents. */
   hostedChanges?: boolean;
   /** Missing top-level keys come from initial, for every reader and change. It needs api 3. */
@@ -358,7 +358,7 @@ function filled(player: Partial<Player> | undefined, initial: object | undefined
 
 function inventoryWarnings(inventory: unknown, found: Functions): string[] {
   if (inventory === undefined || typeof inventory === "function") return [];
-  if (!found.inventory) return ['"inventory" is ignored; it needs serve(game, { api: 2 }) and an object such as { initial: { coins: 0 } }'];
+  if (!found.inventory) return ['"inventory" is ignored; it needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }'];
   return misspelt(inventory as object, ["change"], ["initial", "hostedChanges", "fill"]).map((warning) => `inventory: ${warning}`);
 }
 

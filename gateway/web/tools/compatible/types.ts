@@ -32,6 +32,10 @@ export function typeBreaks(modules: [string, string, string][]): string[] {
 
   function compareVariant(old: ts.Type, now: ts.Type): string[] {
     if (old === now || old.flags & ts.TypeFlags.Void || (old.flags & now.flags & ts.TypeFlags.Instantiable)) return [];
+    if (now.flags & ts.TypeFlags.IndexedAccess) { // it depends on a new type parameter, and the released type must be among its results
+      const results = checker.getBaseConstraintOfType(now);
+      if (results && results !== now) return compare(old, results);
+    }
     const changed = (): string[] => [` no longer has the type ${checker.typeToString(old)}`];
     if (old.isLiteral() && now.isLiteral()) return old.value === now.value ? [] : [` no longer has the value ${old.value}`];
     if (!(old.flags & ts.TypeFlags.StructuredType && now.flags & ts.TypeFlags.StructuredType)) return checker.isTypeAssignableTo(old, now) ? [] : changed();

@@ -60,12 +60,12 @@ type NumericKey<I> = {
  */
 export interface Inventory<I = Untyped, R = Untyped> {
     /** The inventory of a new player, and of every bot. */
-    initial: Named<I, I, object>;
+    initial: Named<I, I & object, object>;
     /**
      * Returns the inventory after a player's request, which may be any JSON, or throws Reject. It may run several times for one request.
      * Without it, players can only read their inventories.
      */
-    change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I, object>>;
+    change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I & object, object>>;
     /** Lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents. */
     hostedChanges?: boolean;
     /** Missing top-level keys come from initial, for every reader and change. It needs api 3. */

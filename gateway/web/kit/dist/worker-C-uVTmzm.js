@@ -290,7 +290,7 @@ function filled(player, initial) {
 }
 function inventoryWarnings(inventory, found) {
 	if (inventory === void 0 || typeof inventory === "function") return [];
-	if (!found.inventory) return ["\"inventory\" is ignored; it needs serve(game, { api: 2 }) and an object such as { initial: { coins: 0 } }"];
+	if (!found.inventory) return ["\"inventory\" is ignored; it needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }"];
 	return misspelt(inventory, ["change"], [
 		"initial",
 		"hostedChanges",
