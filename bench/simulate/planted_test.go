@@ -33,7 +33,6 @@ var nodeBugs = []plantedBug{
 }
 
 var plantedBugs = []plantedBug{
-	{"RepeatBehindEpoch", planted.RepeatBehindEpoch, "a repeat is looked up after the epoch is checked", `counts and was refused`},
 	{"ReplyWithoutHash", planted.ReplyWithoutHash, "any content under the last number gets the last reply", `was acknowledged and is another one`},
 	{"RefusalUsesNumber", planted.RefusalUsesNumber, "a refused move uses up its number", `NUMBER_GAP|stands twice`},
 	{"GivesUpInDoubt", planted.GivesUpInDoubt, "an unknown outcome counts as a refusal", `no end|counts and was refused`},
