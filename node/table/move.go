@@ -23,8 +23,6 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	}
 	hash := contentHash(m)
 	switch n := m.GetNumber(); {
-	case planted.Is(planted.RepeatBehindEpoch) && m.GetEpoch() < s.epoch:
-		return nil, game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", m.GetEpoch(), s.epoch)
 	case n == s.number && n > 0 && (hash == s.hash || planted.Is(planted.ReplyWithoutHash)):
 		return t.moveReply(n), nil
 	case n == s.number && n > 0:

@@ -17,7 +17,7 @@ const (
 	None Bug = iota
 
 	// node/table
-	RepeatBehindEpoch // Moves: a resent move is looked up only after its epoch is checked
+	RepeatBehindEpoch // no effect: after a doubt, the gateway masks the bug that this name planted
 	ReplyWithoutHash  // guarantee 1: a different move that reuses the last move's number gets that move's reply
 	RefusalUsesNumber // Moves: a refused move uses up its sequence number
 	TimeCarriedOver   // Time: after a leader change, open prompts keep only the time they had left
