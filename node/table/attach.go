@@ -30,7 +30,9 @@ func (t *Table) attach(a *tablepb.Attach) {
 	if !s.Attached && !t.policy.Sleeps && i != noSeat {
 		t.cmd.out.changed = true
 	}
-	returns := !s.Attached || a.GetEpoch() > s.epoch // false if a gateway only reattaches the session, as after a failover
+	sameEpoch := a.GetEpoch() <= s.epoch || a.GetReattaches()
+	reattaches := s.Attached && sameEpoch // a gateway attaches the same session again, as after a failover
+	t.cmd.out.reattached = reattaches
 	s.Attached, s.left = true, false
 	s.attachment++
 	if r := t.roster; r != nil {
@@ -40,7 +42,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	s.epoch, s.gateway, s.session = a.GetEpoch(), a.GetGateway(), a.GetSession()
 	if i != noSeat {
 		t.clock.Hear(i, a.GetLagMs())
-		t.clock.Visit(t.cmd.now)
+		t.visitByAttach()
 	}
 
 	after := a.GetLastEvent()
@@ -56,8 +58,18 @@ func (t *Table) attach(a *tablepb.Attach) {
 	}
 	t.tellExtension(times)
 	t.tellHere(i)
-	if returns && !planted.Is(planted.AutoPlayStays) {
+	if !reattaches && !planted.Is(planted.AutoPlayStays) {
 		t.returnSeat(i, s)
+	}
+}
+
+// visitByAttach restarts the countdown to desertion. An attach that interrupts a desertion is recorded even if the seat was attached
+// already, as that of a player who has resigned may be.
+func (t *Table) visitByAttach() {
+	deserted := t.clock.Deserted
+	t.clock.Visit(t.cmd.now)
+	if t.policy.RecordsReattach && deserted != t.clock.Deserted {
+		t.cmd.out.changed = true
 	}
 }
 

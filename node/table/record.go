@@ -59,6 +59,7 @@ func (r *record) add(t *Table, e Entry) {
 		// Players may read archives, and must not learn gateways and sessions.
 		a.Command = encode(&tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Attach{Attach: &tablepb.Attach{
 			Player: b.Attach.GetPlayer(), Epoch: b.Attach.GetEpoch(), LastEvent: b.Attach.GetLastEvent(),
+			Reattaches: t.policy.RecordsReattach && t.cmd.out.reattached,
 		}}})
 	case *tablepb.Command_Detach:
 		i, _ := t.attached(b.Detach.GetSeat(), b.Detach.GetAttachment())

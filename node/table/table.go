@@ -68,8 +68,9 @@ type Output struct {
 	Void   string // if not empty, the command has voided the table: the reason, for the operator
 	Ended  string // set instead of Void if the table was voided for a reason other than a fault of the game
 
-	changed bool // the command belongs in the record of the hand
-	hurried bool // deal the next hand without waiting for players or the intermission
+	changed    bool // the command belongs in the record of the hand
+	reattached bool // the command has attached a seat that was attached at the same epoch
+	hurried    bool // deal the next hand without waiting for players or the intermission
 }
 
 // Answer is how long a player took to answer, in log time.

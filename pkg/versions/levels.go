@@ -100,7 +100,8 @@ const (
 	// PlainIntegers lets a leader log the integers of a move in plain digits. An earlier leader would not recognize that move's resend.
 	PlainIntegers Feature = Balancing
 	// Leavers keeps a player who leaves a table early from escaping its changes to inventories, and a quitter's team from keeping its
-	// lead through a pause. It also lets an open table deal without a newcomer whose inventory is unread.
+	// lead through a pause. It also lets an open table deal without a newcomer whose inventory is unread, and completes the
+	// record of a hand in which a seat attaches again.
 	Leavers Feature = Balancing
 )
 

@@ -134,6 +134,8 @@ type Behaviour struct {
 	BindingChanges bool
 	// SkipsUnread means that an open table deals its later hands without the players whose inventories are unread.
 	SkipsUnread bool
+	// RecordsReattach means that a hand's record has all that a replay needs of the attaches of a seat that was attached already.
+	RecordsReattach bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -165,7 +167,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.NoStandIn, b.Endings, b.TracksPresence = b.Sleeps, r.Endings, r.TracksPresence
 		b.FairResults, b.UnratedBots, b.JudgesQuitters = r.FairResults, r.UnratedBots, r.JudgesQuitters
 		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
-		b.WatchesQuitters = r.Leavers
+		b.WatchesQuitters, b.RecordsReattach = r.Leavers, r.Leavers
 		b.BindingChanges = r.Leavers && r.Inventories.GetChanges()
 		b.SkipsUnread = r.Leavers && r.Inventories != nil && r.Open != nil
 	}

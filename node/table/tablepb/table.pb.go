@@ -2461,13 +2461,15 @@ func (x *TookOver) GetDeferred() bool {
 }
 
 type Attach struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	Gateway       string                 `protobuf:"bytes,3,opt,name=gateway,proto3" json:"gateway,omitempty"`
-	Session       uint64                 `protobuf:"varint,4,opt,name=session,proto3" json:"session,omitempty"`
-	LastEvent     uint64                 `protobuf:"varint,5,opt,name=last_event,json=lastEvent,proto3" json:"last_event,omitempty"`
-	LagMs         uint32                 `protobuf:"varint,6,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // round-trip time to the client; 0 = unknown
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Player    uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Epoch     uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	Gateway   string                 `protobuf:"bytes,3,opt,name=gateway,proto3" json:"gateway,omitempty"`
+	Session   uint64                 `protobuf:"varint,4,opt,name=session,proto3" json:"session,omitempty"`
+	LastEvent uint64                 `protobuf:"varint,5,opt,name=last_event,json=lastEvent,proto3" json:"last_event,omitempty"`
+	LagMs     uint32                 `protobuf:"varint,6,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // round-trip time to the client; 0 = unknown
+	// Level 16, only in archives: the seat was already attached at this epoch, perhaps by an attach that the archive omits.
+	Reattaches    bool `protobuf:"varint,7,opt,name=reattaches,proto3" json:"reattaches,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2542,6 +2544,13 @@ func (x *Attach) GetLagMs() uint32 {
 		return x.LagMs
 	}
 	return 0
+}
+
+func (x *Attach) GetReattaches() bool {
+	if x != nil {
+		return x.Reattaches
+	}
+	return false
 }
 
 // Detach has an effect only if the seat's newest attachment is still this one. In archives attachment
@@ -6634,7 +6643,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\bTookOver\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12'\n" +
 	"\x0funsettled_bound\x18\x02 \x01(\rR\x0eunsettledBound\x12\x1a\n" +
-	"\bdeferred\x18F \x01(\bR\bdeferred\"\xa0\x01\n" +
+	"\bdeferred\x18F \x01(\bR\bdeferred\"\xc0\x01\n" +
 	"\x06Attach\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x18\n" +
@@ -6642,7 +6651,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\asession\x18\x04 \x01(\x04R\asession\x12\x1d\n" +
 	"\n" +
 	"last_event\x18\x05 \x01(\x04R\tlastEvent\x12\x15\n" +
-	"\x06lag_ms\x18\x06 \x01(\rR\x05lagMs\"<\n" +
+	"\x06lag_ms\x18\x06 \x01(\rR\x05lagMs\x12\x1e\n" +
+	"\n" +
+	"reattaches\x18\a \x01(\bR\n" +
+	"reattaches\"<\n" +
 	"\x06Detach\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1e\n" +
 	"\n" +
