@@ -72,19 +72,19 @@ func Exit(log *logging.Log, status int, why error) {
 // error, 2 for an invalid command line, and 128 plus the signal's number if a second signal forced
 // the exit.
 func Main(command func(*Process) *cobra.Command) {
-	// Catch SIGPIPE for the life of the process, because the log's last lines are written after Run.
-	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	os.Exit(run(command, os.Args))
+	inTerminal := hasTerminal() && !signal.Ignored(syscall.SIGHUP) // nohup ignores it
+	// Catch these for the life of the process, because the log's last lines are written after Run.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE, syscall.SIGHUP)
+	os.Exit(run(command, os.Args, inTerminal))
 }
 
-func run(command func(*Process) *cobra.Command, args []string) int {
+func run(command func(*Process) *cobra.Command, args []string, inTerminal bool) int {
 	p := &Process{command: command, args: args[1:]}
 	root := command(p)
 	p.prepare(root, filepath.Base(args[0]))
 	root.SetArgs(args[1:])
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
-	inTerminal := hasTerminal() && !signal.Ignored(syscall.SIGHUP) // nohup ignores it
 	hangup := func() {
 		p.hangup()
 		if inTerminal && p.isTool.Load() && terminalCloses() {

@@ -13,6 +13,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -156,6 +157,23 @@ func TestHangup(t *testing.T) {
 	}
 	if text, err := os.ReadFile(path); err != nil || strings.Count(string(text), `"msg":"after a hangup"`) != 3 {
 		t.Errorf("%q, %v", text, err)
+	}
+}
+
+// Log rotation may send SIGHUP while the process exits.
+func TestHangupDuringExit(t *testing.T) {
+	r := start(t, nil)
+	r.reads(t, "ready")
+	r.in.Close()
+	var sending sync.WaitGroup
+	defer sending.Wait()
+	sending.Go(func() {
+		for r.Process.Signal(syscall.SIGHUP) == nil {
+			time.Sleep(50 * time.Microsecond)
+		}
+	})
+	if got := r.status(); got != 0 {
+		t.Errorf("status %d: %s", got, r.err)
 	}
 }
 

@@ -238,7 +238,7 @@ func TestWrongArguments(t *testing.T) {
 		"bench sub": 0, "bench sub stray": 2, "bench sub deep one --help": 0,
 		"bench --version": 0, "bench --version stray": 2, "bench completion stray": 2,
 	} {
-		if got := run(program, strings.Fields(line)); got != want {
+		if got := run(program, strings.Fields(line), false); got != want {
 			t.Errorf("%s: status %d, want %d", line, got, want)
 		}
 	}
