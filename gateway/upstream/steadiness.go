@@ -55,6 +55,11 @@ type verdict struct {
 	worst, common int // the severity of the worst recurring link, and the one that most links reach
 }
 
+// keepsBreakingLink reports whether a link stays in use although it keeps breaking, because too many others are no better.
+func (v verdict) keepsBreakingLink() bool {
+	return slices.ContainsFunc(v.recurring, func(node string) bool { return !slices.Contains(v.suspect, node) })
+}
+
 func (h *linkHistory) fault(now time.Time) {
 	h.broke, h.brief = now, now
 	h.breaks.Fault(now)

@@ -260,11 +260,17 @@ func (u *Upstream) Routes() *route.Snapshot {
 }
 
 // Unreached returns, in order, the groups whose leader this gateway does not know. That includes leaders behind a link that is broken
-// or keeps breaking.
+// or keeps breaking. While players' homes stay behind such a link, the coordinator is listed too, for the clients in the lobby.
 func (u *Upstream) Unreached() []game.GroupID {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return u.dispatcher.ledBy(append([]string{""}, u.steadiness.verdict.recurring...)...)
+	v := u.steadiness.verdict
+	unreached := append([]string{""}, v.recurring...)
+	groups := u.dispatcher.ledBy(unreached...)
+	if v.keepsBreakingLink() && !slices.Contains(groups, game.Coordinator) {
+		groups = slices.Insert(groups, 0, game.Coordinator)
+	}
+	return groups
 }
 
 // Call sends req to the node that executes it. done is called exactly once, from any goroutine and perhaps before Call
