@@ -119,6 +119,9 @@ func (t *Topics) Told(_ string, req *linkpb.Request, reply func(*linkpb.Response
 		t.queueRelay(m, reply)
 		return
 	}
+	if t.isRepeat(m) {
+		m.Notice = nil
+	}
 	respond(reply, &linkpb.TellReply{Here: t.deliver(m.Players, m.Notice)})
 }
 

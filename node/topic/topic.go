@@ -63,6 +63,7 @@ type Topics struct {
 	gateways map[string]*gateway
 	players  map[game.PlayerID]*player
 	news     map[game.PlayerID]time.Time // when to report each player's pending presence change
+	recent   recentNotices
 }
 
 // New validates cfg, fills in its defaults and returns a Topics.

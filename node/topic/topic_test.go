@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"sync"
 	"testing"
@@ -22,6 +23,8 @@ import (
 type cluster struct {
 	nodes map[string]*Topics
 	cut   map[string]bool // unreachable nodes, and broken links as the two names in order
+	// carry, if set, stands for a link that is up: it decides when a request arrives, and whether its reply does.
+	carry func(ctx context.Context, from, to string, deliver func()) error
 
 	mu      sync.Mutex
 	changes []string // the calls of Config.Changed
@@ -37,12 +40,17 @@ func newCluster(t *testing.T, names ...string) *cluster {
 		node, err := New(Config{
 			Node: name, MaxPending: 1000,
 			Linked: func(other string) bool { return c.linked(name, other) },
-			Ask: func(_ context.Context, other string, req *linkpb.Request) (r *linkpb.Response, err error) {
+			Ask: func(ctx context.Context, other string, req *linkpb.Request) (r *linkpb.Response, err error) {
 				if !c.linked(name, other) {
 					return nil, errors.New("no link")
 				}
 				answered := make(chan *linkpb.Response, 1)
-				c.nodes[other].Told(name, req, func(r *linkpb.Response) { answered <- r })
+				deliver := func() { c.nodes[other].Told(name, req, func(r *linkpb.Response) { answered <- r }) }
+				if c.carry == nil {
+					deliver()
+				} else if err := c.carry(ctx, name, other, deliver); err != nil {
+					return nil, err
+				}
 				return <-answered, nil
 			},
 			Changed: func(player game.PlayerID, doing linkpb.Doing) {
@@ -247,6 +255,85 @@ func TestBrokenLinkBetweenNodes(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// Over a link that is up but does not work, a notice arrives once and within a second.
+func TestPoorLinkBetweenNodes(t *testing.T) {
+	for name, link := range map[string]func(ctx context.Context, deliver func()) error{
+		"breaks before the request": func(context.Context, func()) error { return io.EOF },
+		"breaks before the reply":   func(_ context.Context, deliver func()) error { deliver(); return io.EOF },
+		"holds the reply":           func(ctx context.Context, deliver func()) error { deliver(); <-ctx.Done(); return ctx.Err() },
+		"holds the request": func(ctx context.Context, deliver func()) error {
+			time.AfterFunc(5*time.Second, deliver)
+			<-ctx.Done()
+			return ctx.Err()
+		},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			c := newCluster(t, "a", "b", "c")
+			home := c.home(7)
+			sender := c.home(7, home)
+			c.carry = func(ctx context.Context, from, to string, deliver func()) error {
+				if from == sender && to == home {
+					return link(ctx, deliver)
+				}
+				deliver()
+				return nil
+			}
+			for _, node := range c.nodes {
+				go func() { _ = node.Run(t.Context()) }()
+			}
+			g := &follower{name: "gateway", node: c.nodes[home], run: 1}
+			g.call(nil, here(7, 1, linkpb.Doing_IDLE))
+			for range 2 {
+				began := time.Now()
+				if reached := c.nodes[sender].Tell(t.Context(), []game.PlayerID{7}, notice("hello")); len(reached) != 1 || time.Since(began) > time.Second {
+					t.Errorf("%s: after %v, the notice has reached %v", name, time.Since(began), reached)
+				}
+				g.call(nil)
+				time.Sleep(6 * time.Second)
+				g.call(nil)
+				want(t, name, g.heard(), "[7]hello")
+			}
+		})
+	}
+}
+
+// A slow link still counts if no other node can relay, as with nodes of release 0.8.0, which answer for themselves.
+func TestSlowLinkWithoutARelay(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		home := c.home(7)
+		sender := c.nodes[c.home(7, home)]
+		ask := sender.cfg.Ask
+		sender.cfg.Ask = func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
+			if node != home {
+				return &linkpb.Response{Code: wirepb.Code_OK}, nil
+			}
+			time.Sleep(time.Second)
+			if ctx.Err() != nil {
+				return nil, ctx.Err()
+			}
+			return ask(ctx, node, req)
+		}
+		g := &follower{name: "gateway", node: c.nodes[home], run: 1}
+		g.call(nil, here(7, 1, linkpb.Doing_IDLE))
+		if here := sender.Here(t.Context(), []game.PlayerID{7}); len(here) != 1 {
+			t.Errorf("online: %v", here)
+		}
+	})
+}
+
+func TestRecentNoticesAreBounded(t *testing.T) {
+	var r recentNotices
+	for id := range uint64(3 * maxRecentNotices) {
+		if !r.add(id) || r.add(id) || r.add(id-min(id, maxRecentNotices)) {
+			t.Fatalf("at id %d, a notice is lost or repeated", id)
+		}
+	}
+	if held := len(r.newer) + len(r.older); held > 2*maxRecentNotices {
+		t.Errorf("%d ids are held", held)
 	}
 }
 

@@ -64,6 +64,8 @@ func TestLastingFaults(t *testing.T) {
 		"drain beside no clients":  {3, 2, haproxy, []fault{cut(first, both, []string{chaos.Clients}, silent), drainedGateway("gateway-2")}},
 		"drain behind leastconn":   {3, 2, leastConn, []fault{drainedGateway("gateway-2"), reconnects.after(5 * time.Second)}},
 		"no database, lossy link":  {3, 2, list, []fault{cut(nodes[:1], both, []string{databaseHost}, silent), cut(second, outbound, nodes, lossy(30))}},
+		"unlinked nodes":           {3, 2, list, []fault{election("node-1"), cut(nodes[1:2], both, nodes[2:], silent)}},
+		"lossy link to a home":     {3, 2, list, []fault{election("node-3"), dead("node-1").after(5 * time.Second), cut(first, outbound, nodes[1:2], lossy(45))}},
 		"flapping gateway":         {3, 2, haproxy, []fault{cut(second, both, nodes, flapping(rejecting, 3*time.Second, 2*time.Second))}},
 	} {
 		t.Run(name, func(t *testing.T) { p.run(t, 1) })
@@ -210,6 +212,9 @@ func (w *world) demandPlay(visitors []visitor, wait time.Duration) error {
 	}
 	if playing := w.rounds.playersWith(2); timely && playing < w.players { // the second table has dealt since the start
 		return fmt.Errorf("only %d of %d players have finished two rounds", playing, w.players)
+	}
+	if timely {
+		return invitationsArrive(visitors, wait)
 	}
 	return nil
 }

@@ -3,12 +3,9 @@ package whole
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync/atomic"
-	"testing"
 	"time"
 
-	"teahouse/node/host"
 	"teahouse/pkg/client"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -19,7 +16,7 @@ type visitor struct {
 	invitations *atomic.Int64 // received
 }
 
-// visitors logs in enough players for every node to be the home of one, as a rule.
+// visitors logs in enough players for every node to be the home of one, as a rule. Each is a friend of the next.
 func (w *world) visitors() (all []visitor) {
 	for range 2 * len(w.nodes) {
 		invitations := new(atomic.Int64)
@@ -28,6 +25,11 @@ func (w *world) visitors() (all []visitor) {
 		w.must(err)
 		context.AfterFunc(w.front.life, func() { c.Close() })
 		all = append(all, visitor{c, invitations})
+	}
+	for i, v := range all {
+		next := all[(i+1)%len(all)]
+		w.must(v.AddFriend(w.t.Context(), next.Player()))
+		w.must(next.AddFriend(w.t.Context(), v.Player()))
 	}
 	return all
 }
@@ -51,23 +53,18 @@ func serves(visitors []visitor, wait time.Duration) error {
 	return nil
 }
 
-func TestInvitationsCrossABrokenLink(t *testing.T) {
-	slow(t)
-	simulate(t, 1, 3, 1, func(*host.Config) {}, func(w *world) {
-		w.front.balance(balancers[0], w.gatewayAddresses())
-		visitors := w.visitors()
-		leader := w.leaders()[0].node
-		others := slices.DeleteFunc(slices.Clone(w.nodes), func(name string) bool { return name == leader })
-		defer cut(others[:1], both, others[1:], silent).begin(w)()
-		time.Sleep(settleWithin)
-		for i, v := range visitors {
-			for _, friend := range visitors[:i] {
-				w.must(v.AddFriend(w.t.Context(), friend.Player()))
-				w.must(friend.AddFriend(w.t.Context(), v.Player()))
-				w.must(v.invite(friend, answerWithin))
-			}
+// invitationsArrive checks that each visitor can invite both of its friends.
+func invitationsArrive(visitors []visitor, wait time.Duration) error {
+	for i, v := range visitors {
+		next := visitors[(i+1)%len(visitors)]
+		if err := v.invite(next, wait); err != nil {
+			return err
 		}
-	})
+		if err := next.invite(v, wait); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (v visitor) invite(friend visitor, wait time.Duration) error {

@@ -6007,6 +6007,7 @@ type Tell struct {
 	Players       []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"` // 1000 at most
 	Notice        []byte                 `protobuf:"bytes,2,opt,name=notice,proto3" json:"notice,omitempty"`           // a teahouse.v1.Notice; empty = only report which of the players are connected
 	To            string                 `protobuf:"bytes,3,opt,name=to,proto3" json:"to,omitempty"`                   // the node to relay it to, because the sender cannot reach that one; empty = the receiver itself
+	Id            uint64                 `protobuf:"fixed64,4,opt,name=id,proto3" json:"id,omitempty"`                 // the same on every path, so that the target delivers the notice once; 0 = always deliver it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6060,6 +6061,13 @@ func (x *Tell) GetTo() string {
 		return x.To
 	}
 	return ""
+}
+
+func (x *Tell) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
 }
 
 // Stale invalidates the cached ratings, scores and names of these players. No decision depends on it, so it may be lost.
@@ -6117,7 +6125,8 @@ func (x *Stale) GetRemoved() *wirepb.Removed {
 
 type TellReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Here          []*Follower            `protobuf:"bytes,1,rep,name=here,proto3" json:"here,omitempty"` // the requested players that the node knows to be connected
+	Here          []*Follower            `protobuf:"bytes,1,rep,name=here,proto3" json:"here,omitempty"`        // the requested players that the node knows to be connected
+	Relayed       bool                   `protobuf:"varint,2,opt,name=relayed,proto3" json:"relayed,omitempty"` // this is the answer of Tell.to. Release 0.8.0 ignores that field, and answers for itself
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6157,6 +6166,13 @@ func (x *TellReply) GetHere() []*Follower {
 		return x.Here
 	}
 	return nil
+}
+
+func (x *TellReply) GetRelayed() bool {
+	if x != nil {
+		return x.Relayed
+	}
+	return false
 }
 
 // Object is an operation on a node's part of the replicated object store (node/objects). The reply's code is OK whatever the outcome,
@@ -7937,16 +7953,18 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04Told\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x14\n" +
 	"\x05topic\x18\x02 \x01(\tR\x05topic\x12\x16\n" +
-	"\x06notice\x18\x03 \x01(\fR\x06notice\"H\n" +
+	"\x06notice\x18\x03 \x01(\fR\x06notice\"X\n" +
 	"\x04Tell\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x16\n" +
 	"\x06notice\x18\x02 \x01(\fR\x06notice\x12\x0e\n" +
-	"\x02to\x18\x03 \x01(\tR\x02to\"Q\n" +
+	"\x02to\x18\x03 \x01(\tR\x02to\x12\x0e\n" +
+	"\x02id\x18\x04 \x01(\x06R\x02id\"Q\n" +
 	"\x05Stale\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12.\n" +
-	"\aremoved\x18\x02 \x01(\v2\x14.teahouse.v1.RemovedR\aremoved\";\n" +
+	"\aremoved\x18\x02 \x01(\v2\x14.teahouse.v1.RemovedR\aremoved\"U\n" +
 	"\tTellReply\x12.\n" +
-	"\x04here\x18\x01 \x03(\v2\x1a.teahouse.link.v1.FollowerR\x04here\"\xf3\x01\n" +
+	"\x04here\x18\x01 \x03(\v2\x1a.teahouse.link.v1.FollowerR\x04here\x12\x18\n" +
+	"\arelayed\x18\x02 \x01(\bR\arelayed\"\xf3\x01\n" +
 	"\x06Object\x121\n" +
 	"\x04verb\x18\x01 \x01(\x0e2\x1d.teahouse.link.v1.Object.VerbR\x04verb\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\fR\x02id\x12\x16\n" +
