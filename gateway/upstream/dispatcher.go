@@ -3,7 +3,6 @@ package upstream
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -28,8 +27,7 @@ type Dispatcher struct {
 	finished []finished         // finished calls that wait for Answer
 	backlogs map[string][]*call // calls that wait for room on a link, by node
 	absences *leaderlessGroups
-	suspect  []string // the nodes to which the link is suspect
-	avoided  []string // see Upstream.Avoid
+	grades   grades
 	lists    lists
 	rooms    roomPages
 	replays  replays
@@ -242,14 +240,12 @@ func (d *Dispatcher) Stats() Stats {
 func (d *Dispatcher) send(c *call) {
 	reachable := func(node string) bool { return d.links.Conn(node) != nil }
 	home := cmp.Or(c.req.Player, c.req.Session) // before login, the session id spreads clients over the nodes
-	working := func(node string) bool { return reachable(node) && !slices.Contains(d.avoided, node) }
-	healthy := func(node string) bool { return working(node) && !slices.Contains(d.suspect, node) }
-	node, known := d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), healthy)
-	if !known {
-		node, known = d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), working)
-	}
-	if !known {
-		node, known = d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), reachable)
+	var node string
+	var known bool
+	if c.scope == wirepb.Scope_SESSION {
+		node, known = d.grades.home(d.snapshot, game.PlayerID(home), reachable)
+	} else {
+		node, known = d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), 0, reachable)
 	}
 	if c.relayed && (!known || !reachable(node)) {
 		node, known = d.snapshot.Lookup(wirepb.Scope_SESSION, 0, 0, reachable)

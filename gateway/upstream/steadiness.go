@@ -180,7 +180,8 @@ func (u *Upstream) checkLinksLocked(now time.Time) {
 			u.cfg.Logger.Warn("the link to a node keeps breaking, or this process keeps pausing", "node", node, "avoided", slices.Contains(v.suspect, node))
 		}
 	}
-	s.verdict, u.dispatcher.suspect = v, v.suspect
+	s.verdict = v
+	u.regradeLocked(grades{suspect: v.suspect, avoided: u.dispatcher.grades.avoided})
 	// A link that has held lately only keeps leaderships away.
 	breaking := slices.DeleteFunc(slices.Clone(v.suspect), func(node string) bool { return !slices.Contains(v.recurring, node) })
 	if len(breaking) == 0 || now.Sub(s.asked) < unledEvery {
@@ -227,11 +228,4 @@ func (u *Upstream) Faults() (failed []game.GroupID, worst, common int) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	return u.dispatcher.ledBy(""), u.steadiness.verdict.worst, u.steadiness.verdict.common
-}
-
-// Avoid names the nodes that should be no player's home while another node can be. It takes ownership of the slice.
-func (u *Upstream) Avoid(nodes []string) {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	u.dispatcher.avoided = nodes
 }

@@ -126,8 +126,16 @@ func TestGatewayTurnsAwayFromAnUnsteadyNode(t *testing.T) {
 	if _, unsteady := r.up.Lacks(); fmt.Sprint(r.up.Unreached(), unsteady) != "[0] [a]" {
 		t.Errorf("unreached groups %v, unsteady links %v", r.up.Unreached(), unsteady)
 	}
+	var lastNumber uint64
 	homes := func(want *fakeNode, players int) {
 		t.Helper()
+		home, _, number := r.up.Homes()
+		for player := range game.PlayerID(16) {
+			if got := map[string]*fakeNode{"a": a, "b": b}[home(player+1)]; got != want || number == lastNumber {
+				t.Fatalf("player %d gets notices from %s, by list %d after %d", player+1, home(player+1), number, lastNumber)
+			}
+		}
+		lastNumber = number
 		for player := range uint64(16) {
 			r.up.Call(&linkpb.Request{Player: player + 1}, wirepb.Scope_SESSION, func(*linkpb.Response) {})
 		}

@@ -299,19 +299,6 @@ func (u *Upstream) SessionClosed(m *linkpb.SessionClosed) {
 	}
 }
 
-// Homes returns a function that maps a player to its home node among the linked nodes, the names of those nodes, and a number
-// that rises whenever either may have changed.
-func (u *Upstream) Homes() (home func(game.PlayerID) string, nodes []string, number uint64) {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	snapshot, linked := u.dispatcher.snapshot, u.pool.Conns()
-	home = func(player game.PlayerID) string {
-		node, _ := snapshot.Lookup(wirepb.Scope_SESSION, 0, player, func(node string) bool { return linked[node] != nil })
-		return node
-	}
-	return home, slices.Sorted(maps.Keys(linked)), u.changes
-}
-
 // Ask sends a request to one node, without retries. done is called on the goroutine that reads the link, so it must not block.
 func (u *Upstream) Ask(node string, req *linkpb.Request, done func(*linkpb.Response, error)) error {
 	conn := u.pool.Conn(node)

@@ -14,23 +14,25 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxPlayers bounds the players in one call between nodes.
-const maxPlayers = 1000
+const (
+	maxPlayers = 1000 // in one call between nodes
+	maxHomes   = 3    // nodes that are searched for one player
+)
 
 // find returns those of the players that are online, and sends them the notice, if there is one.
 //
-// A gateway that cannot reach a player's home node uses the next one on the ring, as may a gateway with an older member list. So a
-// player is looked for on the first two nodes that answer.
+// A gateway that avoids or cannot reach a player's home node uses the next one on the ring, as may a gateway with an older member
+// list. So a player is looked for on the first maxHomes nodes that answer.
 func (t *Topics) find(ctx context.Context, players []game.PlayerID, notice []byte) (here []*linkpb.Follower) {
-	left := make(map[uint64]string, len(players)) // the node that has already answered without the player, or ""
+	left := make(map[uint64][]string, len(players)) // the nodes that have already answered without the player
 	for _, id := range players {
-		left[uint64(id)] = ""
+		left[uint64(id)] = nil
 	}
 	silent := make(map[string]bool)
 	for len(left) > 0 && ctx.Err() == nil {
 		homes := make(map[string][]uint64)
 		for _, id := range slices.Sorted(maps.Keys(left)) {
-			home := t.home(id, func(node string) bool { return node != left[id] && !silent[node] })
+			home := t.home(id, func(node string) bool { return !slices.Contains(left[id], node) && !silent[node] })
 			if home == "" {
 				delete(left, id)
 				continue
@@ -43,9 +45,8 @@ func (t *Topics) find(ctx context.Context, players []game.PlayerID, notice []byt
 				continue
 			}
 			for _, id := range a.players {
-				if left[id] == "" {
-					left[id] = a.node
-				} else {
+				left[id] = append(left[id], a.node)
+				if len(left[id]) == maxHomes {
 					delete(left, id)
 				}
 			}

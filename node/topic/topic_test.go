@@ -220,7 +220,18 @@ func TestSecondHome(t *testing.T) {
 	}
 	c.cut[first] = true
 	if reached := c.nodes[second].Tell(t.Context(), []game.PlayerID{7}, notice("hello")); len(reached) != 1 {
-		t.Errorf("without his home, it reached %v", reached)
+		t.Errorf("without the home node, it reached %v", reached)
+	}
+}
+
+// A gateway may avoid two nodes that answer.
+func TestThirdHome(t *testing.T) {
+	c := newCluster(t, "a", "b", "c", "d")
+	first := c.home(7)
+	g := &follower{name: "gateway", node: c.nodes[c.home(7, first, c.home(7, first))], run: 1}
+	g.call(nil, here(7, 1, linkpb.Doing_IDLE))
+	if reached := c.nodes[first].Tell(t.Context(), []game.PlayerID{7, 8}, notice("hello")); len(reached) != 1 {
+		t.Errorf("the notice has reached %v", reached)
 	}
 }
 
