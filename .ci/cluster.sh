@@ -24,8 +24,17 @@ start() {
   await "$cluster" "$home/local.log" 'is open'
 }
 
-# balanced waits until every replica and leader is where the placement wants it.
+# balanced waits until every replica is where the placement wants it.
 balanced() { timeout 300 "$bin/local" admin plan --wait "${state[@]}" >/dev/null; }
+
+# leaders_returned waits until every shard is led by its preferred node.
+leaders_returned() {
+  local deadline=$((SECONDS + 300))
+  until "$bin/local" admin shards --json "${state[@]}" | jq -e 'all(.[]; .group == 0 or .leader == .replicas[0])' >/dev/null; do
+    ((SECONDS < deadline)) || { "$bin/local" admin shards "${state[@]}"; return 1; }
+    sleep 1
+  done
+}
 
 # crash NODE SECONDS kills a node, and starts it again after that time. It adds both Unix times to the cluster's kills.json.
 crash() {

@@ -61,6 +61,7 @@ trial() {
   for node in node-1 node-2 node-3; do
     crash "$node" 2
     balanced
+    leaders_returned # or the next kill would hit more than a node's share
   done
   kill -TERM "${running[@]}"
   wait "${running[@]}" || true
