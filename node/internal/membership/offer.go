@@ -56,11 +56,28 @@ func (n *Node) describe(group game.GroupID) *linkpb.Yield {
 // out those that have just returned, unless it has no other.
 func (n *Node) gateways(group game.GroupID) []string {
 	linked := n.in.Gateways()
+	if n.ServingSince(group) != 0 {
+		return withReturning(linked, n.contacts.List(nil), n.transport.Pauses().Within(holdsAfter))
+	}
 	held := slices.DeleteFunc(slices.Clone(linked), func(name string) bool { return n.contacts.Relinked(peer.RoleGateway, name, holdsAfter) })
-	if len(held) == 0 || n.ServingSince(group) != 0 {
+	if len(held) == 0 {
 		return linked
 	}
 	return held
+}
+
+// withReturning adds the gateways that a leader has lost through its own recent pause, because they are connecting again.
+func withReturning(linked []string, contacts []link.Contact, paused time.Duration) []string {
+	if paused == 0 {
+		return linked
+	}
+	for _, c := range contacts {
+		heardLately := time.Duration(c.SinceMS)*time.Millisecond < paused+holdsAfter
+		if c.Role == peer.RoleGateway && heardLately && !slices.Contains(linked, c.Name) {
+			linked = append(linked, c.Name)
+		}
+	}
+	return linked
 }
 
 // replica returns the facts about a node that has described itself, and takes ownership of that description.
