@@ -185,8 +185,12 @@ func (s *Store) SaidInMatches(ctx context.Context, player game.PlayerID, from ui
 
 // dropMatchTalks deletes the chat and the members of matches.
 func dropMatchTalks(tx *gorm.DB, ids []int64) error {
-	if err := tx.Where("low IN ? AND high = -1", ids).Delete(&chatLine{}).Error; err != nil {
-		return err
+	// For 200 keys or more, the server estimates by the average conversation. Where that is the lobby, it then scans and locks the table.
+	const mostKeys = 199
+	for some := range slices.Chunk(ids, mostKeys) {
+		if err := tx.Where("low IN ? AND high = -1", some).Delete(&chatLine{}).Error; err != nil {
+			return err
+		}
 	}
 	if err := tx.Where("player IN ? AND other = -1", ids).Delete(&chatTalk{}).Error; err != nil {
 		return err
