@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from "svelte";
+  import { tableID } from "../src/model/id";
   import Icon from "../src/ui/Icon.svelte";
   import { keep, settings, speaks } from "../src/ui/settings.svelte";
   import { follow } from "../src/ui/theme.svelte";
@@ -36,8 +37,8 @@
   const tabs: readonly (typeof all)[number][] = $derived(live.moderator ? ["reports", "players", "tables", "chat", "clips", "notices"] : all);
   let hash = $state(location.hash);
   const tab = $derived(tabs.find((x) => hash.split("/")[0] === `#${x}`) ?? tabs[0]!);
-  const id = $derived(/^#\w+\/(\d+)$/.exec(hash)?.[1] ?? ""); // a player's or a table's ID
-  const evidence = $derived(/^#evidence\/(\d+)\.(\d+)$/.exec(hash));
+  const id = $derived(/^#\w+\/(\d+|\d+-\d+)$/.exec(hash)?.[1] ?? ""); // a player's or a table's ID
+  const evidence = $derived(/^#evidence\/(\d+|\d+-\d+)\.(\d+)$/.exec(hash));
   let beforeEvidence = "#reports";
 
   let chosen: boolean | undefined = $state();
@@ -57,7 +58,7 @@
   }
   function resignedMatches(result: unknown): string {
     const { matches_resigned: n = 0, matches_kept: kept = 0 } = result as { matches_resigned?: number; matches_kept?: number };
-    return n + kept > 0 ? t("banResigns", { n, all: n + kept }) : "";
+    return n + kept > 0 ? t("banResigns", { resigned: n, n: n + kept }) : "";
   }
   function ask(what: "drain" | "undrain" | Sanction, of: string, name = of) {
     const node = what === "drain" || what === "undrain";
@@ -138,7 +139,7 @@
 
 {#if evidence && live.state !== "token"}
   {#await import("./Evidence.svelte") then { default: Evidence }}
-    {#key hash}<Evidence {live} table={evidence[1]!} number={Number(evidence[2])} leave={() => (location.hash = beforeEvidence)} />{/key}
+    {#key hash}<Evidence {live} table={String(tableID(evidence[1]!))} number={Number(evidence[2])} leave={() => (location.hash = beforeEvidence)} />{/key}
   {:catch}
     <p class="note" role="alert">{t("unreachable")}</p>
   {/await}
@@ -314,6 +315,10 @@
     }
     nav {
       margin-left: 0;
+    }
+    /* The nodes come before the charts, which fill a phone's screen. */
+    main > :global(:is([aria-labelledby="health"], [aria-labelledby="cluster"])) {
+      order: -1;
     }
   }
   .stale {

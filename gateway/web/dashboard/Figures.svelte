@@ -1,6 +1,8 @@
 <!-- Six figures, each with its last minute or quarter of an hour, and a mark at each fault. -->
 <script lang="ts">
-  import { axisTop } from "./axis";
+  import { speaks } from "../src/ui/settings.svelte";
+  import { number } from "../src/ui/texts/say";
+  import { axisTop, timeTick } from "./axis";
   import type { Sample, View } from "./types";
   import { t, took } from "./words";
 
@@ -12,6 +14,7 @@
   const until = $derived(last?.at_ms ?? 0);
   const x = (at: number) => 100 - ((until - at) / span) * 100;
 
+  const tick = (n: number) => number(n, speaks(), { notation: "compact" });
   const line = (of: (s: Sample) => number, top: number) => shown.map((s) => `${x(s.at_ms).toFixed(2)},${(40 - (of(s) / top) * 40).toFixed(2)}`).join(" ");
   const faults = $derived(view.events.filter((e) => (e.kind === "killed" || (e.kind === "link lost" && e.took_us === 0)) && x(e.at_ms) > 0 && x(e.at_ms) <= 100));
   const wait = $derived(Math.max(0, ...view.queues.filter((q) => q.waiting > 0).map((q) => q.wait_ms)));
@@ -21,12 +24,12 @@
   const figures = $derived(
     last
       ? [
-          { name: t("clients"), value: (uncounted ? "≥ " : "") + last.clients.toLocaleString(), says: t("ofMost", { n: view.most }), of: (s: Sample) => s.clients, label: (n: number) => t("u_players", { n }) },
-          { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls, label: (n: number) => t("u_calls", { n }) },
-          { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us, label: took },
-          { name: t("tablesLive"), value: last.tables.toLocaleString(), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: (n: number) => t("u_tables", { n }) },
-          { name: t("inQueue"), value: last.waiting.toLocaleString(), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting, label: (n: number) => t("u_players", { n }) },
-          { name: t("unsettled"), value: last.unsettled.toLocaleString(), says: t("unsettledSays"), of: (s: Sample) => s.unsettled, label: (n: number) => t("u_hands", { n }) },
+          { name: t("clients"), value: (uncounted ? "≥ " : "") + last.clients.toLocaleString(), says: t("ofMost", { n: view.most }), of: (s: Sample) => s.clients, label: tick },
+          { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls, label: tick },
+          { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us, label: timeTick },
+          { name: t("tablesLive"), value: last.tables.toLocaleString(), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: tick },
+          { name: t("inQueue"), value: last.waiting.toLocaleString(), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting, label: tick },
+          { name: t("unsettled"), value: last.unsettled.toLocaleString(), says: t("unsettledSays"), of: (s: Sample) => s.unsettled, label: tick },
         ]
       : [],
   );
@@ -40,8 +43,7 @@
       <dt>{f.name}</dt>
       <dd><b>{f.value}</b> <small>{f.says}</small></dd>
       <dd class="chart" aria-hidden="true">
-        <small class="top">{f.label(top)}</small>
-        <small class="zero">0</small>
+        <span class="axis"><small>{f.label(top)}</small><small>0</small></span>
         <svg viewBox="0 0 100 40" preserveAspectRatio="none">
           {#if shown.length > 1}
             <polygon points={`${x(shown[0]!.at_ms).toFixed(2)},40 ${points} 100,40`} />
@@ -96,14 +98,16 @@
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     column-gap: var(--s1);
-    padding-bottom: var(--s1);
+    padding-block: var(--s3) var(--s1);
   }
-  .top {
-    grid-column: 1 / -1;
-  }
-  .zero {
-    align-self: end;
-    line-height: 1;
+  /* Each label is centered on its line. */
+  .axis {
+    display: flex;
+    flex-direction: column;
+    justify-content: space-between;
+    margin: -6px 0;
+    line-height: 12px;
+    text-align: right;
   }
   .times {
     grid-column: 2;

@@ -37,7 +37,7 @@
       case "new leader":
         return t("h_newLeader", { group: group(e), node: e.node, term: String(e.term) }) + why(e) + (e.took_us ? " · " + t("h_without", { took: time }) : "");
       case "settled":
-        return t("h_settled", { took: time }) + " · " + t("h_costs", { resent: e.resent, unknown: e.unknown });
+        return t("h_settled", { took: time }) + " · " + t("h_costs", { n: e.resent, unknown: e.unknown });
     }
     return e.kind;
   }

@@ -1,3 +1,4 @@
+import { tableName } from "../src/model/id";
 import { say, type Values } from "../src/ui/texts/say";
 import { speaks } from "../src/ui/settings.svelte";
 import { en } from "./en";
@@ -53,10 +54,7 @@ export function clock(unixMs: number): string {
 }
 
 /** place writes a table's id as everybody else does: shard and number. */
-export function place(id: string): string {
-  const n = BigInt(id);
-  return `${n >> 40n}-${n & 0xffffffffffn}`;
-}
+export const place = (id: string): string => tableName(BigInt(id));
 
 /** moment is a date and time in the page's language. */
 export const moment = (unixMs: number | string): string =>

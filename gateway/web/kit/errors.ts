@@ -3,6 +3,7 @@
 import { Refused } from "../src/engine/outcome";
 import type { Explain } from "../src/net/client";
 import { detailOf } from "../src/net/open";
+import { tableID } from "../src/model/id";
 import { Code } from "../src/proto/wire";
 
 const commonReasons: Partial<Record<Code, string>> = { [Code.NOT_SEATED]: "the player is not at a table" };
@@ -23,8 +24,10 @@ export async function explained<Reply>(what: string, call: Promise<Reply>): Prom
   }
 }
 
-/** Reads an id that may be given as text. */
+/** Reads an id that may be given as text. That of a table or a match may also be SHARD-NUMBER. */
 export function idOf(what: string, id: bigint | string): bigint {
+  const table = ["table", "match"].includes(what) && tableID(`${id}`);
+  if (table) return table;
   if (!/^[1-9]\d*$/.test(`${id}`)) throw new Refused(Code.NOT_SENT, `"${id}" is not a ${what} id`);
   return BigInt(id);
 }

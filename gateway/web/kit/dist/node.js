@@ -12427,7 +12427,7 @@ var Playing = class {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(id),
 				this.load(),
-				left && within(leaveWithin, left)
+				left && within$1(leaveWithin, left)
 			]))[0],
 			found: (at) => this.showMatch(match, at),
 			failed: (err) => {
@@ -12974,7 +12974,7 @@ function failureInDoubt(method, err, session) {
 	return session.engine.err ? stillUnknown(method, err) : afterDoubt(method, err);
 }
 /** Waits for work, but at most for ms. */
-async function within(ms, work) {
+async function within$1(ms, work) {
 	let timer;
 	await Promise.race([work, new Promise((done) => timer = setTimeout(done, ms))]);
 	clearTimeout(timer);
@@ -13079,6 +13079,18 @@ var InventoryChangeRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirep
 * Use `create(InventoryReplySchema)` to create a new message.
 */
 var InventoryReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_inventory, 2);
+var numberBits = 40n;
+var shardBits = 24n;
+/** Reads a table's id in either form; 0 = the text is no id. */
+function tableID(text) {
+	if (/^\d{1,20}$/.test(text)) return within(BigInt(text), 64n);
+	const parts = /^(\d{1,8})-(\d{1,13})$/.exec(text);
+	if (!parts) return 0n;
+	const shard = within(BigInt(parts[1]), shardBits);
+	const number = within(BigInt(parts[2]), numberBits);
+	return shard && number && shard << numberBits | number;
+}
+var within = (n, bits) => n >> bits === 0n ? n : 0n;
 init_wire();
 var commonReasons = { [Code.NOT_SEATED]: "the player is not at a table" };
 /** Makes a call that returns a code, and throws Refused with the server's reason unless the code is OK. `reasons` stand in where the server gives none. */
@@ -13095,8 +13107,10 @@ async function explained(what, call) {
 		throw new Refused(cause instanceof Refused ? cause.code : Code.OUTCOME_UNKNOWN, detailOf(cause) || `${what} was rejected`, { cause });
 	}
 }
-/** Reads an id that may be given as text. */
+/** Reads an id that may be given as text. That of a table or a match may also be SHARD-NUMBER. */
 function idOf(what, id) {
+	const table = ["table", "match"].includes(what) && tableID(`${id}`);
+	if (table) return table;
 	if (!/^[1-9]\d*$/.test(`${id}`)) throw new Refused(Code.NOT_SENT, `"${id}" is not a ${what} id`);
 	return BigInt(id);
 }

@@ -8533,12 +8533,20 @@ function Cm(e, t = () => !0) {
 	};
 }
 to(), ba(), D();
-var wm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Tm = /*@__PURE__*/ C(wm, 0), Em = /*@__PURE__*/ C(wm, 1), Dm = /*@__PURE__*/ C(wm, 2);
+var wm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Tm = /*@__PURE__*/ C(wm, 0), Em = /*@__PURE__*/ C(wm, 1), Dm = /*@__PURE__*/ C(wm, 2), Om = 40n, km = 24n;
+function Am(e) {
+	if (/^\d{1,20}$/.test(e)) return jm(BigInt(e), 64n);
+	let t = /^(\d{1,8})-(\d{1,13})$/.exec(e);
+	if (!t) return 0n;
+	let n = jm(BigInt(t[1]), km), r = jm(BigInt(t[2]), Om);
+	return n && r && n << Om | r;
+}
+var jm = (e, t) => e >> t === 0n ? e : 0n;
 I();
-var Om = { [r.NOT_SEATED]: "the player is not at a table" };
+var Mm = { [r.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let i, a = await t((e) => i = e);
-	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Om[a]].filter(Boolean).join(": "));
+	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Mm[a]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
@@ -8548,11 +8556,13 @@ async function Z(e, t) {
 	}
 }
 function Q(e, t) {
+	let n = ["table", "match"].includes(e) && Am(`${t}`);
+	if (n) return n;
 	if (!/^[1-9]\d*$/.test(`${t}`)) throw new L(r.NOT_SENT, `"${t}" is not a ${e} id`);
 	return BigInt(t);
 }
 I();
-var km = (e) => `${e}`.padStart(6, "0"), Am = [
+var Nm = (e) => `${e}`.padStart(6, "0"), Pm = [
 	"game",
 	"rules",
 	"data",
@@ -8569,26 +8579,26 @@ var km = (e) => `${e}`.padStart(6, "0"), Am = [
 	"watchDelayS",
 	"openSeats"
 ];
-function jm(e) {
+function Fm(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !Am.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Am.join(", ")}`);
+	let t = Object.keys(e).find((e) => !Pm.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Pm.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Mm("rules", n),
-		data: Mm("data", i)
+		rules: Im("rules", n),
+		data: Im("data", i)
 	};
 }
-function Mm(e, t) {
+function Im(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function Nm(e) {
+function Lm(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8607,9 +8617,9 @@ function Nm(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function Pm({ room: e, player: t }) {
+function Rm({ room: e, player: t }) {
 	if (e?.play) return {
-		code: km(e.code),
+		code: Nm(e.code),
 		isHost: e.members[0]?.player === t?.id,
 		members: e.members.map(({ player: e, name: t, ready: n, away: r, playing: i, seat: a }) => ({
 			player: e,
@@ -8619,7 +8629,7 @@ function Pm({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: Nm(e.play),
+		settings: Lm(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0,
 		...e.listed && { listed: !0 },
@@ -8629,32 +8639,32 @@ function Pm({ room: e, player: t }) {
 		} }
 	};
 }
-function Fm({ rooms: e, total: t, next: n }) {
+function zm({ rooms: e, total: t, next: n }) {
 	return {
 		rooms: e.map(({ code: e, host: t, taken: n, play: r, moreOptions: i }) => ({
-			code: km(e),
+			code: Nm(e),
 			host: {
 				player: t?.player ?? 0n,
 				name: t?.name ?? ""
 			},
 			title: r?.title || r?.game || "",
 			taken: n,
-			settings: r ? Nm(r) : { game: "" },
+			settings: r ? Lm(r) : { game: "" },
 			moreOptions: i
 		})),
 		total: t,
 		...n > 0 && { next: n }
 	};
 }
-function Im({ reason: e, code: t, host: n }) {
+function Bm({ reason: e, code: t, host: n }) {
 	return {
 		reason: e === r.KICKED ? "kicked" : "away",
-		...t > 0 && { code: km(t) },
+		...t > 0 && { code: Nm(t) },
 		isHost: n
 	};
 }
 I();
-var Lm = [
+var Vm = [
 	"players",
 	"names",
 	"linkSeats",
@@ -8662,9 +8672,9 @@ var Lm = [
 	"queue",
 	"rated"
 ];
-function Rm(e) {
-	let t = Object.keys(e).find((e) => !Lm.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Lm.join(", ")}`);
+function Hm(e) {
+	let t = Object.keys(e).find((e) => !Vm.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Vm.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -8673,21 +8683,21 @@ function Rm(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? jm(o) : l
+		play: o ? Fm(o) : l
 	};
 }
-var zm = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Bm = {
+var Um = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Wm = {
 	[Ol.WAITING]: "waiting",
 	[Ol.STARTED]: "started"
-}, Vm = {
+}, Gm = {
 	[so.DECLINED]: "declined",
 	[so.WITHDRAWN]: "withdrawn",
 	[so.EXPIRED]: "expired"
 };
-function Hm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function Km({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: Bm[t] ?? "ended",
+		state: Wm[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8695,25 +8705,25 @@ function Hm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? Nm(r) : { game: "" },
+		settings: r ? Lm(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: Vm[l],
+		outcome: Gm[l],
 		endedBy: u || void 0
 	};
 }
-var Um = {
+var qm = {
 	[so.RECEIVED]: "received",
 	[so.ACCEPTED]: "accepted",
-	...Vm
+	...Gm
 };
-function Wm({ kind: e, id: t, by: n, title: r }) {
-	return Um[e] && {
-		kind: Um[e],
+function Jm({ kind: e, id: t, by: n, title: r }) {
+	return qm[e] && {
+		kind: qm[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8723,7 +8733,7 @@ function Wm({ kind: e, id: t, by: n, title: r }) {
 	};
 }
 I();
-function Gm({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
+function Ym({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
 		id: `${n}-${e || t}`,
@@ -8737,36 +8747,36 @@ function Gm({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: 
 		...a && { emote: Xa[a]?.toLowerCase() }
 	};
 }
-function Km(e, t, n, r) {
+function Xm(e, t, n, r) {
 	return Z(t, e.ask(t, $a, n, eo, r));
 }
-function qm(e) {
+function Zm(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function Jm(e, t, n, r) {
-	return qm(n), (await Km(e, t, {
+async function Qm(e, t, n, r) {
+	return Zm(n), (await Xm(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-var Ym = {
+var $m = {
 	[fa.FRIENDS]: "friend",
 	[fa.ASKS]: "incoming"
-}, Xm = {
+}, eh = {
 	[ma.ONLINE]: "online",
 	[ma.WAITING]: "queued",
 	[ma.PLAYING]: "playing"
 };
-function Zm({ player: e, name: t, state: n, presence: r, table: i }) {
-	return Ym[n] && {
+function th({ player: e, name: t, state: n, presence: r, table: i }) {
+	return $m[n] && {
 		player: e,
 		name: t,
-		state: Ym[n],
-		presence: Xm[r] ?? "offline",
+		state: $m[n],
+		presence: eh[r] ?? "offline",
 		...i !== 0n && { table: i }
 	};
 }
-function Qm({ by: e, room: t }) {
+function nh({ by: e, room: t }) {
 	return {
 		by: {
 			player: e?.player ?? 0n,
@@ -8776,28 +8786,28 @@ function Qm({ by: e, room: t }) {
 	};
 }
 ip(), I();
-var $m = {
+var rh = {
 	[os.RESIGNED]: "resigned",
 	[os.TIMEOUT]: "timeout",
 	[os.FINISHED]: "finished"
-}, eh = {
+}, ih = {
 	[H.OPEN]: "open",
 	[H.PAUSED]: "paused",
 	[H.FINISHED]: "finished"
-}, th = {
+}, ah = {
 	[N.STARTED]: "started",
 	[N.YOUR_TURN]: "turn",
 	[N.FINISHED]: "finished",
 	[N.UNQUEUED]: "unqueued"
-}, nh = (e) => Number(e) || void 0;
-function rh(e) {
+}, oh = (e) => Number(e) || void 0;
+function sh(e) {
 	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === H.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: eh[e.state] ?? "unreachable",
+		state: ih[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8820,22 +8830,22 @@ function rh(e) {
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: $m[e.out],
+		out: rh[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: nh(e.deadlineUnixMs),
-		restoredAt: nh(e.restoredUnixMs),
+		deadline: oh(e.deadlineUnixMs),
+		restoredAt: oh(e.restoredUnixMs),
 		ending: rp[e.ending],
 		reason: e.reason || void 0,
-		endedAt: nh(e.endedUnixMs),
+		endedAt: oh(e.endedUnixMs),
 		...e.lostOnTime.length > 0 && { lostOnTime: e.lostOnTime }
 	};
 }
-function ih({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function ch({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(rh),
-		challenges: n.map(Hm),
-		endedChallenges: r.map(Hm),
+		matches: e.map(sh),
+		challenges: n.map(Km),
+		endedChallenges: r.map(Km),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8847,32 +8857,32 @@ function ih({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function ah({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return th[e] && {
-		kind: th[e],
+function lh({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return ah[e] && {
+		kind: ah[e],
 		id: t || void 0,
-		deadline: nh(n),
+		deadline: oh(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function oh({ id: e, body: t }) {
+function uh({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
-		message: Gm(t.value, "match")
+		message: Ym(t.value, "match")
 	};
 	if (t.case === "drawOffered") return {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? $m[t.value] : void 0;
+	let n = t.case === "out" ? rh[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
 ip();
-function sh({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
+function dh({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
 	let l = c.map(np), u = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
@@ -8890,7 +8900,7 @@ function sh({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function ch(e) {
+function fh(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, unratedReason: s, lostOnTime: c, finalView: l } = e, u = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
@@ -8915,7 +8925,7 @@ function ch(e) {
 	};
 }
 If(), Up();
-function lh(e, t, n) {
+function ph(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
@@ -8940,10 +8950,10 @@ function lh(e, t, n) {
 		table: r
 	};
 }
-function uh(e, t, n) {
+function mh(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = lh(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = ph(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8955,7 +8965,7 @@ function uh(e, t, n) {
 	return i;
 }
 I();
-var dh = 1e3, fh = [
+var hh = 1e3, gh = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8963,7 +8973,7 @@ var dh = 1e3, fh = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], ph = /* @__PURE__ */ new WeakMap(), mh = class e {
+], _h = /* @__PURE__ */ new WeakMap(), vh = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8980,10 +8990,10 @@ var dh = 1e3, fh = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = ph.get(t);
+		let r = _h.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		ph.set(t, i), i.#f();
+		_h.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -9006,7 +9016,7 @@ var dh = 1e3, fh = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await Jm(this.#e, "table.cheer", e, this.id));
+		return this.#g(await Qm(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
 		this.#s || (this.#d(), this.#e.ask("table.unwatch", bc, {}, xc, this.id).catch(() => {}));
@@ -9030,14 +9040,14 @@ var dh = 1e3, fh = [
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (fh.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), dh) : (this.#d(), this.#v("error", [e])));
+			this.#s || (gh.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), hh) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? uh(this.#i, e, Date.now()) : [lh(void 0, e, Date.now())];
+			t = this.#i ? mh(this.#i, e, Date.now()) : [ph(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -9050,19 +9060,19 @@ var dh = 1e3, fh = [
 		}
 	}
 	#g(e) {
-		let t = Gm(e, "spectators");
+		let t = Ym(e, "spectators");
 		return this.#n.has(t.id) || this.#v("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [ch(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [fh(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
 il(), I();
-var hh = class {
+var yh = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -9086,29 +9096,29 @@ var hh = class {
 	}
 	get leftRoom() {
 		let { leftRoom: e } = this.core.state;
-		return e && Im(e);
+		return e && Bm(e);
 	}
 	get missedResult() {
 		let { missedResult: e } = this.core.state;
-		return e && sh(e);
+		return e && dh(e);
 	}
 	get room() {
-		return Pm(this.core.state);
+		return Rm(this.core.state);
 	}
 	get queueStage() {
-		return _h(this.core.state);
+		return xh(this.core.state);
 	}
 	get capacityWait() {
-		return vh(this.core.state);
+		return Sh(this.core.state);
 	}
 	get inventoryWait() {
-		return yh(this.core.state);
+		return Ch(this.core.state);
 	}
 	get autoPlay() {
-		return bh(this.core.state);
+		return wh(this.core.state);
 	}
 	get standby() {
-		return xh(this.core.state);
+		return Th(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -9121,11 +9131,11 @@ var hh = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in Sh) return this.#a(Sh[e], t);
-		let n = e === "lost" ? wh.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in Eh) return this.#a(Eh[e], t);
+		let n = e === "lost" ? Oh.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = wh[e](r);
-			i !== n && (n = i, (i !== void 0 || Ch.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = Oh[e](r);
+			i !== n && (n = i, (i !== void 0 || Dh.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -9134,7 +9144,7 @@ var hh = class {
 		let n = this.core.listen(({ case: e, value: n }) => {
 			if (e !== "said" || !n.line || n.line.player === this.player?.id) return;
 			let { place: r, line: i } = n;
-			r.case === "room" && t(Gm(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Gm(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
+			r.case === "room" && t(Ym(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Ym(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
 		});
 		return () => {
 			this.#e.delete(t), n();
@@ -9147,16 +9157,16 @@ var hh = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).queues.map(gh);
+		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).queues.map(bh);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).correspondence.map(gh);
+		return (await Z("listing the queues", this.core.ask("queue.list", ac, {}, oc))).correspondence.map(bh);
 	}
 	async matches() {
-		return this.#r = !0, ih(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, ch(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(rh);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(sh);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -9166,10 +9176,10 @@ var hh = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return Hm(await Z("sending the challenge", this.core.sendChallenge(Rm(e))));
+		return Km(await Z("sending the challenge", this.core.sendChallenge(Hm(e))));
 	}
 	async challengeRematch(e) {
-		return Hm(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return Km(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -9187,13 +9197,13 @@ var hh = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return Hm(await Z(`${e}Challenge`, this.core.challenge(e, zm(t))));
+		return Km(await Z(`${e}Challenge`, this.core.challenge(e, Um(t))));
 	}
 	async sayInMatch(e, t) {
-		return qm(t), Gm((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return Zm(t), Ym((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
-		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Gm(e, "match"));
+		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Ym(e, "match"));
 	}
 	async openMatch(e) {
 		let t = Q("match", e);
@@ -9303,7 +9313,7 @@ var hh = class {
 		return this.#p("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
 	}
 	async listRooms(e = {}) {
-		return Fm(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
+		return zm(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
 	}
 	async joinRoom(e) {
 		let t = typeof e == "object" && !!e?.host, n = t ? e.code : e;
@@ -9326,7 +9336,7 @@ var hh = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, jm(e);
+		return this.#r ||= !!e?.correspondence, Fm(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -9363,13 +9373,13 @@ var hh = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = Gm(await Jm(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = Ym(await Qm(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await Km(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Gm(n, e, t));
+		return (await Xm(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Ym(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
@@ -9377,7 +9387,7 @@ var hh = class {
 	}
 	async friends() {
 		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", Ed, {}, Dd));
-		return e.flatMap((e) => Zm(e) ?? []);
+		return e.flatMap((e) => th(e) ?? []);
 	}
 	async addFriend(e) {
 		await Z("addFriend", this.core.ask("friend.ask", Od, { player: Q("player", e) }, kd));
@@ -9417,7 +9427,7 @@ var hh = class {
 		}));
 	}
 	async watch(e) {
-		return mh.open(this.core, Q("table", e));
+		return vh.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -9452,7 +9462,7 @@ var hh = class {
 		this.core.close();
 	}
 };
-function gh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function bh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9474,33 +9484,33 @@ function gh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function _h({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function xh({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-function vh({ ticket: e }) {
+function Sh({ ticket: e }) {
 	return e?.progress?.full ? { place: e.progress.place } : void 0;
 }
-var yh = ({ ticket: e }) => !!e?.progress?.unsettled;
-function bh({ table: e }) {
+var Ch = ({ ticket: e }) => !!e?.progress?.unsettled;
+function wh({ table: e }) {
 	let t = e?.seats[e.seat];
 	return !(e?.ended || e?.released || t?.resigned || t?.left) && !!t?.autoPlay;
 }
-var xh = ({ standby: e }) => e && {
+var Th = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, Sh = {
-	match: (e) => e.case === "matchChanged" && ah(e.value),
-	matchNews: (e) => e.case === "matchNews" && oh(e.value),
-	challenge: (e) => e.case === "challengeChanged" && Wm(e.value),
-	friend: (e) => e.case === "friend" && Zm(e.value),
-	invited: (e) => e.case === "invited" && Qm(e.value),
-	result: (e) => e.case === "roundResult" && sh(e.value),
+}, Eh = {
+	match: (e) => e.case === "matchChanged" && lh(e.value),
+	matchNews: (e) => e.case === "matchNews" && uh(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Jm(e.value),
+	friend: (e) => e.case === "friend" && th(e.value),
+	invited: (e) => e.case === "invited" && nh(e.value),
+	result: (e) => e.case === "roundResult" && dh(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, Ch = [
+}, Dh = [
 	"prompt",
 	"turn",
 	"room",
@@ -9512,7 +9522,7 @@ var xh = ({ standby: e }) => e && {
 	"inventoryWait",
 	"autoPlay",
 	"standby"
-], wh = {
+], Oh = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9530,28 +9540,28 @@ var xh = ({ standby: e }) => e && {
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && el(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, ch(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, fh(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, Pm(e)],
-	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Im(e)] : [],
-	missedResult: ({ missedResult: e }) => e ? [e.table, sh(e)] : [],
-	queue: (e) => [_h(e), _h(e)],
-	capacityWait: (e) => [vh(e)?.place, vh(e)],
-	inventoryWait: (e) => [yh(e) || void 0, yh(e)],
-	autoPlay: (e) => [bh(e) || void 0, bh(e)],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, xh(e)] : [],
+	room: (e) => [e.room, Rm(e)],
+	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Bm(e)] : [],
+	missedResult: ({ missedResult: e }) => e ? [e.table, dh(e)] : [],
+	queue: (e) => [xh(e), xh(e)],
+	capacityWait: (e) => [Sh(e)?.place, Sh(e)],
+	inventoryWait: (e) => [Ch(e) || void 0, Ch(e)],
+	autoPlay: (e) => [wh(e) || void 0, wh(e)],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, Th(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
 D();
-var Th = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), Eh = /*@__PURE__*/ C(Th, 0), Dh = /*@__PURE__*/ C(Th, 1), Oh = /*@__PURE__*/ C(Th, 2), kh = /*@__PURE__*/ C(Th, 3), Ah = /*@__PURE__*/ C(Th, 4), jh = /*@__PURE__*/ C(Th, 5), Mh = /*@__PURE__*/ C(Th, 6);
+var kh = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), Ah = /*@__PURE__*/ C(kh, 0), jh = /*@__PURE__*/ C(kh, 1), Mh = /*@__PURE__*/ C(kh, 2), Nh = /*@__PURE__*/ C(kh, 3), Ph = /*@__PURE__*/ C(kh, 4), Fh = /*@__PURE__*/ C(kh, 5), Ih = /*@__PURE__*/ C(kh, 6);
 D();
-var Nh = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ph = /*@__PURE__*/ C(Nh, 0), Fh = /*@__PURE__*/ C(Nh, 1), Ih = /*@__PURE__*/ C(Nh, 2), Lh = /*@__PURE__*/ C(Nh, 3), Rh = /*@__PURE__*/ C(Nh, 4);
+var Lh = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Rh = /*@__PURE__*/ C(Lh, 0), zh = /*@__PURE__*/ C(Lh, 1), Bh = /*@__PURE__*/ C(Lh, 2), Vh = /*@__PURE__*/ C(Lh, 3), Hh = /*@__PURE__*/ C(Lh, 4);
 D(), us();
-var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), zh = /*@__PURE__*/ C($, 0), Bh = /*@__PURE__*/ C($, 1), Vh = /*@__PURE__*/ C($, 2), Hh = /*@__PURE__*/ C($, 3), Uh = /*@__PURE__*/ C($, 4), Wh = /*@__PURE__*/ C($, 5), Gh = /*@__PURE__*/ C($, 6), Kh = /*@__PURE__*/ C($, 7), qh = /*@__PURE__*/ C($, 8), Jh = /*@__PURE__*/ C($, 9), Yh = /*@__PURE__*/ C($, 10), Xh = /*@__PURE__*/ C($, 11), Zh = /*@__PURE__*/ C($, 12), Qh = /*@__PURE__*/ C($, 13), $h = /*@__PURE__*/ C($, 14), eg = /*@__PURE__*/ C($, 15), tg = /*@__PURE__*/ C($, 16), ng = /*@__PURE__*/ C($, 17), rg = /*@__PURE__*/ C($, 18), ig = /*@__PURE__*/ C($, 19), ag = /*@__PURE__*/ C($, 20), og = /*@__PURE__*/ C($, 21), sg = /* @__PURE__ */ n({
-	AgainReplySchema: () => ig,
-	AgainRequestSchema: () => rg,
-	AnalyseReplySchema: () => tg,
-	AnalyseRequestSchema: () => eg,
+var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), Uh = /*@__PURE__*/ C($, 0), Wh = /*@__PURE__*/ C($, 1), Gh = /*@__PURE__*/ C($, 2), Kh = /*@__PURE__*/ C($, 3), qh = /*@__PURE__*/ C($, 4), Jh = /*@__PURE__*/ C($, 5), Yh = /*@__PURE__*/ C($, 6), Xh = /*@__PURE__*/ C($, 7), Zh = /*@__PURE__*/ C($, 8), Qh = /*@__PURE__*/ C($, 9), $h = /*@__PURE__*/ C($, 10), eg = /*@__PURE__*/ C($, 11), tg = /*@__PURE__*/ C($, 12), ng = /*@__PURE__*/ C($, 13), rg = /*@__PURE__*/ C($, 14), ig = /*@__PURE__*/ C($, 15), ag = /*@__PURE__*/ C($, 16), og = /*@__PURE__*/ C($, 17), sg = /*@__PURE__*/ C($, 18), cg = /*@__PURE__*/ C($, 19), lg = /*@__PURE__*/ C($, 20), ug = /*@__PURE__*/ C($, 21), dg = /* @__PURE__ */ n({
+	AgainReplySchema: () => cg,
+	AgainRequestSchema: () => sg,
+	AnalyseReplySchema: () => ag,
+	AnalyseRequestSchema: () => ig,
 	App: () => Rc,
 	AppReplySchema: () => ws,
 	AppRequestSchema: () => Cs,
@@ -9608,13 +9618,13 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	CodesReplySchema: () => Ls,
 	CodesRequestSchema: () => Is,
 	CommittedSchema: () => Bo,
-	DailyEventSchema: () => Mh,
-	DailyFieldSchema: () => kh,
-	DailyPlayReplySchema: () => jh,
-	DailyPlayRequestSchema: () => Ah,
-	DailyReplySchema: () => Dh,
-	DailyRequestSchema: () => Eh,
-	DailyResultSchema: () => Oh,
+	DailyEventSchema: () => Ih,
+	DailyFieldSchema: () => Nh,
+	DailyPlayReplySchema: () => Fh,
+	DailyPlayRequestSchema: () => Ph,
+	DailyReplySchema: () => jh,
+	DailyRequestSchema: () => Ah,
+	DailyResultSchema: () => Mh,
 	DelayedSchema: () => Vo,
 	DeleteReplySchema: () => Vs,
 	DeleteRequestSchema: () => Bs,
@@ -9633,8 +9643,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	EnterChatReplySchema: () => od,
 	EnterChatRequestSchema: () => ad,
 	EnvelopeSchema: () => Bi,
-	EventsReplySchema: () => Bh,
-	EventsRequestSchema: () => zh,
+	EventsReplySchema: () => Wh,
+	EventsRequestSchema: () => Uh,
 	ExchangeReplySchema: () => ys,
 	ExchangeRequestSchema: () => vs,
 	FinishedHandSchema: () => rs,
@@ -9650,8 +9660,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	GuestRequestSchema: () => ds,
 	HandArchiveSchema: () => Vc,
 	HandEndedSchema: () => Jo,
-	HandEventSchema: () => Hh,
-	HandInfoSchema: () => Vh,
+	HandEventSchema: () => Kh,
+	HandInfoSchema: () => Gh,
 	HandLineSchema: () => Oc,
 	HandReplySchema: () => Nc,
 	HandRequestSchema: () => Mc,
@@ -9660,8 +9670,8 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	HandsReplySchema: () => Dc,
 	HandsRequestSchema: () => Ec,
 	HelloSchema: () => Vi,
-	HideReplySchema: () => $h,
-	HideRequestSchema: () => Qh,
+	HideReplySchema: () => rg,
+	HideRequestSchema: () => ng,
 	HintsReplySchema: () => $p,
 	HintsRequestSchema: () => Qp,
 	HttpLoginSchema: () => Os,
@@ -9677,11 +9687,11 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	InvitedSchema: () => ga,
 	JoinReplySchema: () => Qs,
 	JoinRequestSchema: () => Zs,
-	JudgementSchema: () => ng,
-	LadderPlayReplySchema: () => Rh,
-	LadderPlayRequestSchema: () => Lh,
-	LadderReplySchema: () => Fh,
-	LadderRequestSchema: () => Ph,
+	JudgementSchema: () => og,
+	LadderPlayReplySchema: () => Hh,
+	LadderPlayRequestSchema: () => Vh,
+	LadderReplySchema: () => zh,
+	LadderRequestSchema: () => Rh,
 	LeaveChatReplySchema: () => cd,
 	LeaveChatRequestSchema: () => sd,
 	LeaveReplySchema: () => Cc,
@@ -9689,9 +9699,9 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	LimitSchema: () => Eo,
 	LinesReplySchema: () => fd,
 	LinesRequestSchema: () => dd,
-	LinkSchema: () => Jh,
-	LinksReplySchema: () => qh,
-	LinksRequestSchema: () => Kh,
+	LinkSchema: () => Qh,
+	LinksReplySchema: () => Zh,
+	LinksRequestSchema: () => Xh,
 	ListReplySchema: () => oc,
 	ListRequestSchema: () => ac,
 	ListedRoomSchema: () => ja,
@@ -9807,7 +9817,7 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	RoomStartRequestSchema: () => za,
 	RoundEndedSchema: () => Xo,
 	RoundResultSchema: () => lo,
-	RungSchema: () => Ih,
+	RungSchema: () => Bh,
 	SaidReplySchema: () => md,
 	SaidRequestSchema: () => pd,
 	SaidSchema: () => Qa,
@@ -9824,12 +9834,12 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	SeatResultSchema: () => Zo,
 	SeatStatusSchema: () => jo,
 	SeatingSchema: () => ko,
-	SeatsToldSchema: () => Uh,
+	SeatsToldSchema: () => qh,
 	SettingsReplySchema: () => As,
 	SettingsRequestSchema: () => ks,
-	ShareReplySchema: () => Gh,
-	ShareRequestSchema: () => Wh,
-	SharedRequestSchema: () => Zh,
+	ShareReplySchema: () => Yh,
+	ShareRequestSchema: () => Jh,
+	SharedRequestSchema: () => tg,
 	SignOutReplySchema: () => zs,
 	SignOutRequestSchema: () => Rs,
 	TableAction: () => F,
@@ -9847,12 +9857,12 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	TurnSchema: () => Lo,
 	UnqueuedSchema: () => So,
 	UnseatedSchema: () => ts,
-	UnshareReplySchema: () => Xh,
-	UnshareRequestSchema: () => Yh,
+	UnshareReplySchema: () => eg,
+	UnshareRequestSchema: () => $h,
 	UnwatchReplySchema: () => xc,
 	UnwatchRequestSchema: () => bc,
-	UploadReplySchema: () => og,
-	UploadRequestSchema: () => ag,
+	UploadReplySchema: () => ug,
+	UploadRequestSchema: () => lg,
 	WaitingSchema: () => vo,
 	WatchReplySchema: () => yc,
 	WatchRequestSchema: () => vc,
@@ -9867,11 +9877,11 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	file_pkg_wire_wirepb_challenge: () => B,
 	file_pkg_wire_wirepb_chat: () => j,
 	file_pkg_wire_wirepb_correspondence: () => V,
-	file_pkg_wire_wirepb_daily: () => Th,
+	file_pkg_wire_wirepb_daily: () => kh,
 	file_pkg_wire_wirepb_envelope: () => O,
 	file_pkg_wire_wirepb_hints: () => Zp,
 	file_pkg_wire_wirepb_inventory: () => wm,
-	file_pkg_wire_wirepb_ladder: () => Nh,
+	file_pkg_wire_wirepb_ladder: () => Lh,
 	file_pkg_wire_wirepb_methods: () => P,
 	file_pkg_wire_wirepb_people: () => k,
 	file_pkg_wire_wirepb_replay: () => $,
@@ -9880,7 +9890,7 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	file_pkg_wire_wirepb_table: () => M
 });
 em(), I(), il(), I(), i();
-async function cg(e, t = {}) {
+async function fg(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
 	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = nf(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
@@ -9919,6 +9929,6 @@ async function cg(e, t = {}) {
 	} finally {
 		clearTimeout(ie), ae?.();
 	}
-	return new hh(p);
+	return new yh(p);
 }
-export { r as Code, hh as GameClient, L as Refused, cg as connect, tl as mayAbort, el as mayAcceptDraw, nl as mayLeave, $c as mayOfferDraw, om as openClient, sg as protocol, al as timeLeft, nf as webSocket };
+export { r as Code, yh as GameClient, L as Refused, fg as connect, tl as mayAbort, el as mayAcceptDraw, nl as mayLeave, $c as mayOfferDraw, om as openClient, dg as protocol, al as timeLeft, nf as webSocket };

@@ -18,7 +18,7 @@ import { offers } from "./lobby/offers";
   import { address, Route, type Page } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
   import { needsSession } from "./standby/needs";
-  import { isOptional, isPractice, vacate } from "./table/leave";
+  import { isOptional, isOut, isPractice, vacate } from "./table/leave";
   import { count, explain, gameSettings, t } from "./texts";
   import { follow } from "./theme.svelte";
   import { toast } from "./toasts.svelte";
@@ -100,7 +100,7 @@ import { offers } from "./lobby/offers";
       const { id, code, floor, points, game } = notice;
       const fromAuthor = game !== undefined && !games.includes(game);
       const lacksPoints = code === Code.POINTS_LOW && floor !== undefined;
-      const text = lacksPoints ? t("notEnough", { floor: count(floor), points: count(points ?? 0) }) : explain(notice, fromAuthor ? gameSettings : undefined);
+      const text = lacksPoints ? t("notEnough", { n: floor, floor: count(floor), points: count(points ?? 0) }) : explain(notice, fromAuthor ? gameSettings : undefined);
       untrack(() => toast(text, { about: notice.about, ms: fromAuthor ? 15_000 : undefined, holds: untilResolved(notice.about) }));
       client.dismiss(id);
     }
@@ -249,6 +249,8 @@ import { offers } from "./lobby/offers";
         <section class="card seated">
           {#if seat?.endDelayed}
             <p><b>{t("resultWaits")}</b></p>
+          {:else if seat && !seat.ended && isOut(seat)}
+            <p><b>{t("youAreOut")}</b></p>
           {:else}
             <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {!seat || seat.untimed || isOptional(seat) ? "" : t(seat.waits ? "clockRuns" : "yourTableSays")}</p>
           {/if}

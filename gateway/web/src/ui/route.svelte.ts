@@ -17,7 +17,7 @@ export function place(hash: string): Place {
 
 /** A link that somebody shares is a path without a #: /r/TOKEN, /watch/TABLE, /room/CODE or /challenge/LINK. */
 export function start({ pathname, hash }: { pathname: string; hash: string }): Place {
-  const [, kind, of] = /^\/(r|watch|room|challenge)\/(\w+)$/.exec(pathname) ?? [];
+  const [, kind, of] = /^\/(r|watch|room|challenge)\/([\w-]+)$/.exec(pathname) ?? [];
   return of && hash.length < 2 ? { page: kind === "r" ? "replay" : (kind as Page), of } : place(hash);
 }
 

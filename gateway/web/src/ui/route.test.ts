@@ -25,6 +25,7 @@ test("a shared link is a replay until one goes elsewhere", () => {
   expect(start({ pathname: "/r/ABC2", hash: "#/rules" }).page).toBe("rules");
   expect(start({ pathname: "/r/a/b", hash: "" }).page).toBe("lobby");
   expect(start({ pathname: "/watch/77", hash: "" })).toEqual({ page: "watch", of: "77" });
+  expect(start({ pathname: "/watch/3-77", hash: "" })).toEqual({ page: "watch", of: "3-77" });
   expect(start({ pathname: "/challenge/MFRGG2LT", hash: "" })).toEqual({ page: "challenge", of: "MFRGG2LT" });
   expect(start({ pathname: "/room/012345", hash: "" })).toEqual({ page: "room", of: "012345" });
 });

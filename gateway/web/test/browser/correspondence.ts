@@ -55,7 +55,7 @@ export function correspondence(on: ReturnType<typeof stage>): void {
         await p.tap("[data-group=yourTurn] a");
         await p.page.locator(".board").waitFor();
         if (n === 2) await p.page.reload();
-        expect(await p.page.locator(".ask [role=timer]").innerText()).toMatch(/^(2d 23h|2天23小时)/);
+        expect(await p.page.locator("[data-clock=running]").innerText()).toMatch(/^(2d 23h|2天23小时)/);
         expect(await stones(p)).toBe(n - 1);
         if (n === 3) await p.check("match-table");
         await place(p, (p === black ? 105 : 135) + Math.ceil(n / 2), n);

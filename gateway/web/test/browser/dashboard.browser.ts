@@ -79,6 +79,7 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   }
   await page.evaluate(() => (location.hash = "overview"));
   await page.locator("[data-name]").first().waitFor();
+  expect((await page.locator(".map").boundingBox())!.y, "the nodes come before the charts").toBeLessThan((await page.locator(".chart").first().boundingBox())!.y);
   expect(await faults(page), "small").toEqual([]);
 
   // Its gateway goes, and the page says how old it is; it comes back to the same address.

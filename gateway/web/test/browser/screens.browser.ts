@@ -6,6 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
 import { afterAll, beforeAll, describe, test } from "vitest";
 import { EventsReplySchema } from "../../src/proto/replay.ts";
+import { Code } from "../../src/proto/wire.ts";
 import { screens } from "../../src/states/screens.ts";
 import { states } from "../../src/states/states.ts";
 import { delimited, unzipped } from "../recorded.ts";
@@ -135,6 +136,23 @@ test("results show whole names, teams, quitters and auto-play on a narrow screen
   expect((await page.locator("dialog .who").first().boundingBox())!.width).toBeGreaterThan(160);
   expect(await page.locator("dialog [data-quit]").allInnerTexts()).toEqual(["Resigned", "Out of time"]);
   expect(await page.locator("dialog [data-auto]").allInnerTexts()).toEqual(["Auto-play made every move", "Auto-play: 3 of 15 moves"]);
+
+  // The player's own score is in view, also from last place.
+  const inView = (selector: string) => page.locator(selector).evaluate((e) => e.getBoundingClientRect().bottom <= e.closest(".body")!.getBoundingClientRect().bottom);
+  await page.goto(`${base}?state=over`);
+  await page.locator("[data-row]").first().waitFor();
+  await page.evaluate("client.set((s) => ({ ...s, table: { ...s.table, seat: 1 } }))");
+  expect(await inView("[data-row='1']:last-child .score")).toBe(true);
+  await page.goto(`${base}?state=sixteen`);
+  await page.locator(".scene").waitFor();
+  await page.evaluate("client.set((s) => ({ ...s, table: { ...s.table, ended: true, places: s.table.seats.map((_, i) => 16 - i) } }))");
+  expect(await inView("dialog li:last-child.own .score")).toBe(true);
+
+  await page.goto(`${base}?state=practice&hints=true`);
+  expect(await page.innerText("[data-call=hint]")).toBe("Hint");
+  await page.evaluate("client.set((s) => ({ ...s, table: { ...s.table, hand: 10, hands: 16, stake: 100 } }))");
+  expect(await page.locator(".what p").evaluate((p) => [p.textContent, p.scrollWidth - p.clientWidth, p.scrollHeight - p.clientHeight])).toEqual(["Hand 10/16 · stake 100", 0, 0]);
+
   await page.goto(`${base}?state=returned`);
   expect(await page.locator("[data-absence] li").last().innerText()).toMatch(/Team 2\s*Resigned/);
   await page.context().close();
@@ -142,7 +160,7 @@ test("results show whole names, teams, quitters and auto-play on a narrow screen
 
 test.for(["1366x768", "1920x1080", "360x640"])("the gomoku table has all its lines, room for wide names, and Resign off turn at %s", async (size, { expect }) => {
   const { page } = await open(browser, { size, theme: "night", language: "en" });
-  await page.goto(`${base}?state=gomoku`);
+  await page.goto(`${base}?state=gomoku&confirm=always`);
   const board = (await page.locator(".board").screenshot()).toString("base64");
   const lines = await page.evaluate(async (png) => {
     const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
@@ -156,6 +174,13 @@ test.for(["1366x768", "1920x1080", "360x640"])("the gomoku table has all its lin
   expect(lines).toEqual([15, 15]);
   expect((await page.locator(".board text").allTextContents()).join("")).toMatch(/^A1B2.*O15$/);
   expect(await page.locator("[data-point='16']").getAttribute("aria-label")).toBe("B2");
+  expect(await page.getByRole("timer").count(), "one clock for each seat").toBe(2);
+
+  await page.click("[data-point='16']");
+  const cancel = (await page.locator("[data-does=cancel]").boundingBox())!;
+  await page.click("[data-does=cancel]");
+  const resign = (await page.locator("[data-call=quit]").boundingBox())!;
+  expect(resign.x + resign.width, "Resign is not where Cancel was").toBeLessThan(cancel.x);
 
   const change = (fields: string) => page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, ${fields} } }))`);
   await change(`chairs: 2, question: undefined, gomoku: { ...s.table.gomoku, turn: 1 }, seats: s.table.seats.map((seat) => ({ ...seat, name: "W".repeat(32) }))`);
@@ -257,7 +282,19 @@ test("a table says what Resign gives up, and what it does not know; Reload waits
   await page.getByText("Loading…").waitFor();
   expect(await page.getByRole("button", { name: "Reload" }).count()).toBe(0);
   await page.clock.runFor(10_000);
+  await expect.poll(async () => (await page.clock.runFor(5000), page.getByText("Your table is not responding").count())).toBe(1);
   expect(await page.getByRole("button", { name: "Reload" }).getAttribute("class")).not.toContain("accent");
+
+  await page.goto(`${base}?state=credit-cards`);
+  await page.locator(".scene").waitFor();
+  await page.evaluate("location.hash = '#/'; client.set((s) => ({ ...s, table: { ...s.table, released: true } }))");
+  expect(await page.innerText(".seated p")).toBe("You are no longer playing in this round.");
+
+  await page.goto(`${base}?state=expired`);
+  for (const [code, reason] of [[Code.TOKEN_INVALID, /no longer valid/], [Code.LOGGED_OUT, /logged out/]] as const) {
+    await page.evaluate(`client.set((s) => ({ ...s, connection: { ...s.connection, code: ${code} } }))`);
+    expect(await page.innerText(".door [role=alert]")).toMatch(reason);
+  }
   await page.context().close();
 });
 
@@ -272,6 +309,12 @@ test.for(["1440x900", "360x640"])("the room form offers only what the cluster ac
   await shoot(page, `room-form-${size}`);
   expect(await page.locator("[name=open]").count(), "an open table for teams").toBe(0);
   expect(await page.evaluate("client.asked.filter(([what]) => what === 'room')")).toEqual([]);
+
+  await page.goto(`${base}?state=room#/room`);
+  await page.click("[data-does=inviteFriend]");
+  expect(await page.locator("dialog li").allInnerTexts(), "friends outside the room").toEqual([expect.stringMatching(/Xiaomei\s+Playing\s+Invite$/), expect.stringMatching(/Offline$/)]);
+  await page.click("dialog li button");
+  expect(await page.evaluate("client.asked.at(-1)")).toEqual(["friend.invite", { player: 4n, room: 42817 }]);
 
   await page.goto(`${base}?state=acting#/room`);
   await page.locator("[data-absent-host]").waitFor();

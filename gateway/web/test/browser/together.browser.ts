@@ -1,6 +1,7 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import { readFileSync } from "node:fs";
 import { afterEach, beforeAll, expect, test } from "vitest";
+import { tableName } from "../../src/model/id.ts";
 import { EnvelopeSchema } from "../../src/proto/wire.ts";
 import { closePages } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
@@ -32,7 +33,7 @@ test("a replay in step", async () => {
   await host.tap(".hero .main");
   await host.page.locator(".mine").waitFor();
   await expect.poll(() => table).not.toBe(0n);
-  await guest.page.evaluate((id) => (location.hash = `#/watch/${id}`), String(table));
+  await guest.page.evaluate((id) => (location.hash = `#/watch/${id}`), tableName(table));
   await guest.page.locator(".felt .backs .tile").first().waitFor();
   await guest.check("watch-table");
   await guest.tap("header [aria-keyshortcuts=C]");

@@ -1,7 +1,10 @@
 export const en = {
   clips: "Your clips",
   about: "Videos to watch with friends in your room. Any player with the link can watch a clip.",
-  bounds: "MP4 or WebM, up to {size} MB each. Limit: {n} clips, {total} MB total.",
+  bounds: {
+    one: "MP4 or WebM, up to {size} MB each. Limit: {n} clip, {total} MB total.",
+    other: "MP4 or WebM, up to {size} MB each. Limit: {n} clips, {total} MB total.",
+  },
   guest: "Create an account to upload clips. Guests can watch clips that others share.",
   register: "Create account",
   upload: "Upload clip",

@@ -57,7 +57,7 @@
 
   /** What is shared tells how it went, and nothing of the tiles. */
   async function share(d: DailyReply) {
-    const values = { date: date(d.day), points: count(d.mine!.points, true), percent: percent(d) ?? 0, players: d.field?.players ?? 0 };
+    const values = { n: Number(d.mine!.points), date: date(d.day), points: count(d.mine!.points, true), percent: percent(d) ?? 0, players: d.field?.players ?? 0 };
     const url = `${location.origin}/${address("daily", d.day === d.today ? "" : String(d.day))}`;
     const text = t(percent(d) === undefined ? "sharedAlone" : "shared", values);
     try {

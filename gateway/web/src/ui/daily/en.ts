@@ -23,8 +23,14 @@ export const en = {
   best: "Top score: {best}.",
   share: "Share result",
   copied: "Copied",
-  shared: "Teahouse daily hand, {date}: {points} points, better than {percent}% of {players} players.",
-  sharedAlone: "Teahouse daily hand, {date}: {points} points.",
+  shared: {
+    one: "Teahouse daily hand, {date}: {points} point, better than {percent}% of {players} players.",
+    other: "Teahouse daily hand, {date}: {points} points, better than {percent}% of {players} players.",
+  },
+  sharedAlone: {
+    one: "Teahouse daily hand, {date}: {points} point.",
+    other: "Teahouse daily hand, {date}: {points} points.",
+  },
   replay: "Watch replay",
   opens: "To avoid spoilers, replays unlock on {time}.",
   fixed: "Verify the deal",

@@ -1,5 +1,6 @@
 <!-- The front door: one tap and one sits in the lobby. -->
 <script lang="ts">
+  import { isNobody } from "../../engine/outcome";
   import type { Connection } from "../../net/client";
   import { Code, type QueueInfo } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
@@ -29,7 +30,7 @@
   });
 
   const invited = $derived(room ? invitation(room) : undefined);
-  const refusal = $derived(code === Code.TOKEN_EXPIRED ? explain(code) : code === Code.BAD_REQUEST ? t("nameRefused") : "");
+  const refusal = $derived(isNobody(code) ? explain(code) : code === Code.BAD_REQUEST ? t("nameRefused") : "");
 
   const people = $derived(queues.flatMap((q) => (q.name === "bench" ? [] : q.modes)).reduce((n, m) => n + m.playing + m.waiting, 0));
   const names = $derived(t("guestNames").split("|"));
@@ -67,10 +68,15 @@
     {#if banned}
       <p role="alert">{explain(banned)}</p>
       <button class="button" data-does="retry" onclick={() => location.reload()}>{t("again")}</button>
-    {:else if invited && !refusal}
-      <p data-invitation>{#await invited}{t("invited")}{:then words}{words()}{/await}</p>
     {:else}
-      <p>{refusal || t(challenged ? "challenged" : entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
+      {#if refusal}<p role="alert">{refusal}</p>{/if}
+      {#if invited}
+        <p data-invitation>{#await invited}{t("invited")}{:then words}{words()}{/await}</p>
+      {:else if challenged}
+        <p>{t("challenged")}</p>
+      {:else if !refusal}
+        <p>{t(entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
+      {/if}
     {/if}
     {#if guest && !banned}
     <form onsubmit={enter}>

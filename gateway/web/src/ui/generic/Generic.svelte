@@ -104,7 +104,7 @@
 <div class="generic">
   <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={table.waits || table.match || !own ? undefined : () => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
   <main>
-    <Scene {table} {people} {offline}>
+    <Scene {table} {people} {offline} ownClock={timed && !offline}>
       {#if offline}
         <LineDown {table} connection={current.connection} now={clock.now} go={() => client.now()} />
       {/if}

@@ -10,15 +10,23 @@
   import Value from "./Value.svelte";
   import { t } from "./words";
 
-  /** children are the player's controls, which show the phase themselves. */
-  let { table, people, offline = false, children }: { table: TableState; people: readonly Sitter[]; offline?: boolean; children?: Snippet } = $props();
+  interface Props {
+    table: TableState;
+    people: readonly Sitter[];
+    offline?: boolean;
+    ownClock?: boolean;
+    children?: Snippet;
+  }
+  /** children are the player's controls, which show the phase themselves, and with ownClock the player's time. */
+  let { table, people, offline = false, ownClock = false, children }: Props = $props();
 
   const teamOf = (seat: number) => table.seats[seat]?.team ?? 0;
   const teams = $derived([...new Set(people.map((p) => teamOf(p.seat)))].sort((a, b) => a - b));
   // The table may not say when one of several seats has answered, but a player knows it of the own seat.
   const answered = (seat: number) => !!children && seat === table.seat && !table.question && !!table.turn?.seats.includes(seat);
   const stale = $derived(!children && !!table.match); // a spectator gets the times of the last move, which may be days old
-  const clockOf = (seat: number) => (answered(seat) || stale ? undefined : table.turn?.clocks?.[seat]);
+  const inControls = (seat: number) => ownClock && seat === table.seat;
+  const clockOf = (seat: number) => (answered(seat) || inControls(seat) || stale ? undefined : table.turn?.clocks?.[seat]);
   const view = $derived(children ? table.view : (table.finalView ?? table.view));
 </script>
 

@@ -18,5 +18,8 @@ export const en = {
   otherMove: "Type a move",
   seatRange: "{min} to {max} players",
   send: "Send",
-  more: "{n} more moves are not shown. Type one below.",
+  more: {
+    one: "{n} more move is not shown. Type one below.",
+    other: "{n} more moves are not shown. Type one below.",
+  },
 };

@@ -21,7 +21,10 @@ export const en = {
   why5: { one: "this is your last void-suit tile", other: "you still have {n} void-suit tiles to discard" },
   why6: "{instead} is less useful, but riskier to discard",
   why7: "you will be waiting for {tiles} ({n} left)",
-  why8: "you will be {steps} from ready, and {n} unseen tiles improve your hand",
+  why8: {
+    one: "you will be {steps} from ready, and {n} unseen tile improves your hand",
+    other: "you will be {steps} from ready, and {n} unseen tiles improve your hand",
+  },
   why9: "it builds toward {aim}, which is slower but scores more",
   why10: "it is a sure win, and playing on averages about {later}",
   why11: "playing on averages about {later}, while this win pays {now}",

@@ -225,8 +225,8 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     margin-top: var(--s2);
     line-height: 1.35;
   }
-  .go .main,
-  .go b {
+  .go .main {
+    flex: none;
     white-space: nowrap;
   }
   .go b,

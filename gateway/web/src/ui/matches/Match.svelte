@@ -1,6 +1,7 @@
 <!-- A correspondence match at its game's table. It is open for as long as this page is shown. -->
 <script lang="ts">
   import { onMount, tick, untrack } from "svelte";
+  import { tableID } from "../../model/id";
   import type { Client } from "../../net/client";
   import { Code, Out } from "../../proto/wire";
   import Dialog from "../Dialog.svelte";
@@ -18,7 +19,7 @@
 
   let { client, of }: { client: Client; of: string } = $props();
 
-  const id = $derived(/^\d{1,19}$/.test(of) ? BigInt(of) : 0n);
+  const id = $derived(tableID(of));
   const table = $derived($client.table?.match === id ? $client.table : undefined);
   const over = $derived(!!table && (table.ended || table.released));
   let opened = $state(false);

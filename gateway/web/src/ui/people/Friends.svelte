@@ -85,9 +85,10 @@
         if (name.trim()) void find();
       }}
     >
-      <input class="field" bind:value={name} maxlength="32" autocomplete="off" aria-label={t("findFriend")} placeholder={t("findFriend")} />
+      <input class="field" bind:value={name} maxlength="32" autocomplete="off" aria-label={t("findFriend")} aria-describedby="find-says" placeholder={t("findFriend")} />
       <button class="button" disabled={busy || !name.trim()}>{t("ask")}</button>
     </form>
+    <small id="find-says" class="quiet">{t("findSays")}</small>
   {/if}
 </section>
 

@@ -101,10 +101,12 @@
     <p class="accuracy"><b>{t("percent", { n: Math.round(own.accuracy * 100) })}</b> {t("accuracySays", { n: own.choices })}</p>
     <h2>{t("worst")}</h2>
     {#each worst as { at, review } (at)}
+      {@const lost = Math.round(loss(review) * stake * 10) / 10}
       <button onclick={() => play.go(at)}>
         {t("worstMove", {
+          n: lost,
           played: what({ move: review.played }),
-          points: count(Math.round(loss(review) * stake * 10) / 10),
+          points: count(lost),
           hint: sentence(review.hint!, stake),
         })}
       </button>

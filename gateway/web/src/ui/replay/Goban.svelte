@@ -1,21 +1,30 @@
 <!-- A board of gomoku that is only looked at. -->
 <script lang="ts">
+  import type { SeatClock } from "../../model/state";
   import type { View } from "../../proto/gomoku";
   import Grid from "../table/Grid.svelte";
   import Plate from "../table/Plate.svelte";
   import type { Sitter } from "../table/seat";
+  import SeatTime from "../table/SeatTime.svelte";
   import { shape } from "../table/shape.svelte";
   import { t } from "../table/words";
 
-  let { view, people }: { view: View; people: readonly Sitter[] } = $props();
+  /** clocks are by seat. Without them, no room is kept for clocks. */
+  let { view, people, clocks }: { view: View; people: readonly Sitter[]; clocks?: readonly SeatClock[] } = $props();
   const size = $derived(view.size || 15);
   const won = $derived(view.over?.line ?? []);
   const last = $derived(view.stones.at(-1));
 </script>
 
-<div class="game">
+<div class="game" class:timed={clocks}>
   <div class="people">
-    {#each people as sitter (sitter.seat)}<Plate {sitter} small={shape() !== "wide"} turn={view.turn === sitter.seat} />{/each}
+    {#each people as sitter (sitter.seat)}
+      {@const clock = clocks?.[sitter.seat]}
+      <div>
+        <Plate {sitter} small={shape() !== "wide"} turn={view.turn === sitter.seat} />
+        {#if clocks}<p>{#if clock}<SeatTime {clock} />{/if}</p>{/if}
+      </div>
+    {/each}
   </div>
   <svg viewBox="-1.5 -1.5 {size + 1.4} {size + 1.4}" role="img" aria-label={t("board")}>
     <rect x="-1.3" y="-1.3" width={size + 1} height={size + 1} rx="0.3" />
@@ -40,6 +49,13 @@
     display: grid;
     grid-template-columns: minmax(0, 192px);
     gap: 16px;
+  }
+  p {
+    display: flex;
+    align-items: end;
+    justify-content: end;
+    height: 38px;
+    --seat-time: 20px;
   }
   svg {
     width: 100%;
@@ -72,6 +88,9 @@
     }
     svg {
       height: calc(100cqh - 90px);
+    }
+    .timed svg {
+      height: calc(100cqh - 128px);
     }
   }
 </style>

@@ -1,6 +1,7 @@
 <!-- The player: seats with open hands, the bar with its calls, and beside them what there is to know. -->
 <script lang="ts">
   import { untrack } from "svelte";
+  import { tableName } from "../../model/id";
   import { points, type Moment } from "../../model/replay";
   import type { Client } from "../../net/client";
   import type { HandInfo } from "../../proto/replay";
@@ -24,7 +25,7 @@
   import Seat from "./Seat.svelte";
   import Share from "./Share.svelte";
   import { Together } from "./together.svelte";
-  import { people as at, tableName, told, uploaded } from "./told";
+  import { people as at, told, uploaded } from "./told";
   import Tile from "../tiles/Tile.svelte";
   import { t } from "./words";
 

@@ -3,6 +3,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { codeOf } from "../../engine/outcome";
+  import { tableID, tableName } from "../../model/id";
   import { moments, type Moment } from "../../model/replay";
   import type { Client } from "../../net/client";
   import { Api } from "../../net/api";
@@ -19,7 +20,7 @@
   import { explain } from "../texts";
   import { toast } from "../toasts.svelte";
   import Player from "./Player.svelte";
-  import { people, tableName } from "./told";
+  import { people } from "./told";
   import { t } from "./words";
 
   let { of, client }: { of: string; client: Client } = $props();
@@ -30,7 +31,8 @@
     events: HandEvent[];
   }
 
-  const [table, number] = untrack(() => of.split(".")); // a link has no dot
+  const [target = "", number] = untrack(() => of.split(".")); // a link has no dot
+  const table = number ? String(tableID(target)) : target;
   const source = number ? `archive/events?table=${table}&hand=${number}` : `archive/shared?link=${table}`;
 
   async function fetched(): Promise<Fetched> {
@@ -73,11 +75,11 @@
   }
 
   // A room watches by a link, so who is in it needs no rights of his own.
-  let shared = $state(untrack(() => (number || !$client.room ? "" : table!)));
+  let shared = $state(untrack(() => (number || !$client.room ? "" : table)));
   async function show(hand: HandInfo, step: number) {
     try {
       const share = () => new Api(location.origin).change("archive/share", { table: String(hand.table), hand: hand.hand }) as Promise<{ link: string; ended: boolean }>;
-      const { link, ended } = number ? await share() : { link: table!, ended: false };
+      const { link, ended } = number ? await share() : { link: table, ended: false };
       if (ended) toast(t("oldestEnded"));
       await ask(client, { link, step });
       peopleOf(client).screen = address("replay", link); // he need not be told
@@ -135,7 +137,7 @@
   {@const code = codeOf(err)}
   {#if code === Code.NOT_OVER}
     <Notice title={t("notOver")} says={t("notOverSays")} does={t("back")} act={back} />
-  {:else if code === Code.NOT_FOUND || code === Code.BAD_REQUEST || code === Code.TOKEN_INVALID}
+  {:else if code === Code.NOT_FOUND || code === Code.BAD_REQUEST}
     <Notice title={t("none")} says={t("noneSays")} does={t("back")} act={back} />
   {:else}
     <Notice title={t("failed")} says={explain(err)} does={t("again")} act={() => (coming = fetched())} />

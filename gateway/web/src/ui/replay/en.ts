@@ -67,7 +67,10 @@ export const en = {
   bestPlayed: "played · best",
   danger: "Discard risk for {name}",
   worst: "Biggest mistakes",
-  worstMove: "{played} (about {points} points lost). Better: {hint}",
+  worstMove: {
+    one: "{played} (about {points} point lost). Better: {hint}",
+    other: "{played} (about {points} points lost). Better: {hint}",
+  },
   noneWorst: "None. Every move matched the bot's.",
   noAnalysis: "Analysis is temporarily unavailable.",
   thinks: "Analyzing…",

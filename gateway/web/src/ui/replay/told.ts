@@ -42,8 +42,5 @@ export function people({ seats }: Moment, own: number): Sitter[] {
   });
 }
 
-/** A table's id as the servers' logs write it: its shard, and its number there. */
-export const tableName = (id: bigint): string => `${id >> 40n}-${id & ((1n << 40n) - 1n)}`;
-
 /** Whether somebody has uploaded a hand: it was not played here. */
 export const uploaded = (table: bigint): boolean => table >> 39n === 1n;

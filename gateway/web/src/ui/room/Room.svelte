@@ -13,6 +13,7 @@
   import Value from "../generic/Value.svelte";
   import { t as generic } from "../generic/words";
   import { nameOf } from "../lobby/names.svelte";
+  import InviteFriends from "../people/InviteFriends.svelte";
   import Name from "../people/Name.svelte";
   import { delayText } from "../queue/words";
   import { liveRematch } from "../rematch/page.svelte";
@@ -143,6 +144,7 @@
     <header>
       <h1>{t("room", { code: spoken(room.code) })}</h1>
       <button class="button" onclick={invite}>{t("invite")}</button>
+      <InviteFriends {client} />
       {#if entry.has("chat")}<button class="button" onclick={() => void peopleOf(client).open(inRoom)}>{t("talk")}</button>{/if}
       {#if entry.has("clips")}<a class="button" href={address("clip")}>{common("clip")}</a>{/if}
       {#await watched(room.code) then link}

@@ -1,4 +1,4 @@
-<!-- Announces what happened while the player was elsewhere or offline, shows a rematch, and keeps the screen on during a game. -->
+<!-- Announces what happened while the player was elsewhere or offline, and a stalled table. It shows a rematch, and keeps the screen on during a game. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
@@ -7,6 +7,7 @@
   import { markSeen } from "../room/seen.svelte";
   import { retract, toast } from "../toasts.svelte";
   import { announcement } from "./outcome";
+  import { dueAt, patienceMs } from "./stall";
   import { unseated } from "./status";
   import { keepAwake } from "./wake";
   import { t } from "./words";
@@ -32,6 +33,17 @@
   $effect(() => {
     const { player } = client.state;
     if (shown && player) markSeen("result", player.id, shown);
+  });
+
+  const due = $derived(dueAt($client));
+  $effect(() => {
+    if (due === undefined) return;
+    const announce = (): void => toast(t("stalled"), { about: "stalled", ms: 3_600_000 });
+    const timer = setTimeout(announce, Math.max(0, due - Date.now()) + patienceMs);
+    return () => {
+      clearTimeout(timer);
+      retract("stalled");
+    };
   });
 
   $effect(() => (playing ? keepAwake() : undefined));

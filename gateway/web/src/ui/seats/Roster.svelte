@@ -3,6 +3,7 @@
   import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
   import Avatar from "../Avatar.svelte";
+  import InviteFriends from "../people/InviteFriends.svelte";
   import Name from "../people/Name.svelte";
   import { spoken } from "../room/code";
   import { count, playerName } from "../texts";
@@ -38,7 +39,12 @@
 </ul>
 {#if free > 0}
   <p class="quiet">{t("free", { n: free })}</p>
-  {#if code !== 0}<button class="button" data-does="invite" onclick={invite}>{t("invite")}</button>{/if}
+  {#if code !== 0}
+    <div>
+      <button class="button" data-does="invite" onclick={invite}>{t("invite")}</button>
+      <InviteFriends {client} />
+    </div>
+  {/if}
 {/if}
 
 <style>
@@ -62,7 +68,10 @@
   small {
     display: block;
   }
-  button {
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
     margin-top: var(--s3);
   }
 </style>

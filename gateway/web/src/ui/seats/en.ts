@@ -41,6 +41,7 @@ export const en = {
   },
   delayed: "Waiting for the server. Play will continue automatically.",
   endDelayed: "Saving the result is taking longer than usual. It is safe, and the round will end automatically.",
+  stalled: "Your table is not responding. Play resumes when the server can run it. If its game is no longer available, the round is canceled in about a minute, and finished hands still count.",
   listed: ", ",
   moveOffered: "Other players are waiting",
   changeTable: "Change table",

@@ -32,6 +32,7 @@ export const zh = {
   reconnecting: "{names} 因服务器故障正在重连，时限已顺延",
   delayed: "正在等待服务器，稍后自动继续。",
   endDelayed: "保存结果比平时慢。结果不会丢失，保存后自动结束。",
+  stalled: "游戏桌暂无响应，服务器恢复后将继续。如果该游戏已不可用，本场对局将在约一分钟后取消，已完成的各局仍然有效。",
   listed: "、",
   moveOffered: "别处有玩家在等待",
   changeTable: "换桌",

@@ -13,10 +13,11 @@
     question?: Question;
     now: number;
     calm?: boolean; // nothing to decide
+    seatClock?: boolean; // the player's seat shows the time
     help?: Snippet; // where the clock would be: there is one or the other
     children?: Snippet;
   }
-  let { title, says = "", tile, question, now, calm = false, help, children }: Props = $props();
+  let { title, says = "", tile, question, now, calm = false, seatClock = false, help, children }: Props = $props();
 
   const share = $derived.by(() => {
     if (!question || question.deadline === 0) return 0;
@@ -37,7 +38,7 @@
       <b>{title}</b>
       {#if says}<span>{says}</span>{/if}
     </div>
-    {#if question}<Clock {question} {now} />{/if}
+    {#if question}<Clock {question} {now} spokenOnly={seatClock} />{/if}
     {@render help?.()}
   </header>
   {#if children}<div class="answers">{@render children()}</div>{/if}

@@ -31,6 +31,7 @@
   const people = $derived(sitters(table));
   const own = $derived(table.seat);
   const question = $derived(told.sending ? undefined : table.question);
+  const seatClock = $derived(!!table.turn?.clocks?.[own]?.running);
   const clock = ticks(() => table.question !== undefined || down || table.between, () => (down ? [] : deadlines(table)));
   const down = $derived(!["online", "ended"].includes(told.connection.stage));
   const offline = $derived(down && clock.now - told.connection.since > 400);
@@ -65,6 +66,17 @@
     guarded = true;
     if (prompt === undefined) return;
     const timer = setTimeout(() => (guarded = false), guardMs);
+    return () => clearTimeout(timer);
+  });
+  // The second half of a double tap on Confirm or Cancel must not press the button that has replaced it.
+  const doubleTapMs = 400;
+  let justConfirming = $state(false);
+  $effect(() => {
+    if (chosen !== undefined) {
+      justConfirming = true;
+      return;
+    }
+    const timer = setTimeout(() => (justConfirming = false), doubleTapMs);
     return () => clearTimeout(timer);
   });
   const playable = (point: number) => !!question && !guarded && !stones.has(point);
@@ -170,19 +182,23 @@
             <button class="button" data-does="keepPlaying" onclick={() => (conceded = undefined)}>{t("keepPlaying")}</button>
           </Ask>
         {:else if resigning}
-          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {question} now={clock.now}>
+          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {question} {seatClock} now={clock.now}>
             <button class="button" onclick={() => (resigning = undefined)}>{t("keepPlaying")}</button>
             <button class="button accent" data-call="resign" onclick={giveUp}>{t("resign")}</button>
           </Ask>
         {:else if question && chosen !== undefined}
-          <Ask title={t("confirmStone", { point: pointName(coordinates(chosen)) })} says={t("confirmStoneSays")} {question} now={clock.now}>
-            <button class="button" onclick={() => (chosen = undefined)}>{common("cancel")}</button>
-            <button class="button accent" data-call="confirm" onclick={() => place(chosen!)}>{t("confirmMove")}</button>
+          <Ask title={t("confirmStone", { point: pointName(coordinates(chosen)) })} says={t("confirmStoneSays")} {question} {seatClock} now={clock.now}>
+            <div class="confirm">
+              <button class="button accent" data-call="confirm" onclick={() => place(chosen!)}>{t("confirmMove")}</button>
+              <button class="button" data-does="cancel" onclick={() => (chosen = undefined)}>{common("cancel")}</button>
+            </div>
           </Ask>
         {:else}
-          <Ask title={turnText} says={drawStatus(table) || (question ? colour(own) : creditStatus(table))} {question} now={clock.now} calm={!question && !table.drawOffer}>
-            {#if mayResign}<button class="button" data-call="quit" onclick={resign}>{t("resign")}</button>{/if}
-            <Offers {client} {table} />
+          <Ask title={turnText} says={drawStatus(table) || (question ? colour(own) : creditStatus(table))} {question} {seatClock} now={clock.now} calm={!question && !table.drawOffer}>
+            <div class="offers" inert={justConfirming}>
+              {#if mayResign}<button class="button" data-call="quit" onclick={resign}>{t("resign")}</button>{/if}
+              <Offers {client} {table} />
+            </div>
           </Ask>
         {/if}
       </div>
@@ -253,6 +269,17 @@
     grid-area: 2 / 1 / auto / 3;
     align-self: end;
     justify-self: end;
+  }
+  .offers {
+    display: contents;
+  }
+  /* Cancel is at the far end from Resign. */
+  .confirm {
+    display: flex;
+    flex: 1;
+    flex-wrap: wrap;
+    justify-content: end;
+    gap: inherit;
   }
   .who > :global(.plate) {
     width: auto;

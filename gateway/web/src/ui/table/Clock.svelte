@@ -4,7 +4,8 @@
   import { countdown, longTime, roughly } from "../texts/times";
   import { t } from "./words";
 
-  let { question, now }: { question: Question; now: number } = $props();
+  /** spokenOnly is for a table that shows the same time at the player's seat. */
+  let { question, now, spokenOnly = false }: { question: Question; now: number; spokenOnly?: boolean } = $props();
 
   // A chess clock's prompts have a nominal limit of 1 ms.
   const at = $derived(Math.max(now, question.askedAt + 1));
@@ -18,14 +19,14 @@
   const spoken = $derived([10, 5, 3].includes(left) ? t("timeLeft", { n: left }) : "");
 </script>
 
-{#if question.deadline > 0}
+{#if question.deadline > 0 && !spokenOnly}
   <span class="clock" role="timer" aria-live="off" aria-label={long ? roughly(leftMs) : t("timeLeft", { n: left })}>
     <b class:long class:late={left <= 5}>{long ? countdown(leftMs) : shown(left)}</b>{#if inLimit && reserve > 0}<small title={t("reserve", { n: reserve })}>
         +{shown(reserve)}
       </small>{/if}
   </span>
-  <span class="hidden" aria-live="assertive">{spoken}</span>
 {/if}
+{#if question.deadline > 0}<span class="hidden" aria-live="assertive">{spoken}</span>{/if}
 
 <style>
   .clock {

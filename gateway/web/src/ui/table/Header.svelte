@@ -29,11 +29,12 @@
   const seated = $derived(!!table.match && table.seat >= 0); // at a correspondence match
   const leaves = $derived(t(exit.quits ? "quit" : seated ? "toMatches" : "menu"));
   const cap = $derived(table.game === "mahjong" ? Number(table.rules.cap ?? -1) : -1);
+  const crowded = $derived(table.game === "mahjong" && shape() === "portrait"); // its switches leave room for two facts
   const facts = $derived(
     [
       table.hand > 0 ? handName(table.hand, table) : "",
       table.game === "mahjong" ? t("base", { n: Number(table.rules.base ?? 1) * table.stake }) : table.stake > 1 ? stakeText(table.stake) : "",
-      table.incrementMs ? t("increment", { time: exact(table.incrementMs) }) : "",
+      table.incrementMs && !crowded ? t("increment", { time: exact(table.incrementMs) }) : "",
       shape() === "wide" && cap > 0 ? t("cap", { n: cap }) : "",
     ].filter(Boolean),
   );
@@ -60,7 +61,7 @@
   </a>
   <div class="what">
     <h1>{playedAt(table)}</h1>
-    <p>{facts.join(" · ")}</p>
+    <p>{#each facts as fact, i (i)}{i > 0 ? " · " : ""}<span>{fact}</span>{/each}</p>
   </div>
   <div class="tools">
     {#if table.game === "mahjong" && table.seat >= 0}
@@ -177,16 +178,28 @@
     height: 44px;
     gap: 2px;
   }
+  /* Two lines. Facts that need both push the title out at the top. */
   .portrait .what {
     flex-direction: column;
+    justify-content: flex-end;
     gap: 0;
-    line-height: 1.15;
+    max-height: 36px;
+    overflow: hidden;
   }
   .portrait h1 {
+    flex: none;
     font-size: 16px;
+    line-height: 18px;
   }
   .portrait p {
+    flex: none;
+    max-height: 36px;
     font-size: 12px;
+    line-height: 18px;
+    white-space: normal;
+  }
+  p span {
+    white-space: nowrap;
   }
   .portrait .tool,
   .landscape .tool {

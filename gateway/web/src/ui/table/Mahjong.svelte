@@ -202,8 +202,8 @@
 
 {#snippet help()}
   {#if practice && settings.hints}
-    <button class="help" data-call="hint" title={t("hint")} aria-label={t("hint")} aria-expanded={advised === play.question?.number} onclick={advise}>
-      <Icon name="tea" size={24} />
+    <button class="help" data-call="hint" aria-expanded={advised === play.question?.number} onclick={advise}>
+      <Icon name="tea" size={20} />{t("hint")}
     </button>
   {/if}
 {/snippet}
@@ -368,14 +368,19 @@
   }
 
   .help {
+    display: flex;
     flex: none;
-    width: 44px;
+    align-items: center;
+    gap: 4px;
     height: 44px;
     margin-left: auto;
+    padding: 0 8px;
     border: 0;
     border-radius: var(--r2);
     background: rgb(255 255 255 / 0.08);
     color: #ffd27a;
+    font-size: var(--fs-s);
+    font-weight: 700;
   }
   .brief .help {
     height: 27px;

@@ -177,6 +177,8 @@
     border-bottom: 1px solid var(--line);
   }
   .own {
+    position: sticky; /* in view even if its place is below the fold */
+    bottom: 0;
     border-radius: 12px;
     background: var(--surface);
   }

@@ -35,7 +35,7 @@
   {/snippet}
   <ol>
     {#each rows as row (row.seat)}
-      <li class={row.rank} data-row={row.seat}>
+      <li class={row.rank} class:own={row.seat === table.seat} data-row={row.seat}>
         <Avatar name={people[row.seat]!.name} id={people[row.seat]!.player} size={46} />
         <div class="who">
           <b>{people[row.seat]!.name}</b>
@@ -214,6 +214,16 @@
     background: var(--good);
   }
 
+  /* Where the rows may not all fit, the player's own comes first. */
+  @media (max-width: 1100px), (max-height: 699px) {
+    ol {
+      display: flex;
+      flex-direction: column;
+    }
+    .own {
+      order: -1;
+    }
+  }
   @media (max-width: 1100px) {
     ol > li {
       grid-template-columns: auto minmax(0, 1fr) auto;

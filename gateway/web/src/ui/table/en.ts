@@ -65,7 +65,7 @@ export const en = {
   peng: "pung of {tile}",
   gang: "kong of {tile}",
   hiddenGang: "concealed kong",
-  hint: "Show hint",
+  hint: "Hint",
   waits: "Waiting for",
   waitsAfter: "Discard to wait for",
   unseen: "{tile}: {n} left",

@@ -63,7 +63,7 @@ export const zh: Translation<typeof en> = {
   peng: "碰{tile}",
   gang: "杠{tile}",
   hiddenGang: "暗杠",
-  hint: "查看提示",
+  hint: "提示",
   waits: "听牌",
   waitsAfter: "打出后听",
   unseen: "{tile}：剩 {n} 张",

@@ -61,7 +61,7 @@ export const en = {
   "hands.gomoku": "Games",
   play: "Play now",
   atOnce: "Starts now",
-  about: "About {time}",
+  about: "Starts in about {time}",
   playing: { one: "{n} playing", other: "{n} playing" },
   waitingPeople: { one: "{n} waiting", other: "{n} waiting" },
   nobody: "No one playing yet",
@@ -69,6 +69,7 @@ export const en = {
   loading: "Loading…",
   alsoHere: "Other games",
   yourTable: "You have a game in progress.",
+  youAreOut: "You are no longer playing in this round.",
   yourTableSays: "Auto-play takes over if you run out of time.",
   resultWaits: "You can play again once your last result is saved.",
   clockRuns: "Your clock keeps running.",
@@ -91,7 +92,10 @@ export const en = {
   leaveAndPlay: "Leave and play",
   queueAgain: "Search again",
   roundOver: "The round has ended.",
-  notEnough: "You need {floor} points for this table. You have {points}.",
+  notEnough: {
+    one: "You need {floor} point for this table. You have {points}.",
+    other: "You need {floor} points for this table. You have {points}.",
+  },
 
   // times
   seconds: "{n} s",

@@ -1,6 +1,7 @@
 <!-- A table on which others play: #/watch/TABLE. Nobody's hidden tiles are here, and what is shown is some minutes old. -->
 <script lang="ts">
   import { untrack } from "svelte";
+  import { tableID } from "../../model/id";
   import type { Moment } from "../../model/replay";
   import type { LogLine, Seat } from "../../model/state";
   import type { Client } from "../../net/client";
@@ -29,7 +30,7 @@
 
   const watching = new Watching(
     untrack(() => client),
-    untrack(() => (/^\d{1,19}$/.test(of) ? BigInt(of) : 0n)),
+    untrack(() => tableID(of)),
   );
   const table = $derived(watching.seen?.table);
   const people = $derived(table ? sitters(table) : []);
@@ -51,6 +52,8 @@
       .map((line) => told(at(line), people, table.stake))
       .find(({ text }) => text !== ""),
   );
+  // Of a match, a spectator gets the times of the last move, which may be days old.
+  const clocks = $derived(table?.untimed || table?.match ? undefined : (table?.turn?.clocks ?? []));
   const minutes = $derived(Math.round(watching.delay / 60_000));
   const delay = $derived(minutes > 0 ? t("behind", { n: minutes }) : t("justBehind", { n: Math.round(watching.delay / 1000) }));
 </script>
@@ -75,7 +78,7 @@
     </header>
     <Felt seats="">
       {#if table.gomoku}
-        <Goban view={table.gomoku} {people} />
+        <Goban view={table.gomoku} {people} {clocks} />
       {:else if table.json}
         <Scene {table} {people} />
       {:else}
@@ -172,8 +175,17 @@
       gap: 4px;
       min-height: 44px;
     }
+    header p {
+      flex: 1 1 0;
+      min-width: 8em;
+      line-height: 1.15;
+      text-align: right;
+      white-space: normal;
+    }
     h1 {
       font-size: 16px;
+      line-height: 1.2;
+      white-space: normal;
     }
     .news {
       min-height: 44px;

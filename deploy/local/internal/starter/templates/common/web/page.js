@@ -72,6 +72,7 @@ showStatus("");
 // The client reconnects by itself.
 client.on("connection", ({ stage }) => {
   byId("offline").hidden = stage === "online" || !!client.standby;
+  if (stage === "out") showStatus("You are no longer logged in.");
   showButtons();
 });
 
