@@ -24,7 +24,7 @@
   const send = window.fetch.bind(window);
   window.fetch = async (request, options) => {
     const { pathname } = new URL(request instanceof Request ? request.url : request, document.baseURI);
-    if (pathname === "/api/v1/auth/options") return Response.json({ guest: true, disabled: ["chat", "friends", "clips", "daily", "ladder", "mahjong", "gomoku"] });
+    if (pathname === "/api/v1/auth/options") return Response.json({ guest: true, disabled: ["chat", "friends", "clips", "daily", "ladder", "mahjong", "gomoku", "deadlines"] });
     if (pathname.startsWith("/api/v1/auth/")) return Response.json({ ...player, guest: true });
     if (pathname.startsWith("/api/v1/")) return Response.json({ code: "UNKNOWN_METHOD", detail: "the playground has only its table" }, { status: 404 });
     return send(request, options);

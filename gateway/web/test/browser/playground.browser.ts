@@ -99,7 +99,7 @@ test("an author fixes a bug and continues from the move before it", async () => 
     await pane(title).locator("[data-view] dd").first().filter({ hasText: /1\s*2/ }).waitFor();
     expect((await pane(title).locator("[data-view]").textContent())!.match(/<b>\d+/g) ?? []).toEqual(tokens.slice(seat, seat + 1));
   }
-  await pane("Seat 0").locator("[data-clock=running]").waitFor();
+  await pane("Seat 0").locator(".status [role=timer]").waitFor();
   expect(await pane("Seat 1").locator("[data-move]").count()).toBe(0);
 
   await play(0, 3);

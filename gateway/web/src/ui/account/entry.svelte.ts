@@ -30,7 +30,7 @@ class Entry {
   }
 
   /** Whether the operator has left a feature on. Mahjong counts as off until the options are loaded, so that it never flashes up. */
-  has(feature: "chat" | "friends" | "clips" | "daily" | "ladder" | "room-list" | "mahjong" | "gomoku"): boolean {
+  has(feature: "chat" | "friends" | "clips" | "daily" | "ladder" | "room-list" | "mahjong" | "gomoku" | "deadlines"): boolean {
     if (!this.loaded && ["mahjong", "daily", "ladder"].includes(feature)) return false;
     return !this.options.disabled?.includes(feature);
   }

@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
   import { AutoPlayChanged_Reason } from "../../proto/wire";
+  import { entry } from "../account/entry.svelte";
   import Bar from "../rematch/Bar.svelte";
   import { markSeen } from "../room/seen.svelte";
   import { retract, toast } from "../toasts.svelte";
@@ -35,7 +36,7 @@
     if (shown && player) markSeen("result", player.id, shown);
   });
 
-  const due = $derived(dueAt($client));
+  const due = $derived(entry.has("deadlines") ? dueAt($client) : undefined); // in the playground, an expired clock waits
   $effect(() => {
     if (due === undefined) return;
     const announce = (): void => toast(t("stalled"), { about: "stalled", ms: 3_600_000 });
