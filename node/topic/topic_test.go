@@ -235,6 +235,45 @@ func TestThirdHome(t *testing.T) {
 	}
 }
 
+func TestLookupOfAnOfflinePlayerIsBounded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c", "d", "e", "f")
+		calls := 0
+		c.carry = func(_ context.Context, _, _ string, deliver func()) error {
+			calls++
+			deliver()
+			return nil
+		}
+		if here := c.nodes[c.home(7)].Here(t.Context(), []game.PlayerID{7}); len(here) != 0 || calls != maxHomes-1 {
+			t.Errorf("%d calls have found %v", calls, here)
+		}
+	})
+}
+
+// A relay reports at once that its own call has failed, so that the lookup moves on to the next node.
+func TestRelayReportsAFailure(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		home := c.home(7)
+		c.carry = func(_ context.Context, _, to string, deliver func()) error {
+			if to == home {
+				return io.EOF
+			}
+			deliver()
+			return nil
+		}
+		for _, node := range c.nodes {
+			go func() { _ = node.Run(t.Context()) }()
+		}
+		g := &follower{name: "gateway", node: c.nodes[c.home(7, home)], run: 1}
+		g.call(nil, here(7, 1, linkpb.Doing_IDLE))
+		began := time.Now()
+		if here := g.node.Here(t.Context(), []game.PlayerID{7}); len(here) != 1 || time.Since(began) > 0 {
+			t.Errorf("after %v, online: %v", time.Since(began), here)
+		}
+	})
+}
+
 // With any one link broken, a notice from any node reaches a player once, whichever node the gateway has reported the player to.
 func TestBrokenLinkBetweenNodes(t *testing.T) {
 	names := []string{"a", "b", "c", "d"}

@@ -26,6 +26,7 @@ func TestWordsForPaths(t *testing.T) {
 		{"--data=0", "data", "0"},
 		{"--data=off", "data", refused},
 		{"--key=none", "key", "[]" + warned},
+		{"--key=none|--key=a.pem", "key", "[a.pem]"},
 		{"--key=a.pem|--key=b,c.pem", "key", `[a.pem,"b,c.pem"]`},
 		{"--claim=none", "claim", "[]"},
 		{"--claim=none; the player chooses", "claim", "[]"},
