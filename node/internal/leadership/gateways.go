@@ -95,6 +95,11 @@ func (all gateways) byFirst(a, b Replica) int {
 	return 0
 }
 
+// wouldStrand reports whether a gateway reaches the leader, if only over a suspect link, and not its successor.
+func (all gateways) wouldStrand(successor, leader Replica) bool {
+	return slices.ContainsFunc(all.all, func(g gateway) bool { return all.reaches(g, leader) && !all.reaches(g, successor) })
+}
+
 // accepts is true if the gateway or the node, as those of release 0.7.0, does not name its keys.
 func accepts(report *linkpb.Load, key []byte) bool {
 	keys := report.GetTokenKeys()

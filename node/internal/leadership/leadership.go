@@ -118,7 +118,7 @@ func (o order) reasonFor(r Replica) Reason {
 	}
 	// A replica that lacks a game does not ask, because a leader of release 0.8.0 would agree.
 	willing := r.Asks || r.lacksGames()
-	if r.Preferred && willing && !r.lacksDatabase() {
+	if r.Preferred && willing && !r.lacksDatabase() && !o.gateways.wouldStrand(r, o.Leader) {
 		return Preferred
 	}
 	return ""
