@@ -44,7 +44,7 @@ func (c *Conditions) AddLink(node string, linked, steady bool) {
 		c.Add(NodeUnlinked, node, "has no link to %s", node)
 	}
 	if !steady {
-		c.Add(LinkUnsteady, node, "has a lossy or flapping link to %s", node)
+		c.Add(LinkUnsteady, node, "keeps losing its link to %s (packet loss, or pauses at either end)", node)
 	}
 }
 
