@@ -71,8 +71,9 @@ showStatus("");
 
 // The client reconnects by itself.
 client.on("connection", ({ stage }) => {
-  byId("offline").hidden = stage === "online" || !!client.standby;
-  if (stage === "out") showStatus("You are no longer logged in.");
+  byId("offline").hidden = stage === "online" || stage === "out" || !!client.standby;
+  byId("out").hidden = stage !== "out" || !!client.standby;
+  byId("game").hidden = stage === "out" || !!client.standby;
   showButtons();
 });
 
@@ -251,6 +252,7 @@ byId("naming").onsubmit = async (event) => {
 };
 
 byId("again").onclick = play;
+byId("anew").onclick = () => location.reload();
 byId("resign").onclick = resign;
 byId("cancel").onclick = () => client.cancel();
 byId("stop").onclick = () => client.setAutoPlay(false);
