@@ -83,7 +83,7 @@
         <Scene {table} {people} />
       {:else}
         <div class="soon">
-          <p>{t("soon", {}, table.game)}</p>
+          <p>{t("soon")}</p>
           <ul>
             {#each people as p (p.seat)}<li><b>{p.name}</b> {p.score}</li>{/each}
           </ul>

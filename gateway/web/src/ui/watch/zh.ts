@@ -12,7 +12,7 @@ export const zh: Translation<typeof en> = {
   justBehind: "延迟 {n} 秒",
   coming: "正在进入观战…",
   comingSays: "请稍候。",
-  soon: "下一局即将开始，观战画面有延迟。",
+  soon: "观战画面有延迟，对局稍后显示。",
   over: "本场已结束",
   gone: "游戏桌不存在",
   goneSays: "对局已结束，或链接有误。",

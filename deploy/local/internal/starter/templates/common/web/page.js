@@ -43,6 +43,7 @@ const refusals = new Map([
   [Code.AT_TABLE, "You are already at a table."],
   [Code.BANNED, "You are banned from this server."],
   [Code.BARRED, "You left several games early. Please wait before you play again."],
+  [Code.INTERNAL, "The game has a fault. The server log has the details."],
   [Code.MAINTENANCE, "The server is under maintenance. Please try again later."],
   [Code.QUEUE_FULL, "Too many players are waiting. Please try again later."],
   [Code.ROOM_FULL, "That room is full."],
