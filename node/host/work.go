@@ -136,7 +136,7 @@ func (n *node) gamesDown() []string {
 func (n *node) describe() *linkpb.Yield {
 	return &linkpb.Yield{
 		Reports: n.traffic.Reports(), SigningKey: n.signingKey(), Database: n.dbPath.State(), GamesDown: n.gamesDown(),
-		Standing: &linkpb.Standing{Work: n.scriptCalls.State()},
+		Standing: &linkpb.Standing{Work: n.scriptCalls.State(), FullDisk: n.space.Refuse() != ""},
 	}
 }
 

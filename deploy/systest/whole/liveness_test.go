@@ -64,6 +64,7 @@ func TestLastingFaults(t *testing.T) {
 		"drain beside no clients":  {3, 2, haproxy, []fault{cut(first, both, []string{chaos.Clients}, silent), drainedGateway("gateway-2")}},
 		"drain behind leastconn":   {3, 2, leastConn, []fault{drainedGateway("gateway-2"), reconnects.after(5 * time.Second)}},
 		"no database, lossy link":  {3, 2, list, []fault{cut(nodes[:1], both, []string{databaseHost}, silent), cut(second, outbound, nodes, lossy(30))}},
+		"only a full disk is near": {3, 2, list, []fault{fullDisk("node-2"), cut(second, both, []string{"node-1", "node-3"}, flapping(rejecting, 5*time.Second, 3*time.Second)).after(2 * time.Second)}},
 		"unlinked nodes":           {3, 2, list, []fault{election("node-1"), cut(nodes[1:2], both, nodes[2:], silent)}},
 		"lossy link to a home":     {3, 2, list, []fault{election("node-3"), dead("node-1").after(5 * time.Second), cut(first, outbound, nodes[1:2], lossy(45))}},
 		"flapping gateway":         {3, 2, haproxy, []fault{cut(second, both, nodes, flapping(rejecting, 3*time.Second, 2*time.Second))}},

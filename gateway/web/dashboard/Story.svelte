@@ -7,7 +7,7 @@
 
   const group = (e: Happening) => (e.group ? t("shard", { n: e.group }) : t("coordinator"));
 
-  const reasons = ["shutdown", "removal", "gateway", "token_key", "game_version", "database", "cut_off", "workers", "probation", "slow_database", "preferred"] as const;
+  const reasons = ["shutdown", "removal", "gateway", "token_key", "game_version", "database", "cut_off", "workers", "full_disk", "probation", "slow_database", "preferred"] as const;
 
   /** A reason from a later release is shown as it is. */
   function why(e: Happening): string {

@@ -165,6 +165,7 @@ export const en = {
   why_cut_off: "the last leader lost the coordinator",
   why_workers: "the last leader's game workers failed",
   why_probation: "the last leader was on probation",
+  why_full_disk: "the last leader's disk was nearly full",
   why_slow_database: "the database was slow for the last leader",
   why_preferred: "this is its preferred leader",
   h_without: "no leader for {took}",

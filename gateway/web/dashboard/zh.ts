@@ -161,6 +161,7 @@ export const zh: Record<keyof typeof en, Text> = {
   why_cut_off: "原主节点与协调器失联",
   why_workers: "原主节点的游戏进程故障",
   why_probation: "原主节点处于观察期",
+  why_full_disk: "原主节点的磁盘将满",
   why_slow_database: "原主节点访问数据库过慢",
   why_preferred: "交还首选主节点",
   h_without: "无主 {took}",

@@ -31,6 +31,7 @@ const (
 	Database     Reason = "database"      // its probes or settlements fail
 	CutOff       Reason = "cut_off"       // it has no contact with the coordinator's leader
 	Workers      Reason = "workers"       // its workers do not start, or hang
+	FullDisk     Reason = "full_disk"     // its disk is nearly full, so it opens no table
 	Probation    Reason = "probation"     // it is on probation
 	SlowDatabase Reason = "slow_database" // its path to the database is much slower than its peers'
 	Preferred    Reason = "preferred"     // the preferred leader can serve again
@@ -38,7 +39,7 @@ const (
 
 // Reasons lists all reasons.
 func Reasons() []Reason {
-	return []Reason{Shutdown, Removal, Gateway, TokenKey, GameVersion, Database, CutOff, Workers, Probation, SlowDatabase, Preferred}
+	return []Reason{Shutdown, Removal, Gateway, TokenKey, GameVersion, Database, CutOff, Workers, FullDisk, Probation, SlowDatabase, Preferred}
 }
 
 // Group is the facts about a group.

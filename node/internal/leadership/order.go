@@ -42,6 +42,7 @@ func (o order) compare(r, leader Replica) []comparison {
 		{cmp.Compare(len(leader.GamesDown), len(r.GamesDown)), Workers},
 		{byWork(r, leader), Workers},
 		{cmp.Compare(leader.Standing.LacksPaused, r.Standing.LacksPaused), GameVersion},
+		{prefer(leader.Standing.FullDisk, r.Standing.FullDisk), FullDisk},
 		{o.gateways.byAny(o.gateways.reliesOn, r, leader), reach},
 		bySuspicion(o.suspects[r.Name], o.suspects[leader.Name]),
 		{o.gateways.byFirst(r, leader), reach},
@@ -117,6 +118,8 @@ func Failure(node *linkpb.Yield) string {
 		return "it cannot start a worker of " + node.GamesDown[0]
 	case FailingWork(node) != "":
 		return "its workers hang or crash on " + FailingWork(node)
+	case node.Standing.GetFullDisk():
+		return "its disk is nearly full"
 	}
 	return ""
 }

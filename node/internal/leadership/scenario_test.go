@@ -106,7 +106,7 @@ func parseReplica(t *testing.T, name string, words []string) (Replica, ownView) 
 		"db-failing": &db.FailingMs, "db-wrote": &db.WroteMs, "db-suspect": &db.Impaired, "db-slow": &db.SlowMs, "db-slowest": &db.SlowestMs,
 		"workers-down": &r.GamesDown, "moves-failing": &move.FailingMs, "moved": &move.SucceededMs, "no-calls": &noCalls,
 		"lacks-tables": &s.LacksTables, "lacks-paused": &s.LacksPaused, "incompatible": &s.Incompatible,
-		"cut-off": &s.CutOff, "slow-disk": &s.SlowDisk, "probation": &s.Probation, "keeps-losing": &s.KeepsLosing,
+		"cut-off": &s.CutOff, "slow-disk": &s.SlowDisk, "full-disk": &s.FullDisk, "probation": &s.Probation, "keeps-losing": &s.KeepsLosing,
 	})
 	r.Ready, r.SigningKey, db.SlowestMs = !behind, []byte(key), max(db.SlowestMs, db.SlowMs)
 	if noCalls {
@@ -141,7 +141,7 @@ func TestNoLeadershipMovesInACircle(t *testing.T) {
 	some := func(words, separator string, oneIn int) string {
 		return strings.Join(slices.DeleteFunc(strings.Fields(words), func(string) bool { return r.IntN(oneIn) > 0 }), separator)
 	}
-	const faults = "db-failing=9 db-wrote=0 db-suspect db-slow=500 workers-down=quiz moves-failing=9 moved=99 no-calls lacks-tables=1 lacks-paused=1 cut-off slow-disk probation keeps-losing"
+	const faults = "db-failing=9 db-wrote=0 db-suspect db-slow=500 workers-down=quiz moves-failing=9 moved=99 no-calls lacks-tables=1 lacks-paused=1 cut-off slow-disk full-disk probation keeps-losing"
 	for range 3000 {
 		text := "b: preferred\n"
 		for i := range 1 + r.IntN(3) {

@@ -48,7 +48,7 @@ func TestOperatorsSeeAnImpairedNode(t *testing.T) {
 	for name, own := range map[string]*linkpb.Yield{
 		"a": {Database: &linkpb.DatabasePath{FailingMs: 1}}, "b": {SigningKey: []byte("own"), Reports: key("other", false)},
 		"c": {SigningKey: []byte("own"), Reports: key("other", true)}, "d": {SigningKey: []byte("own"), Reports: key("own", false)},
-		"e": {GamesDown: []string{"quiz"}},
+		"e": {GamesDown: []string{"quiz"}}, "f": {Standing: &linkpb.Standing{FullDisk: true}},
 	} {
 		replies[name] = &linkpb.ReplicasReply{Impairment: leadership.Failure(own)}
 	}
@@ -57,7 +57,7 @@ func TestOperatorsSeeAnImpairedNode(t *testing.T) {
 	if _, probation := h.troubled(); len(probation) != 0 {
 		t.Errorf("on probation: %v", probation)
 	}
-	if _, why := h.problems(); len(why) != 3 || !strings.Contains(why["e"], "worker of quiz") || !strings.Contains(why["a"], "database") || !strings.Contains(why["b"], "token key") {
+	if _, why := h.problems(); len(why) != 4 || !strings.Contains(why["f"], "disk") || !strings.Contains(why["e"], "worker of quiz") || !strings.Contains(why["a"], "database") || !strings.Contains(why["b"], "token key") {
 		t.Error(why)
 	}
 }

@@ -41,7 +41,7 @@ func (n *Node) describe(group game.GroupID) *linkpb.Yield {
 	own.Gateways = n.gateways(group)
 	s := &linkpb.Standing{
 		CutOff: n.contact.cutOff.Load(), SlowDisk: n.slow(), Probation: n.onProbation(n.name), KeepsLosing: n.tenures.keepsLosing(),
-		Work: own.Standing.GetWork(),
+		Work: own.Standing.GetWork(), FullDisk: own.Standing.GetFullDisk(),
 	}
 	if sh := n.shard(group); sh != nil {
 		running, paused := sh.Unplayable()

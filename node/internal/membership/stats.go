@@ -31,7 +31,7 @@ type GroupHealth struct {
 type NodeHealth struct {
 	Node      string `json:"node" metric:"label=node"`
 	Probation string `json:"probation" metric:"said" help:"1 while the node is on probation, else 0. Only the coordinator's leader exports it."`
-	Impaired  string `json:"impaired" metric:"said" help:"1 while the node leaves leaderships to others for lack of the database, game workers or an accepted token key, else 0. Only the coordinator's leader exports it."`
+	Impaired  string `json:"impaired" metric:"said" help:"1 while the node leaves leaderships to others for lack of the database, disk space, game workers or an accepted token key, else 0. Only the coordinator's leader exports it."`
 }
 
 // Stats returns the cluster's health if this node leads the coordinator.

@@ -1672,6 +1672,7 @@ type Standing struct {
 	LacksTables   uint32                 `protobuf:"varint,6,opt,name=lacks_tables,json=lacksTables,proto3" json:"lacks_tables,omitempty"` // the group's running tables that it cannot play
 	LacksPaused   uint32                 `protobuf:"varint,7,opt,name=lacks_paused,json=lacksPaused,proto3" json:"lacks_paused,omitempty"` // the group's paused matches that it cannot play
 	Work          []*Work                `protobuf:"bytes,8,rep,name=work,proto3" json:"work,omitempty"`
+	FullDisk      bool                   `protobuf:"varint,9,opt,name=full_disk,json=fullDisk,proto3" json:"full_disk,omitempty"` // its shards refuse new tables
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1760,6 +1761,13 @@ func (x *Standing) GetWork() []*Work {
 		return x.Work
 	}
 	return nil
+}
+
+func (x *Standing) GetFullDisk() bool {
+	if x != nil {
+		return x.FullDisk
+	}
+	return false
 }
 
 // Work says how one function of a scripted game fares on a node.
@@ -7564,7 +7572,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\bdatabase\x18\x06 \x01(\v2\x1e.teahouse.link.v1.DatabasePathR\bdatabase\x12\x1d\n" +
 	"\n" +
 	"games_down\x18\a \x03(\tR\tgamesDown\x126\n" +
-	"\bstanding\x18\b \x01(\v2\x1a.teahouse.link.v1.StandingR\bstanding\"\x97\x02\n" +
+	"\bstanding\x18\b \x01(\v2\x1a.teahouse.link.v1.StandingR\bstanding\"\xb4\x02\n" +
 	"\bStanding\x12\x17\n" +
 	"\acut_off\x18\x01 \x01(\bR\x06cutOff\x12\x1b\n" +
 	"\tslow_disk\x18\x02 \x01(\bR\bslowDisk\x12\x1c\n" +
@@ -7573,7 +7581,8 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\fincompatible\x18\x05 \x01(\bR\fincompatible\x12!\n" +
 	"\flacks_tables\x18\x06 \x01(\rR\vlacksTables\x12!\n" +
 	"\flacks_paused\x18\a \x01(\rR\vlacksPaused\x12*\n" +
-	"\x04work\x18\b \x03(\v2\x16.teahouse.link.v1.WorkR\x04work\"\xae\x01\n" +
+	"\x04work\x18\b \x03(\v2\x16.teahouse.link.v1.WorkR\x04work\x12\x1b\n" +
+	"\tfull_disk\x18\t \x01(\bR\bfullDisk\"\xae\x01\n" +
 	"\x04Work\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x1d\n" +
 	"\n" +
