@@ -86,6 +86,7 @@ func (k *Keeper) Sent(e *wirepb.Envelope, now time.Time) {
 	switch b := e.Body.(type) {
 	case *wirepb.Envelope_Hello:
 		k.pings = nil // pings on the previous connection will never be answered
+		k.endFailedMigration(now)
 	case *wirepb.Envelope_Ping:
 		if len(k.pings) < maxPings {
 			k.pings = append(k.pings, now)
@@ -108,6 +109,7 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 		k.inDoubt(sent)
 		return
 	}
+	k.endFailedMigration(now)
 	first, again := k.doubt[sent.kind]
 	delete(k.doubt, sent.kind)
 	switch fresh := now.Sub(k.said) <= sendAgain; {
@@ -119,6 +121,18 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 	}
 	sent.id = c.Id
 	k.calls = append(k.calls, sent)
+}
+
+// endFailedMigration ends the outage of a resume on a second connection, during which the client holds its calls back. The client
+// has given that attempt up, and keeps its first connection.
+func (k *Keeper) endFailedMigration(now time.Time) {
+	loggedIn := !k.said.IsZero() && k.down.IsZero()
+	if !loggedIn {
+		return
+	}
+	if resume, pending := k.take(0); pending {
+		k.add(Span{resume.since, now, resume.cause})
+	}
 }
 
 // take removes an unanswered call.

@@ -201,8 +201,20 @@ func TestOutages(t *testing.T) {
 			s.send(0, "table.move")
 			s.Forget(at(6000))
 		}, 9000, 3000, Unanswered, true},
+		"a failed migration holds calls back until the next attempt": {func(s *script) {
+			s.login(0)
+			s.Sent(sent(0, "auth.resume", 0), at(1000))
+			s.Sent(hello(), at(4000))
+		}, 30_000, 3000, Unanswered, false},
+		"or until a call on the old connection": {func(s *script) {
+			s.login(0)
+			s.Sent(sent(0, "auth.resume", 0), at(1000))
+			s.answer(1100, 0, wirepb.Code_UNAVAILABLE)
+			s.answer(1210, s.send(1200, "table.move"), wirepb.Code_OK)
+		}, 30_000, 200, Unanswered, false},
 		"the first login": {func(s *script) {
 			s.Sent(sent(0, "auth.guest", 0), at(0))
+			s.Sent(hello(), at(3000))
 			s.Sent(sent(0, "auth.guest", 0), at(3000)) // a retry of the login
 			s.answer(4000, 0, wirepb.Code_OK)
 		}, 9000, 4000, Unanswered, false},
