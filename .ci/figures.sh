@@ -17,11 +17,12 @@ stop() {
   cluster=
 }
 
-# add NAME adds the JSON object on standard input to the figures, rounded. A figure that was not measured is an error.
+# add NAME adds the JSON object on standard input to the figures, rounded. A figure that was not measured is an error. Only
+# the cluster's share of a pause can be zero: with few players, the load generator's lag may cover all of it.
 add() {
   jq -ce --arg name "$1" '
     def rounded: (if . < 10 then 100 else 10 end) as $scale | . * $scale | round / $scale;
-    if all(.[]; . > 0) then {($name): map_values(rounded)} else error("not measured: \(.)") end' | tee -a "$dir/rows.json"
+    if all(del(.cluster_pause_ms | select(. == 0))[]; . > 0) then {($name): map_values(rounded)} else error("not measured: \(.)") end' | tee -a "$dir/rows.json"
 }
 
 # run NAME COMMAND FLAG... runs a command of bench, whose result goes to NAME.json.
