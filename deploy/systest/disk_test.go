@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -126,6 +127,12 @@ func TestDiskNearlyFull(t *testing.T) {
 	crowd.plays(t)
 	nodes := []string{"node-1", "node-2", "node-3"}
 
+	// A node with a full disk receives no shard, so it must lead its own before the fault.
+	eventually(t, "tables in a shard that prefers node-2", func() bool {
+		return slices.ContainsFunc(l.status("node-2").Replicas, func(g host.GroupStatus) bool {
+			return g.Preferred && g.Serving && g.Tables > 0
+		})
+	})
 	l.inject("node-2", "low")
 	eventually(t, "a refusal", func() bool { _, refused := served(l.status("node-2")); return refused > 0 })
 	eventually(t, "the last table there", func() bool { tables, _ := served(l.status("node-2")); return tables == 0 })
