@@ -29,19 +29,33 @@ func knownCrowd() Trial {
 }
 
 // pause estimates the failover pause in milliseconds for a node with this many players and moves per second, or returns 0. Both
-// lengthen it, so it is the higher of two lines: over the moves through Large, and over the players through the crowd. Costs without
-// trials use the built-in ones.
+// lengthen it, so it is the longer of two estimates: from the moves through Large, and from the players through the crowd. Costs
+// without trials use the built-in ones.
 func (c Costs) pause(players, movesPerS float64) float64 {
 	if c.Large.PauseMS <= 0 {
 		c = Known()
 	}
-	playersOf := func(t Trial) float64 { return float64(t.Players) }
 	if c.crowd.PauseMS <= 0 {
 		return pauseOnLine(c.Small, c.Large, playersOf, players)
 	}
 	movesOf := func(t Trial) float64 { return t.MovesPerS }
-	return max(pauseOnLine(c.Small, c.Large, movesOf, movesPerS), pauseOnLine(c.Small, c.crowd, playersOf, players))
+	return max(pauseOnLine(c.Small, c.Large, movesOf, movesPerS), c.pauseByPlayers(players))
 }
+
+// pauseByPlayers follows the line from Small to the crowd. If Large had a shorter pause than that line gives, it bends through Large.
+func (c Costs) pauseByPlayers(players float64) float64 {
+	large := playersOf(c.Large) / nodes
+	measured := pauseOnLine(c.Small, c.Large, playersOf, large)
+	switch {
+	case pauseOnLine(c.Small, c.crowd, playersOf, large) <= measured:
+		return pauseOnLine(c.Small, c.crowd, playersOf, players)
+	case players <= large:
+		return pauseOnLine(c.Small, c.Large, playersOf, players)
+	}
+	return pauseOnLine(c.Large, c.crowd, playersOf, players)
+}
+
+func playersOf(t Trial) float64 { return float64(t.Players) }
 
 // pauseOnLine returns the pause at one node's load, on the line through two trials. It uses the cluster's part of their pauses if both have it.
 func pauseOnLine(low, high Trial, loadOf func(Trial) float64, load float64) float64 {

@@ -25,6 +25,26 @@ func TestPauseOfASingleTrial(t *testing.T) {
 	}
 }
 
+// Players alone are never estimated to cause a longer pause than the large trial had with as many.
+func TestPauseByPlayersStaysWithinTheLargeTrial(t *testing.T) {
+	wantByLargePause := map[float64]map[float64]float64{
+		50: {1000: 10, 1500: 20, 2000: 30, 2500: 40, 3000: 50, 4000: 70},
+		20: {1000: 10, 1500: 15, 2000: 20, 2500: 35, 3000: 50, 4000: 80},
+	}
+	for largePause, wants := range wantByLargePause {
+		c := Costs{
+			Small: Trial{Players: 3000, MovesPerS: 300, PauseMS: 10},
+			Large: Trial{Players: 6000, MovesPerS: 600, PauseMS: largePause},
+			crowd: Trial{Players: 9000, PauseMS: 50},
+		}
+		for players, want := range wants {
+			if got := c.pause(players, 1); math.Abs(got-want) > 0.01 {
+				t.Errorf("large trial of %v ms, %v players: %v ms, want %v", largePause, players, got, want)
+			}
+		}
+	}
+}
+
 // The plan for a measured load gives the measured pause.
 func TestPausePassesThroughTheBenchmarks(t *testing.T) {
 	var runs struct{ Small, Large, Crowd Trial }
