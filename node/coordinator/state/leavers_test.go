@@ -209,3 +209,43 @@ func TestCancelledWaitForAChairChangesTheRoom(t *testing.T) {
 		t.Errorf("the room was %v and is %v", before, after)
 	}
 }
+
+func TestLeaverOfTwoStaysWaitsForBoth(t *testing.T) {
+	c := newCasino(t, 2)
+	c.ask(1, create(openPlay(3)), wirepb.Code_OK)
+	c.ask(1, start, wirepb.Code_OK)
+	c.do(0, matchWith(1))
+	first := c.item()
+	left := game.TableID(first.Table)
+	c.confirm(first)
+	c.one(asUnsettled(staysEnd(left, true, first.Seats[0])))
+	c.ask(1, sit, wirepb.Code_OK)
+	second := c.item()
+	c.confirm(second)
+	c.one(asUnsettled(staysEnd(left, true, second.Arrival.Seats[0])))
+	c.ask(1, leave, wirepb.Code_OK)
+
+	c.ask(0, create(openPlay(2)), wirepb.Code_OK)
+	c.ask(0, start, wirepb.Code_OK)
+	table := c.pairAndConfirm()[0]
+	c.ask(1, enter(c.room(0).Code()), wirepb.Code_OK)
+	c.one(staysEnd(left, true, first.Seats[0]))
+	c.waitsUnsettled(1)
+	c.one(staysEnd(left, true, second.Arrival.Seats[0]))
+	c.confirm(c.item())
+	c.at(1, table)
+}
+
+func TestForgottenLeaverIsSettled(t *testing.T) {
+	c := newCasino(t, 1)
+	left := c.leavesEarly(0)
+	c.one(tookOver(func(s *coordpb.Settings) { s.MaxIdle = 0 }))
+	c.one(guest(""))
+	if c.players.Get(c.all[0].Player) != nil {
+		t.Fatal("the coordinator still remembers the player")
+	}
+	c.expect(ended(left), wirepb.Code_OK)
+	if c.tables.AnyUnsettled() {
+		t.Error("the player is still unsettled")
+	}
+}
