@@ -36,6 +36,19 @@ func (c casino) leavesEarly(i int) game.TableID {
 	return table
 }
 
+// leavesOpenTable lets guest i start an open table in a new room, and leave it unsettled. It returns the table and that stay's seat.
+func (c casino) leavesOpenTable(i int) (game.TableID, *linkpb.Seat) {
+	c.t.Helper()
+	c.ask(i, create(openPlay(3)), wirepb.Code_OK)
+	c.ask(i, start, wirepb.Code_OK)
+	c.do(0, matchWith(1))
+	item := c.item()
+	table := game.TableID(item.Table)
+	c.confirm(item)
+	c.one(asUnsettled(staysEnd(table, true, item.Seats[0])))
+	return table, item.Seats[0]
+}
+
 // waitsUnsettled checks that a guest has a ticket that gets no table, and that its progress says why.
 func (c casino) waitsUnsettled(i int) uint64 {
 	c.t.Helper()
@@ -120,13 +133,7 @@ func TestRoomWaitsForItsLeaver(t *testing.T) {
 
 func TestOpenTableSettlesEachStay(t *testing.T) {
 	c := newCasino(t, 2)
-	c.ask(0, create(openPlay(3)), wirepb.Code_OK)
-	c.ask(0, start, wirepb.Code_OK)
-	c.do(0, matchWith(1))
-	first := c.item()
-	table := game.TableID(first.Table)
-	c.confirm(first)
-	c.one(asUnsettled(staysEnd(table, true, first.Seats[0])))
+	table, first := c.leavesOpenTable(0)
 
 	c.ask(0, sit, wirepb.Code_OK) // the same table does not make its player wait
 	second := c.item()
@@ -140,8 +147,8 @@ func TestOpenTableSettlesEachStay(t *testing.T) {
 	c.ask(0, leave, wirepb.Code_OK)
 	c.joins(0, "cash", wirepb.Code_OK)
 	ticket := c.waitsUnsettled(0)
-	c.one(staysEnd(table, true, first.Seats[0]))
-	c.one(asUnsettled(staysEnd(table, true, first.Seats[0]))) // a late duplicate
+	c.one(staysEnd(table, true, first))
+	c.one(asUnsettled(staysEnd(table, true, first))) // a late duplicate
 	if c.progressOf(ticket).Unsettled {
 		t.Error("the player waits after the stay is settled")
 	}
@@ -212,13 +219,7 @@ func TestCancelledWaitForAChairChangesTheRoom(t *testing.T) {
 
 func TestLeaverOfTwoStaysWaitsForBoth(t *testing.T) {
 	c := newCasino(t, 2)
-	c.ask(1, create(openPlay(3)), wirepb.Code_OK)
-	c.ask(1, start, wirepb.Code_OK)
-	c.do(0, matchWith(1))
-	first := c.item()
-	left := game.TableID(first.Table)
-	c.confirm(first)
-	c.one(asUnsettled(staysEnd(left, true, first.Seats[0])))
+	left, first := c.leavesOpenTable(1)
 	c.ask(1, sit, wirepb.Code_OK)
 	second := c.item()
 	c.confirm(second)
@@ -229,7 +230,7 @@ func TestLeaverOfTwoStaysWaitsForBoth(t *testing.T) {
 	c.ask(0, start, wirepb.Code_OK)
 	table := c.pairAndConfirm()[0]
 	c.ask(1, enter(c.room(0).Code()), wirepb.Code_OK)
-	c.one(staysEnd(left, true, first.Seats[0]))
+	c.one(staysEnd(left, true, first))
 	c.waitsUnsettled(1)
 	c.one(staysEnd(left, true, second.Arrival.Seats[0]))
 	c.confirm(c.item())
