@@ -107,6 +107,9 @@ func FailingWork(node *linkpb.Yield) string {
 	return ""
 }
 
+// NoDiskSpace is the Failure of a node that has no other fault than a nearly full disk.
+const NoDiskSpace = "its disk is nearly full"
+
 // Failure tells an operator what has failed on a node, or returns "".
 func Failure(node *linkpb.Yield) string {
 	switch {
@@ -119,7 +122,7 @@ func Failure(node *linkpb.Yield) string {
 	case FailingWork(node) != "":
 		return "its workers hang or crash on " + FailingWork(node)
 	case node.Standing.GetFullDisk():
-		return "its disk is nearly full"
+		return NoDiskSpace
 	}
 	return ""
 }

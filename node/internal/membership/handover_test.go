@@ -60,6 +60,11 @@ func TestOperatorsSeeAnImpairedNode(t *testing.T) {
 	if _, why := h.problems(); len(why) != 4 || !strings.Contains(why["f"], "disk") || !strings.Contains(why["e"], "worker of quiz") || !strings.Contains(why["a"], "database") || !strings.Contains(why["b"], "token key") {
 		t.Error(why)
 	}
+	for name, exported := range map[string]bool{"a": true, "e": true, "f": false} {
+		if got := exportedImpairment(replies[name].Impairment); (got != "") != exported {
+			t.Errorf("the metric of %s says %q", name, got)
+		}
+	}
 }
 
 func TestNodeOnProbationFindsABetterLeader(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/leadership"
 )
 
 // Stats is the cluster's health as the coordinator's leader sees it. On other nodes it is empty.
@@ -31,7 +32,7 @@ type GroupHealth struct {
 type NodeHealth struct {
 	Node      string `json:"node" metric:"label=node"`
 	Probation string `json:"probation" metric:"said" help:"1 while the node is on probation, else 0. Only the coordinator's leader exports it."`
-	Impaired  string `json:"impaired" metric:"said" help:"1 while the node leaves leaderships to others for lack of the database, disk space, game workers or an accepted token key, else 0. Only the coordinator's leader exports it."`
+	Impaired  string `json:"impaired" metric:"said" help:"1 while the node leaves leaderships to others for lack of the database, game workers or an accepted token key, else 0. Only the coordinator's leader exports it."`
 }
 
 // Stats returns the cluster's health if this node leads the coordinator.
@@ -44,11 +45,19 @@ func (n *Node) Stats() (s Stats) {
 	_, probation := n.health.troubled()
 	_, impairments := n.health.problems()
 	for _, m := range plan.Members {
-		s.Nodes = append(s.Nodes, NodeHealth{m.Name, probation[m.Name], impairments[m.Name]})
+		s.Nodes = append(s.Nodes, NodeHealth{m.Name, probation[m.Name], exportedImpairment(impairments[m.Name])})
 	}
 	gateways, level := n.contacts.GatewayLevels(), state.Level(n.coord.View().Members)
 	for _, name := range slices.Sorted(maps.Keys(gateways)) {
 		s.Gateways = append(s.Gateways, GatewayHealth{name, !gatewaySupports(gateways[name], level)})
 	}
 	return s
+}
+
+// exportedImpairment leaves out a full disk, which has a metric and an alert of its own.
+func exportedImpairment(why string) string {
+	if why == leadership.NoDiskSpace {
+		return ""
+	}
+	return why
 }
