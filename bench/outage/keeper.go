@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -56,6 +58,7 @@ type Keeper struct {
 	down    time.Time     // start of the current disconnection; zero = connected
 	cause   Cause         // cause of the outage that began at down
 	back    time.Time     // start of the disconnection that the last login ended; cleared by the next definite reply
+	table   uint64        // the table that a login reply or an attach has named last
 	doubt   map[kind]call // calls that may be retried, with their first send time
 	said    time.Time     // time of the last reply or login on the current connection
 	longest Span          // the longest outage since Lap
@@ -112,10 +115,14 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 	k.endFailedMigration(now)
 	first, again := k.doubt[sent.kind]
 	delete(k.doubt, sent.kind)
+	resumes := c.Method == attach && c.Table == k.table && !k.back.IsZero()
+	if c.Method == attach {
+		k.table = c.Table
+	}
 	switch fresh := now.Sub(k.said) <= sendAgain; {
 	case again && fresh:
 		sent.since, sent.cause = first.since, first.cause
-	case c.Method == attach && !k.back.IsZero() && fresh:
+	case resumes && fresh:
 		// A seated player cannot act until the attach is answered, so count from the disconnection.
 		sent.since, sent.cause = k.back, k.cause
 	}
@@ -176,7 +183,7 @@ func (k *Keeper) reply(r *wirepb.Reply, now time.Time) {
 		return
 	case login(c.method):
 		if r.Code == wirepb.Code_OK {
-			k.loggedIn(c, now)
+			k.loggedIn(c, r, now)
 		} else {
 			k.calls = append(k.calls, c)
 		}
@@ -191,7 +198,11 @@ func (k *Keeper) reply(r *wirepb.Reply, now time.Time) {
 	}
 }
 
-func (k *Keeper) loggedIn(c call, now time.Time) {
+func (k *Keeper) loggedIn(c call, r *wirepb.Reply, now time.Time) {
+	reply := &wirepb.LoginReply{}
+	if proto.Unmarshal(r.Payload, reply) == nil && reply.Table != 0 {
+		k.table = reply.Table
+	}
 	k.said = now
 	if k.down.IsZero() {
 		k.add(Span{c.since, now, c.cause})

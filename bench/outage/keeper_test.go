@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -51,10 +53,15 @@ func (s *script) send(ms int, method string) uint64 {
 
 func (s *script) answer(ms int, id uint64, code wirepb.Code) { s.Received(reply(id, code), at(ms)) }
 
-// login logs in, or resumes.
-func (s *script) login(ms int) {
+// login logs in, or resumes, with a seat at the table of send.
+func (s *script) login(ms int) { s.loginAt(ms, 7) }
+
+// loginAt logs in with a reply that names the table; 0 = none.
+func (s *script) loginAt(ms int, table uint64) {
 	s.Sent(sent(0, "auth.resume", 0), at(ms))
-	s.answer(ms, 0, wirepb.Code_OK)
+	answer := reply(0, wirepb.Code_OK)
+	answer.GetReply().Payload, _ = proto.Marshal(&wirepb.LoginReply{Table: table})
+	s.Received(answer, at(ms))
 }
 
 // Recent reports a finished outage only once, while Longest keeps it.
@@ -165,6 +172,17 @@ func TestOutages(t *testing.T) {
 			s.answer(6000, s.send(4000, "table.attach"), wirepb.Code_TABLE_UNAVAILABLE)
 			s.answer(11_000, s.send(6100, "table.attach"), wirepb.Code_OK)
 		}, 30_000, 10_000, Connection, false},
+		"the wait for opponents after a reconnect is no outage": {func(s *script) {
+			s.Lost(at(1000))
+			s.loginAt(1500, 0)
+			s.answer(3310, s.send(3300, "table.attach"), wirepb.Code_OK)
+		}, 9000, 500, Connection, false},
+		"a table that the login does not name is resumed": {func(s *script) {
+			s.answer(10, s.send(0, "table.attach"), wirepb.Code_OK)
+			s.Lost(at(1000))
+			s.loginAt(1500, 0)
+			s.answer(1900, s.send(1500, "table.attach"), wirepb.Code_OK)
+		}, 9000, 900, Connection, false},
 		"an attach long after has nothing to do with it": {func(s *script) {
 			s.Lost(at(1000))
 			s.login(1500)
