@@ -8,8 +8,8 @@ import (
 )
 
 // Divert disconnects the clients that need one of these groups, so that they reconnect to a gateway that can reach it.
-// A client needs the shard of the table that it has or is attaching to, or else the coordinator. With newcomers, new clients are
-// refused too, until the next call.
+// A client needs the shard of the table that it has or is attaching to, or else the coordinator. One that does not play at its table
+// also needs the coordinator while it waits for it. With newcomers, new clients are refused too, until the next call.
 func (h *Hub) Divert(groups []game.GroupID, newcomers bool) {
 	h.cfg.Availability.Set(availability.Surpassed, newcomers)
 	if len(groups) == 0 {
@@ -37,7 +37,8 @@ func (s *session) divert(groups []game.GroupID) {
 	now := s.hub.cfg.Now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if slices.Contains(groups, s.neededGroupLocked()) {
+	stranded := slices.Contains(groups, game.Coordinator) && s.awaitsCoordinatorLocked()
+	if stranded || slices.Contains(groups, s.neededGroupLocked()) {
 		code, detail := availability.Surpassed.Refusal()
 		s.byeLocked(code, detail, now)
 	}
@@ -53,4 +54,12 @@ func (s *session) neededGroupLocked() game.GroupID {
 		return s.stream.table.Shard()
 	}
 	return game.Coordinator
+}
+
+// awaitsCoordinatorLocked reports whether a client that is at no live table has a call in flight, a ticket or a room.
+func (s *session) awaitsCoordinatorLocked() bool {
+	if s.caller == nil || s.stream.live() || s.stream.open > 0 {
+		return false
+	}
+	return s.calls > 0 || s.holdsLocked().anything()
 }

@@ -3,6 +3,8 @@ package session
 import (
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -51,4 +53,41 @@ func TestDivertDuringAttach(t *testing.T) {
 	receive(t, d.up.calls)
 	d.hub.Divert([]game.GroupID{table.Shard()}, false)
 	c.bye(wirepb.Code_UNAVAILABLE, true)
+}
+
+// A client that still shows a finished table, or a correspondence match, needs the coordinator as soon as it queues.
+func TestDivertAfterTheTable(t *testing.T) {
+	joins := func(d *testHub, c *testClient) upCall {
+		c.call(wirepb.MethodQueueJoin, 0, &wirepb.JoinRequest{})
+		return receive(t, d.up.calls)
+	}
+	queued := func(d *testHub, c *testClient) {
+		joins(d, c).answer(wirepb.Code_OK, &wirepb.JoinReply{Ticket: 3})
+		c.reply(wirepb.Code_OK)
+	}
+	for name, want := range map[string]struct {
+		released bool
+		act      func(*testHub, *testClient)
+		byes     uint64
+	}{
+		"looks at the result":     {true, func(*testHub, *testClient) {}, 0},
+		"waits for a reply":       {true, func(d *testHub, c *testClient) { joins(d, c) }, 1},
+		"waits for a table":       {true, queued, 1},
+		"calls from a live table": {false, func(d *testHub, c *testClient) { joins(d, c) }, 0},
+	} {
+		d := newTestHub(t, nil).listen()
+		c := d.client().login(9, 4)
+		session := c.attach(table, 0)
+		if want.released {
+			release := event(session, 4, table, 1)
+			release.Payload, _ = proto.Marshal(&wirepb.TableEvent{Body: &wirepb.TableEvent_Released{Released: &wirepb.Released{}}})
+			d.hub.Push(release)
+			c.push()
+		}
+		want.act(d, c)
+		d.hub.Divert([]game.GroupID{game.Coordinator}, false)
+		if byes := d.hub.Stats().Byes[wirepb.Code_UNAVAILABLE]; byes != want.byes {
+			t.Errorf("%s: %d clients were diverted, want %d", name, byes, want.byes)
+		}
+	}
 }

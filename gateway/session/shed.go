@@ -68,5 +68,5 @@ func (s *session) askToMove(deadline, now time.Time) bool {
 func (s *session) atLiveTable() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.caller != nil && s.stream.table != 0 && !s.stream.released && !s.stream.correspondence
+	return s.caller != nil && s.stream.live()
 }

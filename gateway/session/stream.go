@@ -67,6 +67,9 @@ func (s *stream) led(group game.GroupID) {
 	}
 }
 
+// live reports whether the player counts as playing at the stream's table.
+func (s *stream) live() bool { return s.table != 0 && !s.released && !s.correspondence }
+
 // steady reports whether the stream follows its table and has no attach in flight or due.
 func (s *stream) steady() bool { return s.table != 0 && s.open == 0 && !s.wanted && !s.rewind }
 

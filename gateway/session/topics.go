@@ -70,7 +70,7 @@ func (s *session) activityLocked() activity {
 	switch {
 	case s.state != open || s.out.closing:
 		return activity{doing: linkpb.Doing_AWAY}
-	case s.stream.table != 0 && !s.stream.released && !s.stream.correspondence:
+	case s.stream.live():
 		return activity{linkpb.Doing_PLAYING, s.stream.table}
 	case s.binding.ticket != 0:
 		return activity{doing: linkpb.Doing_WAITING}
