@@ -155,12 +155,13 @@ func (e *entry) look(ctx context.Context) {
 	e.lacks, e.failed = e.lacks.next(unreached), e.failed.next(failed)
 	e.worst, e.common = worst, common
 	others := e.others(e.meta())
+	before := e.alone.atLeast(divertAfter)
 	e.alone = e.alone.leak(unreached, func(g game.GroupID) bool {
 		stalled := e.cfg.Stalled != nil && e.cfg.Stalled(g)
 		return !stalled && !e.needed(g, others) && slices.ContainsFunc(others, func(o registry.Instance) bool { return e.servesBetter(o, g) })
 	})
 	diverted := e.alone.atLeast(divertAfter)
-	if len(diverted) > 0 {
+	if len(diverted) > 0 && !slices.Equal(diverted, before) {
 		e.cfg.Logger.Warn("diverting clients to other gateways because this one cannot reach some leaders; check its network path to the nodes, whether its process keeps pausing, and whether its cluster certificate is revoked or expired", "groups", diverted)
 	}
 	e.cfg.Divert(diverted, slices.ContainsFunc(others, func(o registry.Instance) bool { return e.surpassedBy(o, diverted) }))
