@@ -79,7 +79,6 @@ type node struct {
 	pools       workers.Pools
 	pool        *workers.Pool
 	lookup      *workers.Pool
-	clients     clients // the number of clients that each gateway has reported
 	traffic     *traffic.Service
 	boards      *rank.Service
 	old         *retention.Keeper

@@ -2,9 +2,6 @@ package host
 
 import (
 	"context"
-	"maps"
-	"slices"
-	"sync"
 	"time"
 
 	"teahouse/node/internal/membership"
@@ -22,7 +19,6 @@ const maxLiveTables = 100
 
 // live reports this node's state to a gateway's dashboard. Each gateway with an open dashboard asks at most once a second.
 func (n *node) live(c service.Call[linkpb.Live]) {
-	n.clients.set(c.From, c.Body.Clients, n.in.Gateways())
 	err := n.lookup.Answer(c.Reply, func(reply func(*linkpb.Response)) {
 		reply(service.OK(n.lively(min(int(c.Body.Tables), maxLiveTables))))
 	})
@@ -35,10 +31,7 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 	process, raft := status.Now(), n.raft.Counters()
 	out := &linkpb.LiveReply{
 		CpuMs: uint64(process.CPUMS), HeapBytes: process.HeapBytes, Syncs: raft.Syncs, SyncedUs: raft.Synced.SumUS, FreeBytes: n.space.Free(),
-		Stores: n.stores(),
-	}
-	for _, name := range n.in.Gateways() {
-		out.Gateways = append(out.Gateways, &linkpb.LiveGateway{Name: name, Clients: n.clients.of(name)})
+		Stores: n.stores(), Gateways: n.traffic.Live(),
 	}
 	live := func(group *raftgroup.Group) *linkpb.LiveGroup {
 		st := group.Status()
@@ -68,32 +61,6 @@ func (n *node) stores() *linkpb.Stores {
 		out.Redis = n.redis.Stats().Problem
 	}
 	return out
-}
-
-// clients holds the client counts that the linked gateways have reported. The zero value is ready to use.
-type clients struct {
-	mu   sync.Mutex
-	said map[string]uint32
-}
-
-func (c *clients) set(gateway string, number uint32, linked []string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	maps.DeleteFunc(c.said, func(name string, _ uint32) bool { return !slices.Contains(linked, name) })
-	if c.said == nil {
-		c.said = make(map[string]uint32)
-	}
-	c.said[gateway] = number
-}
-
-// of returns a gateway's client count, or nil if it has reported none.
-func (c *clients) of(gateway string) *uint32 {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if number, ok := c.said[gateway]; ok {
-		return &number
-	}
-	return nil
 }
 
 // relayWithin limits how long a node tries to relay a presence report; the gateway sends another soon.

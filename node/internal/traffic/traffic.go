@@ -101,6 +101,18 @@ func (s *Service) Reports() (all []*linkpb.GatewayLoad) {
 	return all
 }
 
+// Live lists the linked gateways for a dashboard. One without a recent report of its sessions has no count.
+func (s *Service) Live() (all []*linkpb.LiveGateway) {
+	for _, g := range s.gateways(nil) {
+		live := &linkpb.LiveGateway{Name: g.Gateway}
+		if g.Load.GetRebalance() != nil {
+			live.Clients = new(sessions(g))
+		}
+		all = append(all, live)
+	}
+	return all
+}
+
 // Signs reports whether this node may sign session tokens. It may not if the gateways would refuse them all.
 func (s *Service) Signs() bool { return !s.keyRejected.Load() }
 

@@ -202,3 +202,17 @@ func TestReportsOutlastABrokenLink(t *testing.T) {
 		}
 	})
 }
+
+func TestDashboardsGetTheSessionsOfRecentReports(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig()
+		r.call("a", link.MethodLoad, serving(26))
+		time.Sleep(reportLifetime + time.Second)
+		r.call("b", link.MethodLoad, &linkpb.Load{Clients: 70, Rebalance: &linkpb.RebalanceProgress{Sessions: 60}})
+		r.call("c", link.MethodLoad, &linkpb.Load{Clients: 5}) // release 0.8.0 reports only its connections
+		want := []*linkpb.LiveGateway{{Name: "a"}, {Name: "b", Clients: new(uint32(60))}, {Name: "c"}}
+		if got := r.Live(); !proto.Equal(&linkpb.LiveReply{Gateways: got}, &linkpb.LiveReply{Gateways: want}) {
+			t.Errorf("%v, want %v", got, want)
+		}
+	})
+}

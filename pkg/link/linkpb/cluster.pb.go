@@ -6381,7 +6381,7 @@ func (x *ObjectReply) GetMembers() uint64 {
 type Live struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Tables        uint32                 `protobuf:"varint,1,opt,name=tables,proto3" json:"tables,omitempty"`   // maximum number of tables to list for each shard that the node leads
-	Clients       uint32                 `protobuf:"varint,2,opt,name=clients,proto3" json:"clients,omitempty"` // the calling gateway's client count, which the node passes on to other gateways' dashboards
+	Clients       uint32                 `protobuf:"varint,2,opt,name=clients,proto3" json:"clients,omitempty"` // the calling gateway's client count, which a node of release 0.8.0 or earlier passes on to other dashboards
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6618,7 +6618,7 @@ func (x *Stores) GetDatabaseBehind() string {
 type LiveGateway struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Clients       *uint32                `protobuf:"varint,2,opt,name=clients,proto3,oneof" json:"clients,omitempty"` // as it last reported; absent = it has not reported
+	Clients       *uint32                `protobuf:"varint,2,opt,name=clients,proto3,oneof" json:"clients,omitempty"` // its sessions; absent = it has not reported them recently
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
