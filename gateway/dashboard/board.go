@@ -25,6 +25,8 @@ const (
 	history = 900
 	// idle is the polling interval while no operator is watching.
 	idle = 10 * time.Second
+	// overdue is how long a request may be unanswered before the node's previous reply is out of date.
+	overdue = 2 * every
 	// remembered is how long a gateway is still shown after its last link to a node.
 	remembered = 10 * time.Minute
 	// watched is how long after a request the dashboard counts as being watched.
@@ -124,6 +126,9 @@ type Sample struct {
 	Waiting   int    `json:"waiting"`   // matchmaking tickets that wait in queues
 	Unsettled int    `json:"unsettled"` // finished hands whose results are not in the database yet
 	Matches   int    `json:"matches"`   // correspondence matches, which Tables does not count
+
+	// Stale means that a group's leader has no current report, so Tables, Waiting, Unsettled and Matches may be out of date.
+	Stale bool `json:"stale"`
 }
 
 // New returns an empty Board.
@@ -179,7 +184,13 @@ func (b *Board) sample() {
 	for _, g := range b.gatewaysLocked(contacts) {
 		s.Clients += max(g.Clients, 0)
 	}
-	for _, l := range b.leadersLocked() {
+	leaders := b.leadersLocked()
+	s.Stale = slices.ContainsFunc(leads, func(l upstream.Lead) bool {
+		node := leaders[uint32(l.Group)].node
+		linked := slices.ContainsFunc(contacts, func(c link.Contact) bool { return c.Name == node && c.Linked })
+		return !linked || !b.nodes[node].current()
+	})
+	for _, l := range leaders {
 		s.Tables, s.Unsettled = s.Tables+int(l.group.Tables), s.Unsettled+int(l.group.Unsettled)
 		s.Matches += int(l.group.Matches)
 	}

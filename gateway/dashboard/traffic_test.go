@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -73,4 +74,72 @@ func TestLoadIsShownWhileReported(t *testing.T) {
 			t.Errorf("without a leader of the coordinator: %+v", v)
 		}
 	})
+}
+
+// The last reply of a node that hangs or fails must not keep a gateway's earlier count in the sum.
+func TestClientsComeFromCurrentReplies(t *testing.T) {
+	counting := func(clients uint32) func() (*linkpb.Response, error) {
+		return says(&linkpb.LiveReply{Gateways: []*linkpb.LiveGateway{{Name: "gateway-2", Clients: &clients}}})
+	}
+	for _, fault := range []func() (*linkpb.Response, error){nil, func() (*linkpb.Response, error) { return nil, errors.New("busy") }} {
+		run(t, func(c *cluster, b *Board) {
+			look(b)
+			c.change(func() { c.answers["node-3"] = counting(26) })
+			after(every)
+			c.change(func() { c.answers["node-1"], c.answers["node-3"] = counting(9), fault })
+			after(every)
+			if got := b.View().Gateways[1].Clients; got != 9 {
+				t.Errorf("%d clients, want the newest count", got)
+			}
+			c.change(func() { c.answers["node-1"] = says(new(linkpb.LiveReply)) })
+			after(3 * every)
+			if all := b.after(0); all[len(all)-1].Clients != 0 {
+				t.Errorf("after the gateway has left: %+v", all[len(all)-1])
+			}
+		})
+	}
+}
+
+// A client that has moved to this gateway since the reports must not count twice.
+func TestClientsOfAllGatewaysHaveOneAge(t *testing.T) {
+	reports := []*linkpb.LiveGateway{{Name: "gateway-1", Clients: new(uint32(34))}, {Name: "gateway-2", Clients: new(uint32(26))}}
+	for gateways, want := range map[int]int{1: 50, 2: 60} {
+		c, b := three()
+		c.answers["node-1"] = says(&linkpb.LiveReply{Gateways: reports[:gateways]})
+		b.ask()
+		c.own.Clients = 50
+		b.sample()
+		if got := b.after(0)[0].Clients; got != want {
+			t.Errorf("%d clients on %d gateways, want %d", got, gateways, want)
+		}
+	}
+}
+
+func TestTotalsAreMarkedWhileALeaderDoesNotReport(t *testing.T) {
+	for name, fault := range map[string]func(*cluster){
+		"a shard's leader is dead":       func(c *cluster) { c.contacts[1].Linked = false },
+		"the coordinator's leader hangs": func(c *cluster) { c.answers["node-1"] = nil },
+		"no node serves a shard":         func(c *cluster) { c.answers["node-2"] = says(new(linkpb.LiveReply)) },
+	} {
+		run(t, func(c *cluster, b *Board) {
+			look(b)
+			after(every)
+			c.change(func() { fault(c) })
+			after(4 * every)
+			if all := b.after(0); all[0].Stale || !all[len(all)-1].Stale {
+				t.Errorf("%s: %+v", name, all)
+			}
+		})
+	}
+}
+
+func TestWeightIsShown(t *testing.T) {
+	c, b := three()
+	c.answers["node-1"] = says(&linkpb.LiveReply{Nodes: &linkpb.NodesReply{
+		Members: &linkpb.Members{Members: []*linkpb.Member{{Name: "node-1"}, {Name: "node-2", Weight: 3}}},
+	}})
+	b.ask()
+	if nodes := b.View().Nodes; nodes[0].Weight != 1 || nodes[1].Weight != 3 {
+		t.Errorf("%+v", nodes)
+	}
 }

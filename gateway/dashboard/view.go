@@ -86,6 +86,7 @@ type Node struct {
 	Load         float64 `json:"load"`
 	LoadResource string  `json:"load_resource"` // such as "CPU"; "" = not reported
 	LoadGame     string  `json:"load_game"`     // the scripted game whose workers are meant, or ""
+	Weight       uint32  `json:"weight"`        // set by an operator; 0 = not known
 }
 
 // Group describes a node's replica of a Raft group; group 0 is the coordinator.
@@ -154,7 +155,8 @@ func (b *Board) recentLocked() *linkpb.NodesReply {
 
 func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
 	others := make(map[string]*Gateway)
-	linked := make(map[string][]string) // by gateway: the nodes that have a link to it
+	linked := make(map[string][]string)   // by gateway: the nodes that have a link to it
+	counted := make(map[string]time.Time) // by gateway: when its count arrived
 	told := false
 	var away []string
 	for _, c := range contacts {
@@ -164,19 +166,21 @@ func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
 		}
 		told = told || b.nodes[c.Name].reply() != nil
 		for _, g := range b.nodes[c.Name].reply().GetGateways() {
-			if g.Name == b.cfg.Gateway {
-				continue
-			}
 			if others[g.Name] == nil {
 				others[g.Name] = &Gateway{Name: g.Name, Clients: -1}
 			}
-			if g.Clients != nil {
+			if h := b.nodes[c.Name]; g.Clients != nil && h.current() && h.at.After(counted[g.Name]) {
 				others[g.Name].Clients = int(*g.Clients)
+				counted[g.Name] = h.at
 			}
 			linked[g.Name] = append(linked[g.Name], c.Name)
 		}
 	}
 	all := []Gateway{{Name: b.cfg.Gateway, Clients: b.last.Clients, Down: strings.Join(away, " ")}}
+	if len(counted) > 1 && !counted[b.cfg.Gateway].IsZero() { // counts of different ages would misstate the clients that move
+		all[0].Clients = others[b.cfg.Gateway].Clients
+	}
+	delete(others, b.cfg.Gateway)
 	for name, g := range others {
 		var away []string
 		for _, c := range contacts {
@@ -208,6 +212,14 @@ func (h *nodeState) reply() *linkpb.LiveReply {
 		return nil
 	}
 	return h.said
+}
+
+// current reports whether the node has answered its latest request, or may still do so in time. h may be nil.
+func (h *nodeState) current() bool {
+	if h.reply() == nil || h.lastError != "" {
+		return false
+	}
+	return !h.asking || time.Since(h.asked) < overdue
 }
 
 // leader is the node that leads a group, with its report about that group.
@@ -245,6 +257,7 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 		for _, m := range b.placed.GetMembers().GetMembers() {
 			if m.Name == c.Name {
 				n.Zone, n.Draining = m.Zone, m.Draining
+				n.Weight = max(1, m.Weight)
 			}
 		}
 		n.addCalls(recent.GetTraffic())

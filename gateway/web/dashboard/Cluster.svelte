@@ -87,6 +87,7 @@
               {:else if n.draining}{t("draining")}
               {:else}{t("leadsOf", { n: led.filter((g) => g.group).length })}{led.some((g) => !g.group) ? " · " + t("coordinates") : ""}{/if}
             </small>
+            {#if n.weight > 1}<small>{t("weight", { n: n.weight })}</small>{/if}
             {#if n.linked && n.why}<small class="bad" title={n.why}>{t("saysNothing")}</small>{/if}
             {#if n.outlier}<small class="bad">{t("outlier")}</small>{/if}
             {#each storeProblems(n) as problem (problem)}<small class="bad">{problem}</small>{/each}
@@ -94,7 +95,7 @@
           <Cells groups={n.groups} />
           <dl>
             <dt>{t("load")}</dt><dd>{load.percent}</dd>
-            {#if load.resource}<dd class="resource">{load.resource}</dd>{/if}
+            {#if load.resource}<dd class="resource">({load.resource})</dd>{/if}
             <dt>{t("cpu")}</dt><dd>{n.linked && n.old_ms >= 0 ? `${Math.round(n.cpu * 100)} %` : "–"}</dd>
             <dt>{t("heap")}</dt><dd>{n.linked ? bytes(n.heap_bytes) : "–"}</dd>
             <dt>{t("fsync")}</dt><dd>{n.linked && n.sync_us ? took(n.sync_us) : "–"}</dd>

@@ -19,7 +19,8 @@
   const faults = $derived(view.events.filter((e) => (e.kind === "killed" || (e.kind === "link lost" && e.took_us === 0)) && x(e.at_ms) > 0 && x(e.at_ms) <= 100));
   const wait = $derived(Math.max(0, ...view.queues.filter((q) => q.waiting > 0).map((q) => q.wait_ms)));
   const resent = $derived(shown.reduce((sum, s) => sum + s.resent, 0));
-  const uncounted = $derived(view.gateways.some((g) => g.clients < 0 && !g.silent_ms));
+  const uncounted = $derived(view.gateways.some((g) => g.clients < 0 && !g.silent_ms) || !view.nodes.some((n) => n.linked));
+  const total = (n: number) => (last?.stale ? "≈ " : "") + n.toLocaleString();
 
   const figures = $derived(
     last
@@ -27,9 +28,9 @@
           { name: t("clients"), value: (uncounted ? "≥ " : "") + last.clients.toLocaleString(), says: t("ofMost", { n: view.most }), of: (s: Sample) => s.clients, label: tick },
           { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls, label: tick },
           { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us, label: timeTick },
-          { name: t("tablesLive"), value: last.tables.toLocaleString(), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: tick },
-          { name: t("inQueue"), value: last.waiting.toLocaleString(), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting, label: tick },
-          { name: t("unsettled"), value: last.unsettled.toLocaleString(), says: t("unsettledSays"), of: (s: Sample) => s.unsettled, label: tick },
+          { name: t("tablesLive"), value: total(last.tables), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: tick },
+          { name: t("inQueue"), value: total(last.waiting), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting, label: tick },
+          { name: t("unsettled"), value: total(last.unsettled), says: t("unsettledSays"), of: (s: Sample) => s.unsettled, label: tick },
         ]
       : [],
   );

@@ -20,7 +20,7 @@
   {#each all as n (n.name)}
     {@const load = loadOf(n)}
     <tr>
-      <td><b>{n.name}</b><br /><span class={n.linked ? "good" : "bad"}>{n.linked ? (n.draining ? t("draining") : t("linked")) : t(n.stopped ? "stopped" : "unlinked")}</span>{#if n.outlier}<br /><span class="bad">{t("outlier")}</span>{/if}{#if n.why}<br /><small>{n.why}</small>{/if}{#each storeProblems(n) as problem (problem)}<br /><span class="bad">{problem}</span>{/each}</td>
+      <td><b>{n.name}</b>{#if n.weight > 1}<br /><small>{t("weight", { n: n.weight })}</small>{/if}<br /><span class={n.linked ? "good" : "bad"}>{n.linked ? (n.draining ? t("draining") : t("linked")) : t(n.stopped ? "stopped" : "unlinked")}</span>{#if n.outlier}<br /><span class="bad">{t("outlier")}</span>{/if}{#if n.why}<br /><small>{n.why}</small>{/if}{#each storeProblems(n) as problem (problem)}<br /><span class="bad">{problem}</span>{/each}</td>
       <td>{n.zone || "–"}</td>
       <td><Cells groups={n.groups} /></td>
       <td>{n.tables}</td>

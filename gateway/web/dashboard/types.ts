@@ -12,6 +12,7 @@ export interface Sample {
   matches: number;
   waiting: number;
   unsettled: number;
+  stale: boolean;
 }
 
 export interface View {
@@ -63,6 +64,7 @@ export interface Node {
   load: number;
   load_resource: string;
   load_game: string;
+  weight: number;
 }
 
 export interface Group {
