@@ -22,6 +22,9 @@ const (
 	// deadAfter is the downtime after which a member is no longer shown as on probation, so that nothing waits for a dead node's probation to
 	// end.
 	deadAfter = time.Minute
+	// transfersWithin is how long the preferred leaders get to take over their shards. After that, the leadership policy is taken to
+	// have a reason against it, which may last.
+	transfersWithin = 30 * time.Second
 )
 
 // health is what this node has observed while it leads the coordinator, and what the planner does about it.
@@ -40,6 +43,8 @@ type observed struct {
 	progress placement.Progress
 	next     string // what the planner does or waits for
 	idleAt   uint64 // number of the member list for which the planner has nothing left to do; 0 = it has work
+
+	dueSince time.Time // since when only transfers of leaderships have been left; zero = they are not
 
 	lostWrites  map[string]string // by member: which of its writes the database lacks; replaced, never modified
 	impairments map[string]string // by member: see impairment; replaced, never modified
@@ -196,6 +201,24 @@ func (h *health) groups(c placement.Cluster) (groups []GroupHealth) {
 		groups = append(groups, GroupHealth{s.ID, short || slices.ContainsFunc(s.Replicas, lags)})
 	}
 	return groups
+}
+
+// orTransfer returns why, the planner's account of its work. If that is empty, it names a leadership transfer that is still due, if any.
+func (h *health) orTransfer(why string, c placement.Cluster, leader func(game.GroupID) string) string {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	i := slices.IndexFunc(c.Shards, func(s placement.Shard) bool {
+		return leader(game.GroupID(s.ID)) != s.Replicas[0] && h.impairments[s.Replicas[0]] == ""
+	})
+	if why != "" || i < 0 {
+		h.dueSince = time.Time{}
+		return why
+	}
+	h.dueSince = cmp.Or(h.dueSince, time.Now())
+	if time.Since(h.dueSince) >= transfersWithin {
+		return ""
+	}
+	return fmt.Sprintf("%s is to lead shard %d", c.Shards[i].Replicas[0], c.Shards[i].ID)
 }
 
 // planned records the planner's step for the member list with this number. It returns the text for the operator if that is new.

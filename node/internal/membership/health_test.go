@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/node/placement"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 )
 
@@ -110,4 +112,24 @@ func TestOnlyAnEvictedNodeRejoins(t *testing.T) {
 			t.Errorf("%s does not say how to return: %v", name, err)
 		}
 	}
+}
+
+func TestNothingWaitsLongForATransferThatDoesNotCome(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var h health
+		c := placement.Cluster{Shards: []placement.Shard{{ID: 1, Replicas: []string{"a", "b"}}}}
+		expect := func(why, want string) {
+			t.Helper()
+			if got := h.orTransfer(why, c, func(game.GroupID) string { return "b" }); got != want {
+				t.Errorf("%q, want %q", got, want)
+			}
+		}
+		expect("", "a is to lead shard 1")
+		time.Sleep(transfersWithin)
+		expect("", "")
+		expect("a move", "a move")
+		expect("", "a is to lead shard 1")
+		h.impairments = map[string]string{"a": "no database"}
+		expect("", "")
+	})
 }

@@ -291,3 +291,21 @@ func TestSurplusShardIsAnnouncedOnlyIfThePlannerCanRetireIt(t *testing.T) {
 		}
 	})
 }
+
+func TestNotBalancedUntilThePreferredLeadersLead(t *testing.T) {
+	withCluster(t, 3, newestLevel, func(c *cluster) {
+		c.start("node-4")
+		c.await("node-4 is a preferred leader", func() bool {
+			return slices.ContainsFunc(c.view().Shards, func(s coordinator.Shard) bool { return s.Replicas[0] == "node-4" })
+		})
+		for _, change := range []*linkpb.Nodes{{}, {Weigh: "node-2", Weight: 3}} {
+			c.nodes(change)
+			c.await("no step is left", func() bool { return c.nodes(new(linkpb.Nodes)).Next == "" })
+			for _, s := range c.nodes(new(linkpb.Nodes)).Shards[1:] {
+				if s.Leader != s.Replicas[0] {
+					c.Errorf("after {%v}, %q leads shard %d instead of %s", change, s.Leader, s.Group, s.Replicas[0])
+				}
+			}
+		}
+	})
+}

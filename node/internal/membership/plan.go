@@ -57,6 +57,7 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) {
 	if n.cfg.KeepsObjects(ctx, step.Dismiss) {
 		step = placement.Step{Why: step.Dismiss + " is moving its objects to other nodes"}
 	}
+	step.Why = n.health.orTransfer(step.Why, cluster, n.peers.Leader)
 	if news := n.health.planned(cluster, step, number); news != "" {
 		n.log.Info("nodes and shards", "next", news, "step", step.Why)
 	}
