@@ -9,6 +9,9 @@ import (
 	"teahouse/pkg/operator"
 )
 
+// highWait is the CPU wait from which an operator is told what it means.
+const highWait = 0.5
+
 // printLoad shows how busy the nodes are, if any node reports that.
 func printLoad(w io.Writer, n operator.Nodes) {
 	if !slices.ContainsFunc(n.Nodes, func(m operator.Node) bool { return m.Load != nil }) {
@@ -24,6 +27,13 @@ func printLoad(w io.Writer, n operator.Nodes) {
 		default:
 			fmt.Fprintf(w, "of %s\t%.0f%%\t%s\n", m.Name, 100*l.Busy, inert(l.Resource))
 		}
+	}
+	waits := func(m operator.Node) bool {
+		return m.Load != nil && m.Load.Resource == "CPU wait" && m.Load.Busy >= highWait
+	}
+	if slices.ContainsFunc(n.Nodes, waits) {
+		fmt.Fprintln(w, "a high CPU wait means a busy host, where a node with little work of its own never counts as full; "+
+			"if play is slow, free CPUs there or add a node on another host")
 	}
 }
 

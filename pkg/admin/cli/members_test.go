@@ -47,3 +47,15 @@ func TestMembersShowTheLoad(t *testing.T) {
 		t.Errorf("%q lacks %q", &out, want)
 	}
 }
+
+func TestMembersExplainABusyHost(t *testing.T) {
+	for load, explained := range map[operator.Load]bool{
+		{Busy: 0.89, Resource: "CPU wait"}: true, {Busy: 0.2, Resource: "CPU wait"}: false, {Busy: 0.89, Resource: "CPU"}: false,
+	} {
+		var out strings.Builder
+		printLoad(&out, operator.Nodes{Nodes: []operator.Node{{Name: "a", Load: &load}, {Name: "b"}}})
+		if strings.Contains(out.String(), "add a node on another host") != explained {
+			t.Errorf("%+v: %q", load, &out)
+		}
+	}
+}
