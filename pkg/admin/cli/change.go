@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
@@ -42,16 +45,25 @@ the old node's weight, and the old node is drained and removed. Repeating the co
 }
 
 func weighCommand(t *target) *cobra.Command {
-	return changeCommand(t, &cobra.Command{
+	const want = "want a whole number from 1 to 100"
+	cmd := changeCommand(t, &cobra.Command{
 		Use: "weigh NODE WEIGHT", Short: "Set a node's weight, from 1 to 100", Args: cobra.ExactArgs(2),
-		Long: `A node of weight 2 gets twice as many shards and tables as a node with the default weight of 1.`,
+		Long: `Sets a node's share of replicas, leaderships and new tables, from 1 (the default) to 100. A busy node gets less.
+Shards move whole, within seconds; --wait waits for that. Each of three nodes hosts every shard, whatever its weight.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		weight, err := strconv.ParseUint(args[1], 10, 32)
 		if err != nil || weight < 1 {
-			return nil, fmt.Errorf("weight %q: want a whole number from 1 to 100", args[1])
+			return nil, fmt.Errorf("weight %q: %s", args[1], want)
 		}
 		return &linkpb.Nodes{Weigh: args[0], Weight: uint32(weight)}, nil
 	})
+	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
+		if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && strings.ContainsAny(unknown.GetSpecifiedShortnames(), "0123456789") {
+			err = errors.New("negative weight: " + want)
+		}
+		return cmd.Parent().FlagErrorFunc()(cmd, err)
+	})
+	return cmd
 }
 
 func transferCommand(t *target) *cobra.Command {

@@ -64,6 +64,8 @@ func TestCommands(t *testing.T) {
 		{line: "lost 0", fails: "not a shard number"},
 		{line: "weigh node-1 2", asks: `weigh:"node-1" weight:2`},
 		{line: "weigh node-1 0", fails: "from 1 to 100"},
+		{line: "weigh node-1 -1", fails: "from 1 to 100"},
+		{line: "weigh node-1 2 --wiat", fails: "unknown flag"},
 		{line: "hold on --wait", asks: "hold:true"}, // must not wait: a paused cluster would never converge
 		{line: "hold perhaps", fails: "invalid argument"},
 		{line: "ban alice", fails: "not a player ID"},
