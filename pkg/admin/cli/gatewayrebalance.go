@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -23,6 +24,8 @@ const (
 	// detourRounds is how many rounds may gain little among three or more gateways. A client with a list of addresses moves to the
 	// next one, so it may reach the empty gateway only through another.
 	detourRounds = 3
+	// hintPercent is how far a gateway must be from its share for a hint. Smaller differences arise by chance.
+	hintPercent = 25
 )
 
 func rebalanceGatewaysCommand(t *target) *cobra.Command {
@@ -141,7 +144,7 @@ func printShares(w io.Writer, gateways []*linkpb.GatewayShare) {
 	}
 }
 
-// hintAtRebalance prints a line if the gateways are uneven. It prints none if that is unknown, as with release 0.8.0.
+// hintAtRebalance prints a line if the gateways are clearly uneven. It prints none if that is unknown, as with release 0.8.0.
 func hintAtRebalance(cmd *cobra.Command, t *target) {
 	if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {
 		return
@@ -151,11 +154,14 @@ func hintAtRebalance(cmd *cobra.Command, t *target) {
 		return
 	}
 	state, err := askRebalance(cmd.Context(), cluster, true)
+	farOff := func(g *linkpb.GatewayShare) bool {
+		return g.Excluded == "" && 100*(max(g.Clients, g.Share)-min(g.Clients, g.Share)) > hintPercent*g.Share
+	}
 	switch {
 	case err != nil:
 	case state.Running:
 		fmt.Fprintln(cmd.ErrOrStderr(), "hint: admin gateway rebalance is moving clients")
-	case state.Surplus > 0:
+	case state.Surplus > 0 && slices.ContainsFunc(state.Gateways, farOff):
 		fmt.Fprintf(cmd.ErrOrStderr(), "hint: the gateways are uneven; unless one is a standby, run admin gateway rebalance to move %s\n", clientCount(state.Surplus))
 	}
 }
