@@ -255,8 +255,12 @@ func (h *health) say(next string) {
 	h.next, h.idleAt = next, 0
 }
 
-func (h *health) says() string {
+// says returns what the planner does about the member list with this number.
+func (h *health) says(number uint64) string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	if h.idleAt != 0 && h.idleAt < number {
+		return cmp.Or(h.next, "the next step is being planned")
+	}
 	return h.next
 }

@@ -133,3 +133,13 @@ func TestNothingWaitsLongForATransferThatDoesNotCome(t *testing.T) {
 		expect("", "")
 	})
 }
+
+// A pass of the planner that began before an operator's change may end after it.
+func TestAnEarlierPlanIsNotBalance(t *testing.T) {
+	var h health
+	h.say("the requested change is being planned")
+	h.planned(placement.Cluster{}, placement.Step{}, 7)
+	if h.says(7) != "" || h.says(8) == "" {
+		t.Errorf("%q for the planned member list, %q for the next", h.says(7), h.says(8))
+	}
+}

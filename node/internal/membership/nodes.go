@@ -193,9 +193,9 @@ func (n *Node) answerNodes(group *raftgroup.Group, reply func(*linkpb.Response))
 // Placed returns the placement and the members' health, as the coordinator's leader knows them.
 func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 	v := n.coord.View()
-	plan, _ := n.coord.Planned()
+	plan, number := n.coord.Planned()
 	out := &linkpb.NodesReply{
-		Members: v.Members, Hold: v.Hold, Next: n.health.says(), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
+		Members: v.Members, Hold: v.Hold, Next: n.health.says(number), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
 		Stores: n.cfg.Stores(), Traffic: n.cfg.Traffic(), Restoring: n.restorer.Status(),
 	}
 	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
