@@ -435,6 +435,7 @@ func noticeExamples() []*wirepb.Notice {
 		{Body: &wirepb.Notice_Unqueued{Unqueued: &wirepb.Unqueued{Ticket: exampleTicket}}},
 		{Body: &wirepb.Notice_Waiting{Waiting: &wirepb.Waiting{Table: exampleTable}}},
 		{Body: &wirepb.Notice_Moving{Moving: &wirepb.Moving{Table: exampleTable}}},
+		{Body: &wirepb.Notice_Unplayable{Unplayable: &wirepb.Unplayable{Table: exampleTable}}},
 		{Body: &wirepb.Notice_Progress{Progress: &wirepb.Progress{
 			Ticket: exampleTicket, WaitedMs: 2500, People: 3, Seats: 4, BotsInMs: 7500, WaitMs: 4000,
 		}}},

@@ -298,7 +298,7 @@ func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlayChanged_Reason.Descriptor instead.
 func (AutoPlayChanged_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39, 0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40, 0}
 }
 
 // Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -330,6 +330,7 @@ type Notice struct {
 	//	*Notice_ChallengeChanged
 	//	*Notice_MatchNews
 	//	*Notice_RematchDeclined
+	//	*Notice_Unplayable
 	Body          isNotice_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -588,6 +589,15 @@ func (x *Notice) GetRematchDeclined() *RematchDeclined {
 	return nil
 }
 
+func (x *Notice) GetUnplayable() *Unplayable {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_Unplayable); ok {
+			return x.Unplayable
+		}
+	}
+	return nil
+}
+
 type isNotice_Body interface {
 	isNotice_Body()
 }
@@ -688,6 +698,10 @@ type Notice_RematchDeclined struct {
 	RematchDeclined *RematchDeclined `protobuf:"bytes,27,opt,name=rematch_declined,json=rematchDeclined,proto3,oneof"`
 }
 
+type Notice_Unplayable struct {
+	Unplayable *Unplayable `protobuf:"bytes,28,opt,name=unplayable,proto3,oneof"`
+}
+
 func (*Notice_Matched) isNotice_Body() {}
 
 func (*Notice_Detached) isNotice_Body() {}
@@ -735,6 +749,8 @@ func (*Notice_ChallengeChanged) isNotice_Body() {}
 func (*Notice_MatchNews) isNotice_Body() {}
 
 func (*Notice_RematchDeclined) isNotice_Body() {}
+
+func (*Notice_Unplayable) isNotice_Body() {}
 
 // MatchChanged reports news about a correspondence match or ticket, wherever the session is attached. match.list is authoritative.
 type MatchChanged struct {
@@ -1229,8 +1245,9 @@ type Watched struct {
 	Hand          uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"` // when this changes, discard the items of the previous hand
 	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"` // number of this hand's items that precede these
 	Items         []*WatchedItem         `protobuf:"bytes,4,rep,name=items,proto3" json:"items,omitempty"`
-	Over          bool                   `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"` // the table has ended and nothing follows
-	Said          []*ChatLine            `protobuf:"bytes,6,rep,name=said,proto3" json:"said,omitempty"`  // spectator chat; numbered separately, and may be repeated
+	Over          bool                   `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                              // the table has ended and nothing follows
+	Said          []*ChatLine            `protobuf:"bytes,6,rep,name=said,proto3" json:"said,omitempty"`                               // spectator chat; numbered separately, and may be repeated
+	TurnAgeMs     uint32                 `protobuf:"varint,7,opt,name=turn_age_ms,json=turnAgeMs,proto3" json:"turn_age_ms,omitempty"` // how long the hand's latest Turn has been running, in the spectators' delayed time; 0 = unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1305,6 +1322,13 @@ func (x *Watched) GetSaid() []*ChatLine {
 		return x.Said
 	}
 	return nil
+}
+
+func (x *Watched) GetTurnAgeMs() uint32 {
+	if x != nil {
+		return x.TurnAgeMs
+	}
+	return 0
 }
 
 // WatchedItem is public information about a hand. It contains no hidden tiles.
@@ -1627,6 +1651,51 @@ func (x *Moving) GetTable() uint64 {
 	return 0
 }
 
+// Unplayable means that the table's node lacks its game. It is repeated every 2 s until another node takes over or the round is voided.
+type Unplayable struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Unplayable) Reset() {
+	*x = Unplayable{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Unplayable) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Unplayable) ProtoMessage() {}
+
+func (x *Unplayable) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Unplayable.ProtoReflect.Descriptor instead.
+func (*Unplayable) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *Unplayable) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
 // Progress reports the state of a waiting ticket.
 type Progress struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -1651,7 +1720,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1663,7 +1732,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1676,7 +1745,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Progress) GetTicket() uint64 {
@@ -1768,7 +1837,7 @@ type Matched struct {
 
 func (x *Matched) Reset() {
 	*x = Matched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1780,7 +1849,7 @@ func (x *Matched) String() string {
 func (*Matched) ProtoMessage() {}
 
 func (x *Matched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1793,7 +1862,7 @@ func (x *Matched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Matched.ProtoReflect.Descriptor instead.
 func (*Matched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Matched) GetTicket() uint64 {
@@ -1828,7 +1897,7 @@ type Unqueued struct {
 
 func (x *Unqueued) Reset() {
 	*x = Unqueued{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1840,7 +1909,7 @@ func (x *Unqueued) String() string {
 func (*Unqueued) ProtoMessage() {}
 
 func (x *Unqueued) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1853,7 +1922,7 @@ func (x *Unqueued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unqueued.ProtoReflect.Descriptor instead.
 func (*Unqueued) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Unqueued) GetTicket() uint64 {
@@ -1882,7 +1951,7 @@ type Detached struct {
 
 func (x *Detached) Reset() {
 	*x = Detached{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1894,7 +1963,7 @@ func (x *Detached) String() string {
 func (*Detached) ProtoMessage() {}
 
 func (x *Detached) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1907,7 +1976,7 @@ func (x *Detached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detached.ProtoReflect.Descriptor instead.
 func (*Detached) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Detached) GetTable() uint64 {
@@ -1958,7 +2027,7 @@ type TableEvent struct {
 
 func (x *TableEvent) Reset() {
 	*x = TableEvent{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1970,7 +2039,7 @@ func (x *TableEvent) String() string {
 func (*TableEvent) ProtoMessage() {}
 
 func (x *TableEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1983,7 +2052,7 @@ func (x *TableEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEvent.ProtoReflect.Descriptor instead.
 func (*TableEvent) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TableEvent) GetBody() isTableEvent_Body {
@@ -2346,7 +2415,7 @@ type Opened struct {
 
 func (x *Opened) Reset() {
 	*x = Opened{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2358,7 +2427,7 @@ func (x *Opened) String() string {
 func (*Opened) ProtoMessage() {}
 
 func (x *Opened) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2371,7 +2440,7 @@ func (x *Opened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Opened.ProtoReflect.Descriptor instead.
 func (*Opened) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Opened) GetGame() string {
@@ -2512,7 +2581,7 @@ type Limit struct {
 
 func (x *Limit) Reset() {
 	*x = Limit{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2524,7 +2593,7 @@ func (x *Limit) String() string {
 func (*Limit) ProtoMessage() {}
 
 func (x *Limit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2537,7 +2606,7 @@ func (x *Limit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Limit.ProtoReflect.Descriptor instead.
 func (*Limit) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Limit) GetQuestion() string {
@@ -2579,7 +2648,7 @@ type SeatInfo struct {
 
 func (x *SeatInfo) Reset() {
 	*x = SeatInfo{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2591,7 +2660,7 @@ func (x *SeatInfo) String() string {
 func (*SeatInfo) ProtoMessage() {}
 
 func (x *SeatInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2604,7 +2673,7 @@ func (x *SeatInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatInfo.ProtoReflect.Descriptor instead.
 func (*SeatInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *SeatInfo) GetPlayer() uint64 {
@@ -2660,7 +2729,7 @@ type SeatChanged struct {
 
 func (x *SeatChanged) Reset() {
 	*x = SeatChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2672,7 +2741,7 @@ func (x *SeatChanged) String() string {
 func (*SeatChanged) ProtoMessage() {}
 
 func (x *SeatChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2685,7 +2754,7 @@ func (x *SeatChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChanged.ProtoReflect.Descriptor instead.
 func (*SeatChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *SeatChanged) GetSeat() uint32 {
@@ -2720,7 +2789,7 @@ type Seating struct {
 
 func (x *Seating) Reset() {
 	*x = Seating{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2732,7 +2801,7 @@ func (x *Seating) String() string {
 func (*Seating) ProtoMessage() {}
 
 func (x *Seating) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2745,7 +2814,7 @@ func (x *Seating) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seating.ProtoReflect.Descriptor instead.
 func (*Seating) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Seating) GetSeats() []*SeatInfo {
@@ -2809,7 +2878,7 @@ type Bystander struct {
 
 func (x *Bystander) Reset() {
 	*x = Bystander{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2821,7 +2890,7 @@ func (x *Bystander) String() string {
 func (*Bystander) ProtoMessage() {}
 
 func (x *Bystander) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2834,7 +2903,7 @@ func (x *Bystander) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bystander.ProtoReflect.Descriptor instead.
 func (*Bystander) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Bystander) GetInfo() *SeatInfo {
@@ -2872,7 +2941,7 @@ type SeatStatus struct {
 
 func (x *SeatStatus) Reset() {
 	*x = SeatStatus{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2884,7 +2953,7 @@ func (x *SeatStatus) String() string {
 func (*SeatStatus) ProtoMessage() {}
 
 func (x *SeatStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2897,7 +2966,7 @@ func (x *SeatStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatStatus.ProtoReflect.Descriptor instead.
 func (*SeatStatus) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *SeatStatus) GetSeat() uint32 {
@@ -2947,7 +3016,7 @@ type DrawOffer struct {
 
 func (x *DrawOffer) Reset() {
 	*x = DrawOffer{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2959,7 +3028,7 @@ func (x *DrawOffer) String() string {
 func (*DrawOffer) ProtoMessage() {}
 
 func (x *DrawOffer) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2972,7 +3041,7 @@ func (x *DrawOffer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrawOffer.ProtoReflect.Descriptor instead.
 func (*DrawOffer) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *DrawOffer) GetSeats() []uint32 {
@@ -3000,7 +3069,7 @@ type Ready struct {
 
 func (x *Ready) Reset() {
 	*x = Ready{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3012,7 +3081,7 @@ func (x *Ready) String() string {
 func (*Ready) ProtoMessage() {}
 
 func (x *Ready) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3025,7 +3094,7 @@ func (x *Ready) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ready.ProtoReflect.Descriptor instead.
 func (*Ready) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Ready) GetSeat() uint32 {
@@ -3053,7 +3122,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3065,7 +3134,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3078,7 +3147,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Closed) GetPrompt() uint64 {
@@ -3099,7 +3168,7 @@ type Paused struct {
 
 func (x *Paused) Reset() {
 	*x = Paused{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3111,7 +3180,7 @@ func (x *Paused) String() string {
 func (*Paused) ProtoMessage() {}
 
 func (x *Paused) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3124,7 +3193,7 @@ func (x *Paused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Paused.ProtoReflect.Descriptor instead.
 func (*Paused) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Paused) GetOver() bool {
@@ -3145,7 +3214,7 @@ type Resigned struct {
 
 func (x *Resigned) Reset() {
 	*x = Resigned{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3157,7 +3226,7 @@ func (x *Resigned) String() string {
 func (*Resigned) ProtoMessage() {}
 
 func (x *Resigned) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3170,7 +3239,7 @@ func (x *Resigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resigned.ProtoReflect.Descriptor instead.
 func (*Resigned) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Resigned) GetSeat() uint32 {
@@ -3199,7 +3268,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3211,7 +3280,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3224,7 +3293,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -3281,7 +3350,7 @@ type SeatClock struct {
 
 func (x *SeatClock) Reset() {
 	*x = SeatClock{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3293,7 +3362,7 @@ func (x *SeatClock) String() string {
 func (*SeatClock) ProtoMessage() {}
 
 func (x *SeatClock) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3306,7 +3375,7 @@ func (x *SeatClock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatClock.ProtoReflect.Descriptor instead.
 func (*SeatClock) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *SeatClock) GetLimitMs() uint32 {
@@ -3342,7 +3411,7 @@ type Prolonged struct {
 
 func (x *Prolonged) Reset() {
 	*x = Prolonged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3354,7 +3423,7 @@ func (x *Prolonged) String() string {
 func (*Prolonged) ProtoMessage() {}
 
 func (x *Prolonged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3367,7 +3436,7 @@ func (x *Prolonged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prolonged.ProtoReflect.Descriptor instead.
 func (*Prolonged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Prolonged) GetPrompt() uint64 {
@@ -3404,7 +3473,7 @@ type Committed struct {
 
 func (x *Committed) Reset() {
 	*x = Committed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3416,7 +3485,7 @@ func (x *Committed) String() string {
 func (*Committed) ProtoMessage() {}
 
 func (x *Committed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3429,7 +3498,7 @@ func (x *Committed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Committed.ProtoReflect.Descriptor instead.
 func (*Committed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Committed) GetHand() uint32 {
@@ -3463,7 +3532,7 @@ type Delayed struct {
 
 func (x *Delayed) Reset() {
 	*x = Delayed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3475,7 +3544,7 @@ func (x *Delayed) String() string {
 func (*Delayed) ProtoMessage() {}
 
 func (x *Delayed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3488,7 +3557,7 @@ func (x *Delayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delayed.ProtoReflect.Descriptor instead.
 func (*Delayed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Delayed) GetCode() Code {
@@ -3508,7 +3577,7 @@ type EndDelayed struct {
 
 func (x *EndDelayed) Reset() {
 	*x = EndDelayed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3520,7 +3589,7 @@ func (x *EndDelayed) String() string {
 func (*EndDelayed) ProtoMessage() {}
 
 func (x *EndDelayed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3533,7 +3602,7 @@ func (x *EndDelayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndDelayed.ProtoReflect.Descriptor instead.
 func (*EndDelayed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 type HandStarted struct {
@@ -3546,7 +3615,7 @@ type HandStarted struct {
 
 func (x *HandStarted) Reset() {
 	*x = HandStarted{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3558,7 +3627,7 @@ func (x *HandStarted) String() string {
 func (*HandStarted) ProtoMessage() {}
 
 func (x *HandStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3571,7 +3640,7 @@ func (x *HandStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandStarted.ProtoReflect.Descriptor instead.
 func (*HandStarted) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *HandStarted) GetHand() uint32 {
@@ -3601,7 +3670,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3613,7 +3682,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3626,7 +3695,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Prompt) GetLimitMs() uint32 {
@@ -3668,7 +3737,7 @@ type AutoPlayChanged struct {
 
 func (x *AutoPlayChanged) Reset() {
 	*x = AutoPlayChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3680,7 +3749,7 @@ func (x *AutoPlayChanged) String() string {
 func (*AutoPlayChanged) ProtoMessage() {}
 
 func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3693,7 +3762,7 @@ func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AutoPlayChanged.ProtoReflect.Descriptor instead.
 func (*AutoPlayChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AutoPlayChanged) GetSeat() uint32 {
@@ -3731,7 +3800,7 @@ type HandEnded struct {
 
 func (x *HandEnded) Reset() {
 	*x = HandEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3743,7 +3812,7 @@ func (x *HandEnded) String() string {
 func (*HandEnded) ProtoMessage() {}
 
 func (x *HandEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3756,7 +3825,7 @@ func (x *HandEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandEnded.ProtoReflect.Descriptor instead.
 func (*HandEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *HandEnded) GetHand() uint32 {
@@ -3811,7 +3880,7 @@ type HandSettled struct {
 
 func (x *HandSettled) Reset() {
 	*x = HandSettled{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3823,7 +3892,7 @@ func (x *HandSettled) String() string {
 func (*HandSettled) ProtoMessage() {}
 
 func (x *HandSettled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3836,7 +3905,7 @@ func (x *HandSettled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandSettled.ProtoReflect.Descriptor instead.
 func (*HandSettled) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *HandSettled) GetHand() uint32 {
@@ -3872,7 +3941,7 @@ type RoundEnded struct {
 
 func (x *RoundEnded) Reset() {
 	*x = RoundEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3884,7 +3953,7 @@ func (x *RoundEnded) String() string {
 func (*RoundEnded) ProtoMessage() {}
 
 func (x *RoundEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3897,7 +3966,7 @@ func (x *RoundEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoundEnded.ProtoReflect.Descriptor instead.
 func (*RoundEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *RoundEnded) GetTotals() []int64 {
@@ -4007,7 +4076,7 @@ type SeatResult struct {
 
 func (x *SeatResult) Reset() {
 	*x = SeatResult{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4019,7 +4088,7 @@ func (x *SeatResult) String() string {
 func (*SeatResult) ProtoMessage() {}
 
 func (x *SeatResult) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4032,7 +4101,7 @@ func (x *SeatResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatResult.ProtoReflect.Descriptor instead.
 func (*SeatResult) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *SeatResult) GetResigned() bool {
@@ -4081,7 +4150,7 @@ type RatingChange struct {
 
 func (x *RatingChange) Reset() {
 	*x = RatingChange{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4093,7 +4162,7 @@ func (x *RatingChange) String() string {
 func (*RatingChange) ProtoMessage() {}
 
 func (x *RatingChange) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4106,7 +4175,7 @@ func (x *RatingChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingChange.ProtoReflect.Descriptor instead.
 func (*RatingChange) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *RatingChange) GetBefore() int64 {
@@ -4136,7 +4205,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4148,7 +4217,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4161,7 +4230,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Revealed) GetHand() uint32 {
@@ -4204,7 +4273,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4216,7 +4285,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4229,7 +4298,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Released) GetReason() string {
@@ -4257,7 +4326,7 @@ type Unseated struct {
 
 func (x *Unseated) Reset() {
 	*x = Unseated{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4269,7 +4338,7 @@ func (x *Unseated) String() string {
 func (*Unseated) ProtoMessage() {}
 
 func (x *Unseated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4282,7 +4351,7 @@ func (x *Unseated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unseated.ProtoReflect.Descriptor instead.
 func (*Unseated) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Unseated) GetTable() uint64 {
@@ -4348,7 +4417,7 @@ type TableView struct {
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4360,7 +4429,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4373,7 +4442,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{48}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -4653,7 +4722,7 @@ type FinishedHand struct {
 
 func (x *FinishedHand) Reset() {
 	*x = FinishedHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4665,7 +4734,7 @@ func (x *FinishedHand) String() string {
 func (*FinishedHand) ProtoMessage() {}
 
 func (x *FinishedHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[49]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4678,7 +4747,7 @@ func (x *FinishedHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishedHand.ProtoReflect.Descriptor instead.
 func (*FinishedHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{49}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *FinishedHand) GetEnded() *HandEnded {
@@ -4705,7 +4774,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4717,7 +4786,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[50]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4730,7 +4799,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{50}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -4758,7 +4827,7 @@ type PreviousHand struct {
 
 func (x *PreviousHand) Reset() {
 	*x = PreviousHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[51]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4770,7 +4839,7 @@ func (x *PreviousHand) String() string {
 func (*PreviousHand) ProtoMessage() {}
 
 func (x *PreviousHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[51]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4783,7 +4852,7 @@ func (x *PreviousHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousHand.ProtoReflect.Descriptor instead.
 func (*PreviousHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{51}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *PreviousHand) GetEnded() *HandEnded {
@@ -4804,7 +4873,7 @@ var File_pkg_wire_wirepb_table_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xa3\n" +
+	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xde\n" +
 	"\n" +
 	"\x06Notice\x120\n" +
 	"\amatched\x18\x01 \x01(\v2\x14.teahouse.v1.MatchedH\x00R\amatched\x123\n" +
@@ -4832,7 +4901,10 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x11challenge_changed\x18\x19 \x01(\v2\x1d.teahouse.v1.ChallengeChangedH\x00R\x10challengeChanged\x127\n" +
 	"\n" +
 	"match_news\x18\x1a \x01(\v2\x16.teahouse.v1.MatchNewsH\x00R\tmatchNews\x12I\n" +
-	"\x10rematch_declined\x18\x1b \x01(\v2\x1c.teahouse.v1.RematchDeclinedH\x00R\x0frematchDeclinedB\x06\n" +
+	"\x10rematch_declined\x18\x1b \x01(\v2\x1c.teahouse.v1.RematchDeclinedH\x00R\x0frematchDeclined\x129\n" +
+	"\n" +
+	"unplayable\x18\x1c \x01(\v2\x17.teahouse.v1.UnplayableH\x00R\n" +
+	"unplayableB\x06\n" +
 	"\x04body\"\xa7\x02\n" +
 	"\fMatchChanged\x122\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1e.teahouse.v1.MatchChanged.KindR\x04kind\x12\x0e\n" +
@@ -4881,14 +4953,15 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x0fRematchDeclined\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06player\x18\x02 \x01(\x04R\x06player\x12\x12\n" +
-	"\x04left\x18\x03 \x01(\bR\x04left\"\xb6\x01\n" +
+	"\x04left\x18\x03 \x01(\bR\x04left\"\xd6\x01\n" +
 	"\aWatched\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x03 \x01(\rR\x04from\x12.\n" +
 	"\x05items\x18\x04 \x03(\v2\x18.teahouse.v1.WatchedItemR\x05items\x12\x12\n" +
 	"\x04over\x18\x05 \x01(\bR\x04over\x12)\n" +
-	"\x04said\x18\x06 \x03(\v2\x15.teahouse.v1.ChatLineR\x04said\"t\n" +
+	"\x04said\x18\x06 \x03(\v2\x15.teahouse.v1.ChatLineR\x04said\x12\x1e\n" +
+	"\vturn_age_ms\x18\a \x01(\rR\tturnAgeMs\"t\n" +
 	"\vWatchedItem\x12,\n" +
 	"\x04view\x18\x01 \x01(\v2\x16.teahouse.v1.TableViewH\x00R\x04view\x12/\n" +
 	"\x05event\x18\x02 \x01(\v2\x17.teahouse.v1.TableEventH\x00R\x05eventB\x06\n" +
@@ -4903,6 +4976,9 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04over\x18\x02 \x01(\bR\x04over\"\x1e\n" +
 	"\x06Moving\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\"\"\n" +
+	"\n" +
+	"Unplayable\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\"\xab\x02\n" +
 	"\bProgress\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x1b\n" +
@@ -5210,7 +5286,7 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 53)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Out)(0),                    // 0: teahouse.v1.Out
 	(Ending)(0),                 // 1: teahouse.v1.Ending
@@ -5231,151 +5307,153 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(*Renewed)(nil),             // 16: teahouse.v1.Renewed
 	(*Waiting)(nil),             // 17: teahouse.v1.Waiting
 	(*Moving)(nil),              // 18: teahouse.v1.Moving
-	(*Progress)(nil),            // 19: teahouse.v1.Progress
-	(*Matched)(nil),             // 20: teahouse.v1.Matched
-	(*Unqueued)(nil),            // 21: teahouse.v1.Unqueued
-	(*Detached)(nil),            // 22: teahouse.v1.Detached
-	(*TableEvent)(nil),          // 23: teahouse.v1.TableEvent
-	(*Opened)(nil),              // 24: teahouse.v1.Opened
-	(*Limit)(nil),               // 25: teahouse.v1.Limit
-	(*SeatInfo)(nil),            // 26: teahouse.v1.SeatInfo
-	(*SeatChanged)(nil),         // 27: teahouse.v1.SeatChanged
-	(*Seating)(nil),             // 28: teahouse.v1.Seating
-	(*Bystander)(nil),           // 29: teahouse.v1.Bystander
-	(*SeatStatus)(nil),          // 30: teahouse.v1.SeatStatus
-	(*DrawOffer)(nil),           // 31: teahouse.v1.DrawOffer
-	(*Ready)(nil),               // 32: teahouse.v1.Ready
-	(*Closed)(nil),              // 33: teahouse.v1.Closed
-	(*Paused)(nil),              // 34: teahouse.v1.Paused
-	(*Resigned)(nil),            // 35: teahouse.v1.Resigned
-	(*Turn)(nil),                // 36: teahouse.v1.Turn
-	(*SeatClock)(nil),           // 37: teahouse.v1.SeatClock
-	(*Prolonged)(nil),           // 38: teahouse.v1.Prolonged
-	(*Committed)(nil),           // 39: teahouse.v1.Committed
-	(*Delayed)(nil),             // 40: teahouse.v1.Delayed
-	(*EndDelayed)(nil),          // 41: teahouse.v1.EndDelayed
-	(*HandStarted)(nil),         // 42: teahouse.v1.HandStarted
-	(*Prompt)(nil),              // 43: teahouse.v1.Prompt
-	(*AutoPlayChanged)(nil),     // 44: teahouse.v1.AutoPlayChanged
-	(*HandEnded)(nil),           // 45: teahouse.v1.HandEnded
-	(*HandSettled)(nil),         // 46: teahouse.v1.HandSettled
-	(*RoundEnded)(nil),          // 47: teahouse.v1.RoundEnded
-	(*SeatResult)(nil),          // 48: teahouse.v1.SeatResult
-	(*RatingChange)(nil),        // 49: teahouse.v1.RatingChange
-	(*Revealed)(nil),            // 50: teahouse.v1.Revealed
-	(*Released)(nil),            // 51: teahouse.v1.Released
-	(*Unseated)(nil),            // 52: teahouse.v1.Unseated
-	(*TableView)(nil),           // 53: teahouse.v1.TableView
-	(*FinishedHand)(nil),        // 54: teahouse.v1.FinishedHand
-	(*OpenPrompt)(nil),          // 55: teahouse.v1.OpenPrompt
-	(*PreviousHand)(nil),        // 56: teahouse.v1.PreviousHand
-	(*Said)(nil),                // 57: teahouse.v1.Said
-	(*Room)(nil),                // 58: teahouse.v1.Room
-	(*Friend)(nil),              // 59: teahouse.v1.Friend
-	(*Invited)(nil),             // 60: teahouse.v1.Invited
-	(*News)(nil),                // 61: teahouse.v1.News
-	(*Screen)(nil),              // 62: teahouse.v1.Screen
-	(*Removed)(nil),             // 63: teahouse.v1.Removed
-	(*Moderated)(nil),           // 64: teahouse.v1.Moderated
-	(Code)(0),                   // 65: teahouse.v1.Code
-	(*ChatLine)(nil),            // 66: teahouse.v1.ChatLine
-	(*Person)(nil),              // 67: teahouse.v1.Person
+	(*Unplayable)(nil),          // 19: teahouse.v1.Unplayable
+	(*Progress)(nil),            // 20: teahouse.v1.Progress
+	(*Matched)(nil),             // 21: teahouse.v1.Matched
+	(*Unqueued)(nil),            // 22: teahouse.v1.Unqueued
+	(*Detached)(nil),            // 23: teahouse.v1.Detached
+	(*TableEvent)(nil),          // 24: teahouse.v1.TableEvent
+	(*Opened)(nil),              // 25: teahouse.v1.Opened
+	(*Limit)(nil),               // 26: teahouse.v1.Limit
+	(*SeatInfo)(nil),            // 27: teahouse.v1.SeatInfo
+	(*SeatChanged)(nil),         // 28: teahouse.v1.SeatChanged
+	(*Seating)(nil),             // 29: teahouse.v1.Seating
+	(*Bystander)(nil),           // 30: teahouse.v1.Bystander
+	(*SeatStatus)(nil),          // 31: teahouse.v1.SeatStatus
+	(*DrawOffer)(nil),           // 32: teahouse.v1.DrawOffer
+	(*Ready)(nil),               // 33: teahouse.v1.Ready
+	(*Closed)(nil),              // 34: teahouse.v1.Closed
+	(*Paused)(nil),              // 35: teahouse.v1.Paused
+	(*Resigned)(nil),            // 36: teahouse.v1.Resigned
+	(*Turn)(nil),                // 37: teahouse.v1.Turn
+	(*SeatClock)(nil),           // 38: teahouse.v1.SeatClock
+	(*Prolonged)(nil),           // 39: teahouse.v1.Prolonged
+	(*Committed)(nil),           // 40: teahouse.v1.Committed
+	(*Delayed)(nil),             // 41: teahouse.v1.Delayed
+	(*EndDelayed)(nil),          // 42: teahouse.v1.EndDelayed
+	(*HandStarted)(nil),         // 43: teahouse.v1.HandStarted
+	(*Prompt)(nil),              // 44: teahouse.v1.Prompt
+	(*AutoPlayChanged)(nil),     // 45: teahouse.v1.AutoPlayChanged
+	(*HandEnded)(nil),           // 46: teahouse.v1.HandEnded
+	(*HandSettled)(nil),         // 47: teahouse.v1.HandSettled
+	(*RoundEnded)(nil),          // 48: teahouse.v1.RoundEnded
+	(*SeatResult)(nil),          // 49: teahouse.v1.SeatResult
+	(*RatingChange)(nil),        // 50: teahouse.v1.RatingChange
+	(*Revealed)(nil),            // 51: teahouse.v1.Revealed
+	(*Released)(nil),            // 52: teahouse.v1.Released
+	(*Unseated)(nil),            // 53: teahouse.v1.Unseated
+	(*TableView)(nil),           // 54: teahouse.v1.TableView
+	(*FinishedHand)(nil),        // 55: teahouse.v1.FinishedHand
+	(*OpenPrompt)(nil),          // 56: teahouse.v1.OpenPrompt
+	(*PreviousHand)(nil),        // 57: teahouse.v1.PreviousHand
+	(*Said)(nil),                // 58: teahouse.v1.Said
+	(*Room)(nil),                // 59: teahouse.v1.Room
+	(*Friend)(nil),              // 60: teahouse.v1.Friend
+	(*Invited)(nil),             // 61: teahouse.v1.Invited
+	(*News)(nil),                // 62: teahouse.v1.News
+	(*Screen)(nil),              // 63: teahouse.v1.Screen
+	(*Removed)(nil),             // 64: teahouse.v1.Removed
+	(*Moderated)(nil),           // 65: teahouse.v1.Moderated
+	(Code)(0),                   // 66: teahouse.v1.Code
+	(*ChatLine)(nil),            // 67: teahouse.v1.ChatLine
+	(*Person)(nil),              // 68: teahouse.v1.Person
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
-	20, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
-	22, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
-	21, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
+	21, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
+	23, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
+	22, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
 	17, // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
 	18, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
-	19, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
+	20, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
 	16, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	57, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	58, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
 	14, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	58, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	59, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	60, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	61, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	59, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	60, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	61, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	62, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
 	15, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
 	12, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	62, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	63, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	64, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	63, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	64, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	65, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
 	6,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
 	9,  // 19: teahouse.v1.Notice.round_result:type_name -> teahouse.v1.RoundResult
 	10, // 20: teahouse.v1.Notice.rematch_offered:type_name -> teahouse.v1.RematchOffered
 	8,  // 21: teahouse.v1.Notice.challenge_changed:type_name -> teahouse.v1.ChallengeChanged
 	7,  // 22: teahouse.v1.Notice.match_news:type_name -> teahouse.v1.MatchNews
 	11, // 23: teahouse.v1.Notice.rematch_declined:type_name -> teahouse.v1.RematchDeclined
-	2,  // 24: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
-	65, // 25: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
-	66, // 26: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
-	0,  // 27: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
-	3,  // 28: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
-	67, // 29: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
-	26, // 30: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
-	48, // 31: teahouse.v1.RoundResult.seat_results:type_name -> teahouse.v1.SeatResult
-	67, // 32: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
-	13, // 33: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	66, // 34: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	53, // 35: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
-	23, // 36: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	65, // 37: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	65, // 38: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
-	24, // 39: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	42, // 40: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	43, // 41: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	44, // 42: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	45, // 43: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	46, // 44: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	47, // 45: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	51, // 46: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
-	39, // 47: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
-	40, // 48: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
-	27, // 49: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
-	32, // 50: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
-	38, // 51: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
-	35, // 52: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
-	33, // 53: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
-	34, // 54: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
-	28, // 55: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
-	30, // 56: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
-	31, // 57: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
-	41, // 58: teahouse.v1.TableEvent.end_delayed:type_name -> teahouse.v1.EndDelayed
-	36, // 59: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	26, // 60: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	25, // 61: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	26, // 62: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
-	29, // 63: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
-	26, // 64: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
-	37, // 65: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	65, // 66: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	4,  // 67: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	50, // 68: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	1,  // 69: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
-	48, // 70: teahouse.v1.RoundEnded.seat_results:type_name -> teahouse.v1.SeatResult
-	49, // 71: teahouse.v1.SeatResult.rating:type_name -> teahouse.v1.RatingChange
-	24, // 72: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	55, // 73: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	39, // 74: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	50, // 75: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	40, // 76: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	36, // 77: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	1,  // 78: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
-	28, // 79: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
-	30, // 80: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
-	31, // 81: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
-	56, // 82: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
-	51, // 83: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
-	54, // 84: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
-	48, // 85: teahouse.v1.TableView.seat_results:type_name -> teahouse.v1.SeatResult
-	45, // 86: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
-	43, // 87: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	45, // 88: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
-	89, // [89:89] is the sub-list for method output_type
-	89, // [89:89] is the sub-list for method input_type
-	89, // [89:89] is the sub-list for extension type_name
-	89, // [89:89] is the sub-list for extension extendee
-	0,  // [0:89] is the sub-list for field type_name
+	19, // 24: teahouse.v1.Notice.unplayable:type_name -> teahouse.v1.Unplayable
+	2,  // 25: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
+	66, // 26: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	67, // 27: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
+	0,  // 28: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
+	3,  // 29: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
+	68, // 30: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
+	27, // 31: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
+	49, // 32: teahouse.v1.RoundResult.seat_results:type_name -> teahouse.v1.SeatResult
+	68, // 33: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
+	13, // 34: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
+	67, // 35: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	54, // 36: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	24, // 37: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
+	66, // 38: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	66, // 39: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	25, // 40: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
+	43, // 41: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	44, // 42: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	45, // 43: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	46, // 44: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	47, // 45: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	48, // 46: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	52, // 47: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	40, // 48: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
+	41, // 49: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
+	28, // 50: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
+	33, // 51: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
+	39, // 52: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
+	36, // 53: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
+	34, // 54: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
+	35, // 55: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
+	29, // 56: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
+	31, // 57: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
+	32, // 58: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
+	42, // 59: teahouse.v1.TableEvent.end_delayed:type_name -> teahouse.v1.EndDelayed
+	37, // 60: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	27, // 61: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	26, // 62: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	27, // 63: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
+	30, // 64: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
+	27, // 65: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
+	38, // 66: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
+	66, // 67: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	4,  // 68: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	51, // 69: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	1,  // 70: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
+	49, // 71: teahouse.v1.RoundEnded.seat_results:type_name -> teahouse.v1.SeatResult
+	50, // 72: teahouse.v1.SeatResult.rating:type_name -> teahouse.v1.RatingChange
+	25, // 73: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	56, // 74: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	40, // 75: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	51, // 76: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	41, // 77: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	37, // 78: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	1,  // 79: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
+	29, // 80: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
+	31, // 81: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
+	32, // 82: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
+	57, // 83: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	52, // 84: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
+	55, // 85: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
+	49, // 86: teahouse.v1.TableView.seat_results:type_name -> teahouse.v1.SeatResult
+	46, // 87: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
+	44, // 88: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	46, // 89: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	90, // [90:90] is the sub-list for method output_type
+	90, // [90:90] is the sub-list for method input_type
+	90, // [90:90] is the sub-list for extension type_name
+	90, // [90:90] is the sub-list for extension extendee
+	0,  // [0:90] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -5412,6 +5490,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*Notice_ChallengeChanged)(nil),
 		(*Notice_MatchNews)(nil),
 		(*Notice_RematchDeclined)(nil),
+		(*Notice_Unplayable)(nil),
 	}
 	file_pkg_wire_wirepb_table_proto_msgTypes[2].OneofWrappers = []any{
 		(*MatchNews_Said)(nil),
@@ -5422,7 +5501,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*WatchedItem_View)(nil),
 		(*WatchedItem_Event)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[18].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[19].OneofWrappers = []any{
 		(*TableEvent_Opened)(nil),
 		(*TableEvent_HandStarted)(nil),
 		(*TableEvent_Game)(nil),
@@ -5445,15 +5524,15 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*TableEvent_DrawOffer)(nil),
 		(*TableEvent_EndDelayed)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[23].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_table_proto_msgTypes[26].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_table_proto_msgTypes[24].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_table_proto_msgTypes[27].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   52,
+			NumMessages:   53,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -20,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/table.proto.
  */
 export const file_pkg_wire_wirepb_table: GenFile = /*@__PURE__*/
-  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIqwICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQifwoJTWF0Y2hOZXdzEgoKAmlkGAEgASgEEiUKBHNhaWQYAiABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZUgAEh8KA291dBgDIAEoDjIQLnRlYWhvdXNlLnYxLk91dEgAEhYKDGRyYXdfb2ZmZXJlZBgEIAEoCEgAQgYKBGJvZHki5AEKEENoYWxsZW5nZUNoYW5nZWQSMAoEa2luZBgBIAEoDjIiLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUNoYW5nZWQuS2luZBIKCgJpZBgCIAEoBBIfCgJieRgDIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgV0aXRsZRgEIAEoCSJiCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIMCghSRUNFSVZFRBABEgwKCEFDQ0VQVEVEEAISDAoIREVDTElORUQQAxINCglXSVRIRFJBV04QBBILCgdFWFBJUkVEEAUizAEKC1JvdW5kUmVzdWx0Eg0KBXRhYmxlGAEgASgEEgwKBGdhbWUYAiABKAkSDQoFdGl0bGUYAyABKAkSJAoFc2VhdHMYBCADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAUgASgNEg4KBnRvdGFscxgGIAMoAxIOCgZwbGFjZXMYByADKA0SDgoGdm9pZGVkGAggASgIEi0KDHNlYXRfcmVzdWx0cxgJIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRSZXN1bHQiQAoOUmVtYXRjaE9mZmVyZWQSDQoFdGFibGUYASABKAQSHwoCYnkYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24iPgoPUmVtYXRjaERlY2xpbmVkEg0KBXRhYmxlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRsZWZ0GAMgASgIIpABCgdXYXRjaGVkEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRInCgVpdGVtcxgEIAMoCzIYLnRlYWhvdXNlLnYxLldhdGNoZWRJdGVtEgwKBG92ZXIYBSABKAgSIwoEc2FpZBgGIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lImcKC1dhdGNoZWRJdGVtEiYKBHZpZXcYASABKAsyFi50ZWFob3VzZS52MS5UYWJsZVZpZXdIABIoCgVldmVudBgCIAEoCzIXLnRlYWhvdXNlLnYxLlRhYmxlRXZlbnRIAEIGCgRib2R5IggKBk1pc3NlZCIqCgtNYWludGVuYW5jZRINCgVpbl9tcxgBIAEoDRIMCgRvdmVyGAIgASgIIhgKB1JlbmV3ZWQSDQoFdG9rZW4YASABKAkiJgoHV2FpdGluZxINCgV0YWJsZRgBIAEoBBIMCgRvdmVyGAIgASgIIhcKBk1vdmluZxINCgV0YWJsZRgBIAEoBCLKAQoIUHJvZ3Jlc3MSDgoGdGlja2V0GAEgASgEEhEKCXdhaXRlZF9tcxgCIAEoDRIOCgZwZW9wbGUYAyABKA0SDQoFc2VhdHMYBCABKA0SEgoKYm90c19pbl9tcxgFIAEoDRIPCgd3YWl0X21zGAYgASgNEhEKCW1pbl9zZWF0cxgHIAEoDRIUCgxzdGFydHNfaW5fbXMYCCABKA0SDAoEZnVsbBgJIAEoCBINCgVwbGFjZRgKIAEoDRIRCgl1bnNldHRsZWQYCyABKAgiNgoHTWF0Y2hlZBIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEb3BlbhgDIAEoCCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUivQcKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEicKB3NlYXRpbmcYEyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nSAASLgoLc2VhdF9zdGF0dXMYFCABKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzSAASLAoKZHJhd19vZmZlchgVIAEoCzIWLnRlYWhvdXNlLnYxLkRyYXdPZmZlckgAEi4KC2VuZF9kZWxheWVkGBYgASgLMhcudGVhaG91c2UudjEuRW5kRGVsYXllZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHki3wIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEEhMKC2RyYXdfb2ZmZXJzGA4gASgIEg4KBmFib3J0cxgPIAEoCBISCgpvcGVuX2VuZGVkGBAgASgIEg4KBmNoYWlycxgRIAEoDRIRCgltaW5fc2VhdHMYEiABKA0iOwoFTGltaXQSEAoIcXVlc3Rpb24YASABKAkSEAoIbGltaXRfbXMYAiABKA0SDgoGc2VjcmV0GAMgASgIImcKCFNlYXRJbmZvEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhAKCHN0cmVuZ3RoGAMgASgNEg4KBnJhdGluZxgEIAEoAxIMCgR0ZWFtGAUgASgNEg0KBWNoYWlyGAYgASgNIikKC1NlYXRDaGFuZ2VkEgwKBHNlYXQYASABKA0SDAoEaGVyZRgCIAEoCCLAAQoHU2VhdGluZxIkCgVzZWF0cxgBIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg4KBnRvdGFscxgCIAMoAxIRCgRzZWF0GAMgASgNSACIAQESEAoIcmVzZWF0ZWQYBCABKAgSKgoKYnlzdGFuZGVycxgFIAMoCzIWLnRlYWhvdXNlLnYxLkJ5c3RhbmRlchIPCgd0b29fZmV3GAYgASgIEhQKDG1vdmVfb2ZmZXJlZBgHIAEoCEIHCgVfc2VhdCJRCglCeXN0YW5kZXISIwoEaW5mbxgBIAEoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBXRvdGFsGAIgASgDEhAKCHNpdHNfb3V0GAMgASgIIlsKClNlYXRTdGF0dXMSDAoEc2VhdBgBIAEoDRIQCghmaW5pc2hlZBgCIAEoCBIMCgRsZWZ0GAMgASgIEhAKCHNpdHNfb3V0GAQgASgIEg0KBW1vdmVkGAUgASgIIkQKCURyYXdPZmZlchINCgVzZWF0cxgBIAMoDRIYCgtkZWNsaW5lZF9ieRgCIAEoDUgAiAEBQg4KDF9kZWNsaW5lZF9ieSIjCgVSZWFkeRIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0iGAoGQ2xvc2VkEg4KBnByb21wdBgBIAEoBCIWCgZQYXVzZWQSDAoEb3ZlchgBIAEoCCIYCghSZXNpZ25lZBIMCgRzZWF0GAEgASgNIosBCgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNEhQKDHJlY29ubmVjdGluZxgGIAMoDSJCCglTZWF0Q2xvY2sSEAoIbGltaXRfbXMYASABKA0SEgoKcmVzZXJ2ZV9tcxgCIAEoDRIPCgdydW5uaW5nGAMgASgIIkEKCVByb2xvbmdlZBIOCgZwcm9tcHQYASABKAQSEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDSI+CglDb21taXR0ZWQSDAoEaGFuZBgBIAEoDRISCgpjb21taXRtZW50GAIgASgMEg8KB3dhaXRfbXMYAyABKA0iKgoHRGVsYXllZBIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZSIMCgpFbmREZWxheWVkIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJlCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0SDQoFZHJhd24YBiABKAgiGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSK2AgoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIEg0KBWRyYXduGAkgASgIEg8KB2Fib3J0ZWQYCiABKAgSFgoOdW5yYXRlZF9yZWFzb24YCyABKAkSFAoMbG9zdF9vbl90aW1lGAwgAygNEi0KDHNlYXRfcmVzdWx0cxgNIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRSZXN1bHQifwoKU2VhdFJlc3VsdBIQCghyZXNpZ25lZBgBIAEoCBIRCglmb3JmZWl0ZWQYAiABKAgSDQoFbW92ZXMYAyABKA0SEgoKYXV0b19tb3ZlcxgEIAEoDRIpCgZyYXRpbmcYBSABKAsyGS50ZWFob3VzZS52MS5SYXRpbmdDaGFuZ2UiLQoMUmF0aW5nQ2hhbmdlEg4KBmJlZm9yZRgBIAEoAxINCgVhZnRlchgCIAEoAyJGCghSZXZlYWxlZBIMCgRoYW5kGAEgASgNEgwKBHNlZWQYAiABKAwSDgoGbm9uY2VzGAMgAygMEg4KBmRlYWxlchgEIAEoDSIqCghSZWxlYXNlZBIOCgZyZWFzb24YASABKAkSDgoGdGlja2V0GAIgASgEIikKCFVuc2VhdGVkEg0KBXRhYmxlGAEgASgEEg4KBnJlYXNvbhgCIAEoCSLzBwoJVGFibGVWaWV3EiMKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZBIMCgRoYW5kGAIgASgNEg4KBmRlYWxlchgDIAEoDRIOCgZ0b3RhbHMYBCADKAMSEQoJYXV0b19wbGF5GAUgAygIEgwKBGdhbWUYBiABKAwSJwoGcHJvbXB0GAcgASgLMhcudGVhaG91c2UudjEuT3BlblByb21wdBITCgtyb3VuZF9lbmRlZBgIIAEoCBIQCghyZWxlYXNlZBgJIAEoCBIMCgRzZWF0GAogASgNEhMKC25leHRfbnVtYmVyGAsgASgEEg4KBnZvaWRlZBgMIAEoCBIpCgljb21taXR0ZWQYDSABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWQSJwoIcmV2ZWFsZWQYDiADKAsyFS50ZWFob3VzZS52MS5SZXZlYWxlZBIlCgdkZWxheWVkGA8gASgLMhQudGVhaG91c2UudjEuRGVsYXllZBIMCgRoZXJlGBAgAygIEg0KBXJlYWR5GBEgAygIEh8KBHR1cm4YEiABKAsyES50ZWFob3VzZS52MS5UdXJuEhAKCHJlc2lnbmVkGBMgAygIEg4KBnJlYXNvbhgUIAEoCRIjCgZlbmRpbmcYFSABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDgoGcGxhY2VzGBYgAygNEhIKCmZpbmFsX3ZpZXcYFyABKAwSDwoHdW5yYXRlZBgYIAEoCBIYChByZXN0b3JlZF91bml4X21zGBkgASgDEg4KBnBhdXNlZBgaIAEoCBIlCgdzZWF0aW5nGBsgASgLMhQudGVhaG91c2UudjEuU2VhdGluZxIpCghzdGF0dXNlcxgcIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRTdGF0dXMSKgoKZHJhd19vZmZlchgdIAEoCzIWLnRlYWhvdXNlLnYxLkRyYXdPZmZlchINCgVkcmF3bhgeIAEoCBIPCgdhYm9ydGVkGB8gASgIEisKCHByZXZpb3VzGCAgASgLMhkudGVhaG91c2UudjEuUHJldmlvdXNIYW5kEiYKB3JlbGVhc2UYISABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZBIWCg51bnJhdGVkX3JlYXNvbhgiIAEoCRIUCgxsb3N0X29uX3RpbWUYIyADKA0SKwoIZmluaXNoZWQYJCABKAsyGS50ZWFob3VzZS52MS5GaW5pc2hlZEhhbmQSLQoMc2VhdF9yZXN1bHRzGCUgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdBITCgtlbmRfZGVsYXllZBgmIAEoCCJGCgxGaW5pc2hlZEhhbmQSJQoFZW5kZWQYASABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQSDwoHc2V0dGxlZBgCIAEoCCJBCgpPcGVuUHJvbXB0Eg4KBm51bWJlchgBIAEoBBIjCgZwcm9tcHQYAiABKAsyEy50ZWFob3VzZS52MS5Qcm9tcHQiQwoMUHJldmlvdXNIYW5kEiUKBWVuZGVkGAEgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkEgwKBHZpZXcYAiABKAwqTwoDT3V0EhMKD09VVF9VTlNQRUNJRklFRBAAEhAKDE9VVF9SRVNJR05FRBABEg8KC09VVF9USU1FT1VUEAISEAoMT1VUX0ZJTklTSEVEEAMqcgoGRW5kaW5nEhYKEkVORElOR19VTlNQRUNJRklFRBAAEhEKDUVORElOR19QTEFZRUQQARISCg5FTkRJTkdfVElNRU9VVBACEhYKEkVORElOR19SRVNJR05BVElPThADEhEKDUVORElOR19WT0lERUQQBEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
+  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgipQEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0iZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIhsKClVucGxheWFibGUSDQoFdGFibGUYASABKAQiygEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNEgwKBGZ1bGwYCSABKAgSDQoFcGxhY2UYCiABKA0SEQoJdW5zZXR0bGVkGAsgASgIIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIr0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIuCgtlbmRfZGVsYXllZBgWIAEoCzIXLnRlYWhvdXNlLnYxLkVuZERlbGF5ZWRIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5It8CCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSKLAQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDRIUCgxyZWNvbm5lY3RpbmcYBiADKA0iQgoJU2VhdENsb2NrEhAKCGxpbWl0X21zGAEgASgNEhIKCnJlc2VydmVfbXMYAiABKA0SDwoHcnVubmluZxgDIAEoCCJBCglQcm9sb25nZWQSDgoGcHJvbXB0GAEgASgEEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0iPgoJQ29tbWl0dGVkEgwKBGhhbmQYASABKA0SEgoKY29tbWl0bWVudBgCIAEoDBIPCgd3YWl0X21zGAMgASgNIioKB0RlbGF5ZWQSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiDAoKRW5kRGVsYXllZCIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0itgIKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIEhYKDnVucmF0ZWRfcmVhc29uGAsgASgJEhQKDGxvc3Rfb25fdGltZRgMIAMoDRItCgxzZWF0X3Jlc3VsdHMYDSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0In8KClNlYXRSZXN1bHQSEAoIcmVzaWduZWQYASABKAgSEQoJZm9yZmVpdGVkGAIgASgIEg0KBW1vdmVzGAMgASgNEhIKCmF1dG9fbW92ZXMYBCABKA0SKQoGcmF0aW5nGAUgASgLMhkudGVhaG91c2UudjEuUmF0aW5nQ2hhbmdlIi0KDFJhdGluZ0NoYW5nZRIOCgZiZWZvcmUYASABKAMSDQoFYWZ0ZXIYAiABKAMiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki8wcKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQSFgoOdW5yYXRlZF9yZWFzb24YIiABKAkSFAoMbG9zdF9vbl90aW1lGCMgAygNEisKCGZpbmlzaGVkGCQgASgLMhkudGVhaG91c2UudjEuRmluaXNoZWRIYW5kEi0KDHNlYXRfcmVzdWx0cxglIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRSZXN1bHQSEwoLZW5kX2RlbGF5ZWQYJiABKAgiRgoMRmluaXNoZWRIYW5kEiUKBWVuZGVkGAEgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkEg8KB3NldHRsZWQYAiABKAgiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
 
 /**
  * Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -181,6 +181,12 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
      */
     value: RematchDeclined;
     case: "rematchDeclined";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Unplayable unplayable = 28;
+     */
+    value: Unplayable;
+    case: "unplayable";
   } | { case: undefined; value?: undefined };
 };
 
@@ -583,6 +589,13 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
    * @generated from field: repeated teahouse.v1.ChatLine said = 6;
    */
   said: ChatLine[];
+
+  /**
+   * how long the hand's latest Turn has been running, in the spectators' delayed time; 0 = unknown
+   *
+   * @generated from field: uint32 turn_age_ms = 7;
+   */
+  turnAgeMs: number;
 };
 
 /**
@@ -741,6 +754,25 @@ export const MovingSchema: GenMessage<Moving> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_table, 13);
 
 /**
+ * Unplayable means that the table's node lacks its game. It is repeated every 2 s until another node takes over or the round is voided.
+ *
+ * @generated from message teahouse.v1.Unplayable
+ */
+export type Unplayable = Message<"teahouse.v1.Unplayable"> & {
+  /**
+   * @generated from field: uint64 table = 1;
+   */
+  table: bigint;
+};
+
+/**
+ * Describes the message teahouse.v1.Unplayable.
+ * Use `create(UnplayableSchema)` to create a new message.
+ */
+export const UnplayableSchema: GenMessage<Unplayable> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 14);
+
+/**
  * Progress reports the state of a waiting ticket.
  *
  * @generated from message teahouse.v1.Progress
@@ -827,7 +859,7 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
  * Use `create(ProgressSchema)` to create a new message.
  */
 export const ProgressSchema: GenMessage<Progress> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 14);
+  messageDesc(file_pkg_wire_wirepb_table, 15);
 
 /**
  * Matched means that the ticket has a table. Attach to it.
@@ -858,7 +890,7 @@ export type Matched = Message<"teahouse.v1.Matched"> & {
  * Use `create(MatchedSchema)` to create a new message.
  */
 export const MatchedSchema: GenMessage<Matched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 15);
+  messageDesc(file_pkg_wire_wirepb_table, 16);
 
 /**
  * Unqueued means that the ticket has ended and the player is at no table.
@@ -884,7 +916,7 @@ export type Unqueued = Message<"teahouse.v1.Unqueued"> & {
  * Use `create(UnqueuedSchema)` to create a new message.
  */
 export const UnqueuedSchema: GenMessage<Unqueued> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 16);
+  messageDesc(file_pkg_wire_wirepb_table, 17);
 
 /**
  * Detached means that the gateway could not reattach to the table, so its events have stopped. Read
@@ -911,7 +943,7 @@ export type Detached = Message<"teahouse.v1.Detached"> & {
  * Use `create(DetachedSchema)` to create a new message.
  */
 export const DetachedSchema: GenMessage<Detached> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 17);
+  messageDesc(file_pkg_wire_wirepb_table, 18);
 
 /**
  * TableEvent is the payload of a Push of kind EVENT.
@@ -1065,7 +1097,7 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
  * Use `create(TableEventSchema)` to create a new message.
  */
 export const TableEventSchema: GenMessage<TableEvent> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 18);
+  messageDesc(file_pkg_wire_wirepb_table, 19);
 
 /**
  * Opened is the first event of every stream.
@@ -1199,7 +1231,7 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
  * Use `create(OpenedSchema)` to create a new message.
  */
 export const OpenedSchema: GenMessage<Opened> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 19);
+  messageDesc(file_pkg_wire_wirepb_table, 20);
 
 /**
  * Limit is the time allowed for one kind of prompt.
@@ -1234,7 +1266,7 @@ export type Limit = Message<"teahouse.v1.Limit"> & {
  * Use `create(LimitSchema)` to create a new message.
  */
 export const LimitSchema: GenMessage<Limit> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 20);
+  messageDesc(file_pkg_wire_wirepb_table, 21);
 
 /**
  * SeatInfo describes a seat's player. Clients derive the avatar and rank from it. The avatar is the first
@@ -1291,7 +1323,7 @@ export type SeatInfo = Message<"teahouse.v1.SeatInfo"> & {
  * Use `create(SeatInfoSchema)` to create a new message.
  */
 export const SeatInfoSchema: GenMessage<SeatInfo> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 21);
+  messageDesc(file_pkg_wire_wirepb_table, 22);
 
 /**
  * SeatChanged reports whether a player is connected. The first one for a seat reports its arrival.
@@ -1315,7 +1347,7 @@ export type SeatChanged = Message<"teahouse.v1.SeatChanged"> & {
  * Use `create(SeatChangedSchema)` to create a new message.
  */
 export const SeatChangedSchema: GenMessage<SeatChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 22);
+  messageDesc(file_pkg_wire_wirepb_table, 23);
 
 /**
  * Seating lists the players of an open table, and replaces the last Seating. It follows Opened and every arrival and departure.
@@ -1378,7 +1410,7 @@ export type Seating = Message<"teahouse.v1.Seating"> & {
  * Use `create(SeatingSchema)` to create a new message.
  */
 export const SeatingSchema: GenMessage<Seating> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 23);
+  messageDesc(file_pkg_wire_wirepb_table, 24);
 
 /**
  * Bystander is a player at an open table that has no seat in the current hand.
@@ -1409,7 +1441,7 @@ export type Bystander = Message<"teahouse.v1.Bystander"> & {
  * Use `create(BystanderSchema)` to create a new message.
  */
 export const BystanderSchema: GenMessage<Bystander> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 24);
+  messageDesc(file_pkg_wire_wirepb_table, 25);
 
 /**
  * SeatStatus is a seat's status in the round, and replaces that seat's previous one. It is public.
@@ -1456,7 +1488,7 @@ export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
  * Use `create(SeatStatusSchema)` to create a new message.
  */
 export const SeatStatusSchema: GenMessage<SeatStatus> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 25);
+  messageDesc(file_pkg_wire_wirepb_table, 26);
 
 /**
  * DrawOffer is the current state of the draw offer. An offer lapses when a seat that has not agreed moves, on the second move of the
@@ -1485,7 +1517,7 @@ export type DrawOffer = Message<"teahouse.v1.DrawOffer"> & {
  * Use `create(DrawOfferSchema)` to create a new message.
  */
 export const DrawOfferSchema: GenMessage<DrawOffer> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 26);
+  messageDesc(file_pkg_wire_wirepb_table, 27);
 
 /**
  * Ready means that a seat wants to skip the rest of the pause before a hand.
@@ -1509,7 +1541,7 @@ export type Ready = Message<"teahouse.v1.Ready"> & {
  * Use `create(ReadySchema)` to create a new message.
  */
 export const ReadySchema: GenMessage<Ready> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 27);
+  messageDesc(file_pkg_wire_wirepb_table, 28);
 
 /**
  * Closed means that the seat's prompt has ended and no other follows yet. Only JSON games (Opened.json) send
@@ -1529,7 +1561,7 @@ export type Closed = Message<"teahouse.v1.Closed"> & {
  * Use `create(ClosedSchema)` to create a new message.
  */
 export const ClosedSchema: GenMessage<Closed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 28);
+  messageDesc(file_pkg_wire_wirepb_table, 29);
 
 /**
  * Paused means that a correspondence match is waiting for its game's script to work again, or that an operator has paused it.
@@ -1551,7 +1583,7 @@ export type Paused = Message<"teahouse.v1.Paused"> & {
  * Use `create(PausedSchema)` to create a new message.
  */
 export const PausedSchema: GenMessage<Paused> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 29);
+  messageDesc(file_pkg_wire_wirepb_table, 30);
 
 /**
  * Resigned means that a seat has given up the round and takes last place. The round may end early. If it
@@ -1571,7 +1603,7 @@ export type Resigned = Message<"teahouse.v1.Resigned"> & {
  * Use `create(ResignedSchema)` to create a new message.
  */
 export const ResignedSchema: GenMessage<Resigned> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 30);
+  messageDesc(file_pkg_wire_wirepb_table, 31);
 
 /**
  * Turn names the seats that the table publicly waits for, and replaces the last Turn. It is the same for all seats. It omits
@@ -1628,7 +1660,7 @@ export type Turn = Message<"teahouse.v1.Turn"> & {
  * Use `create(TurnSchema)` to create a new message.
  */
 export const TurnSchema: GenMessage<Turn> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 31);
+  messageDesc(file_pkg_wire_wirepb_table, 32);
 
 /**
  * SeatClock is a seat's remaining time. If it runs, limit_ms is used up first and then reserve_ms.
@@ -1657,7 +1689,7 @@ export type SeatClock = Message<"teahouse.v1.SeatClock"> & {
  * Use `create(SeatClockSchema)` to create a new message.
  */
 export const SeatClockSchema: GenMessage<SeatClock> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 32);
+  messageDesc(file_pkg_wire_wirepb_table, 33);
 
 /**
  * Prolonged gives the remaining time of an open prompt that a leader change or a time credit has extended.
@@ -1688,7 +1720,7 @@ export type Prolonged = Message<"teahouse.v1.Prolonged"> & {
  * Use `create(ProlongedSchema)` to create a new message.
  */
 export const ProlongedSchema: GenMessage<Prolonged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 33);
+  messageDesc(file_pkg_wire_wirepb_table, 34);
 
 /**
  * Committed commits the table to a hand's seed. Until the deal, each seat may send a nonce
@@ -1722,7 +1754,7 @@ export type Committed = Message<"teahouse.v1.Committed"> & {
  * Use `create(CommittedSchema)` to create a new message.
  */
 export const CommittedSchema: GenMessage<Committed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 34);
+  messageDesc(file_pkg_wire_wirepb_table, 35);
 
 /**
  * Delayed means that the next hand is due but cannot be dealt yet.
@@ -1743,7 +1775,7 @@ export type Delayed = Message<"teahouse.v1.Delayed"> & {
  * Use `create(DelayedSchema)` to create a new message.
  */
 export const DelayedSchema: GenMessage<Delayed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 35);
+  messageDesc(file_pkg_wire_wirepb_table, 36);
 
 /**
  * EndDelayed means that play is over, but that the results have waited 2 s for the database. They are not lost: RoundEnded follows
@@ -1759,7 +1791,7 @@ export type EndDelayed = Message<"teahouse.v1.EndDelayed"> & {
  * Use `create(EndDelayedSchema)` to create a new message.
  */
 export const EndDelayedSchema: GenMessage<EndDelayed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 36);
+  messageDesc(file_pkg_wire_wirepb_table, 37);
 
 /**
  * @generated from message teahouse.v1.HandStarted
@@ -1783,7 +1815,7 @@ export type HandStarted = Message<"teahouse.v1.HandStarted"> & {
  * Use `create(HandStartedSchema)` to create a new message.
  */
 export const HandStartedSchema: GenMessage<HandStarted> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 37);
+  messageDesc(file_pkg_wire_wirepb_table, 38);
 
 /**
  * Prompt asks this seat to act. The number of its push identifies it.
@@ -1825,7 +1857,7 @@ export type Prompt = Message<"teahouse.v1.Prompt"> & {
  * Use `create(PromptSchema)` to create a new message.
  */
 export const PromptSchema: GenMessage<Prompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 38);
+  messageDesc(file_pkg_wire_wirepb_table, 39);
 
 /**
  * @generated from message teahouse.v1.AutoPlayChanged
@@ -1852,7 +1884,7 @@ export type AutoPlayChanged = Message<"teahouse.v1.AutoPlayChanged"> & {
  * Use `create(AutoPlayChangedSchema)` to create a new message.
  */
 export const AutoPlayChangedSchema: GenMessage<AutoPlayChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 39);
+  messageDesc(file_pkg_wire_wirepb_table, 40);
 
 /**
  * Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
@@ -1898,7 +1930,7 @@ export enum AutoPlayChanged_Reason {
  * Describes the enum teahouse.v1.AutoPlayChanged.Reason.
  */
 export const AutoPlayChanged_ReasonSchema: GenEnum<AutoPlayChanged_Reason> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_table, 39, 0);
+  enumDesc(file_pkg_wire_wirepb_table, 40, 0);
 
 /**
  * @generated from message teahouse.v1.HandEnded
@@ -1950,7 +1982,7 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
  * Use `create(HandEndedSchema)` to create a new message.
  */
 export const HandEndedSchema: GenMessage<HandEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 40);
+  messageDesc(file_pkg_wire_wirepb_table, 41);
 
 /**
  * HandSettled means that the hand's result is stored in the database.
@@ -1969,7 +2001,7 @@ export type HandSettled = Message<"teahouse.v1.HandSettled"> & {
  * Use `create(HandSettledSchema)` to create a new message.
  */
 export const HandSettledSchema: GenMessage<HandSettled> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 41);
+  messageDesc(file_pkg_wire_wirepb_table, 42);
 
 /**
  * @generated from message teahouse.v1.RoundEnded
@@ -2070,7 +2102,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
  * Use `create(RoundEndedSchema)` to create a new message.
  */
 export const RoundEndedSchema: GenMessage<RoundEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 42);
+  messageDesc(file_pkg_wire_wirepb_table, 43);
 
 /**
  * SeatResult says how a seat's player took part in a round, and what the round did to the player's rating. A bot's is empty.
@@ -2118,7 +2150,7 @@ export type SeatResult = Message<"teahouse.v1.SeatResult"> & {
  * Use `create(SeatResultSchema)` to create a new message.
  */
 export const SeatResultSchema: GenMessage<SeatResult> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 43);
+  messageDesc(file_pkg_wire_wirepb_table, 44);
 
 /**
  * RatingChange is a player's rating before and after a round, in the round's rating pool.
@@ -2142,7 +2174,7 @@ export type RatingChange = Message<"teahouse.v1.RatingChange"> & {
  * Use `create(RatingChangeSchema)` to create a new message.
  */
 export const RatingChangeSchema: GenMessage<RatingChange> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 44);
+  messageDesc(file_pkg_wire_wirepb_table, 45);
 
 /**
  * Revealed discloses the inputs of a hand's deal.
@@ -2178,7 +2210,7 @@ export type Revealed = Message<"teahouse.v1.Revealed"> & {
  * Use `create(RevealedSchema)` to create a new message.
  */
 export const RevealedSchema: GenMessage<Revealed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 45);
+  messageDesc(file_pkg_wire_wirepb_table, 46);
 
 /**
  * Released is the last event. The players are no longer bound to the table and may queue again.
@@ -2206,7 +2238,7 @@ export type Released = Message<"teahouse.v1.Released"> & {
  * Use `create(ReleasedSchema)` to create a new message.
  */
 export const ReleasedSchema: GenMessage<Released> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 46);
+  messageDesc(file_pkg_wire_wirepb_table, 47);
 
 /**
  * Unseated says why a player has lost the chair at an open table without leaving it.
@@ -2232,7 +2264,7 @@ export type Unseated = Message<"teahouse.v1.Unseated"> & {
  * Use `create(UnseatedSchema)` to create a new message.
  */
 export const UnseatedSchema: GenMessage<Unseated> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 47);
+  messageDesc(file_pkg_wire_wirepb_table, 48);
 
 /**
  * TableView is the payload of a Push of kind SNAPSHOT.
@@ -2495,7 +2527,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
  * Use `create(TableViewSchema)` to create a new message.
  */
 export const TableViewSchema: GenMessage<TableView> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 48);
+  messageDesc(file_pkg_wire_wirepb_table, 49);
 
 /**
  * FinishedHand says that the hand of a TableView has been played to its end.
@@ -2523,7 +2555,7 @@ export type FinishedHand = Message<"teahouse.v1.FinishedHand"> & {
  * Use `create(FinishedHandSchema)` to create a new message.
  */
 export const FinishedHandSchema: GenMessage<FinishedHand> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 49);
+  messageDesc(file_pkg_wire_wirepb_table, 50);
 
 /**
  * @generated from message teahouse.v1.OpenPrompt
@@ -2549,7 +2581,7 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  * Use `create(OpenPromptSchema)` to create a new message.
  */
 export const OpenPromptSchema: GenMessage<OpenPrompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 50);
+  messageDesc(file_pkg_wire_wirepb_table, 51);
 
 /**
  * PreviousHand is the public result of the hand before the current one.
@@ -2575,7 +2607,7 @@ export type PreviousHand = Message<"teahouse.v1.PreviousHand"> & {
  * Use `create(PreviousHandSchema)` to create a new message.
  */
 export const PreviousHandSchema: GenMessage<PreviousHand> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 51);
+  messageDesc(file_pkg_wire_wirepb_table, 52);
 
 /**
  * Out says why a player has no further part in a round that continues.
