@@ -467,6 +467,39 @@ func TestScriptVersions(t *testing.T) {
 	}
 }
 
+// Idle players are notified for as long as the leader lacks their game.
+func TestMissingGameIsAnnounced(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := scriptCluster(t, newTally(1), nil)
+		defer c.close()
+		m := createTable(1, "bench", ``, 1, 1, 2)
+		m.Untimed = true
+		c.seatScripted(m)
+		noticesIn := func(d time.Duration) (n int) {
+			before := len(c.pushed(101))
+			time.Sleep(d)
+			for _, p := range c.pushed(101)[before:] {
+				var notice wirepb.Notice
+				if p.Kind == wirepb.Push_NOTICE && proto.Unmarshal(p.Payload, &notice) == nil && notice.GetUnplayable().GetTable() == m.Table {
+					n++
+				}
+			}
+			return n
+		}
+		for i, step := range []struct{ leader, notices int }{{1, 2}, {0, 0}, {1, 2}} {
+			c.lead(step.leader)
+			c.want(c.call("table.attach", tableID(1), 1, 1, &wirepb.AttachRequest{}), wirepb.Code_OK)
+			if n := noticesIn(5 * time.Second); n != step.notices {
+				t.Errorf("step %d: %d notices, want %d", i, n, step.notices)
+			}
+		}
+		time.Sleep(gameGrace)
+		if n := noticesIn(5 * time.Second); n != 0 {
+			t.Errorf("%d notices after the void", n)
+		}
+	})
+}
+
 func TestScriptedTableNeedsTheLevel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newTally(1)

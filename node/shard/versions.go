@@ -3,12 +3,16 @@ package shard
 import (
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // How long a leader keeps a table that it cannot play. Meanwhile the leadership moves to a replica that can, if there is one.
@@ -17,6 +21,9 @@ const (
 	// gameGrace applies if the node lacks the whole game, which is more often a mistake than a rollback.
 	gameGrace = time.Minute
 )
+
+// unplayableEvery is the interval of the notice Unplayable. Repeating it reaches players who attach later, and needs no notice of the end.
+const unplayableEvery = 2 * time.Second
 
 // prepare adapts a creation to the leader's build of the game g, which may be nil. It returns why that build cannot play the table,
 // or "". The rules of a queue or room may come from another version.
@@ -59,6 +66,7 @@ func (l *leadership) voidUnplayable(t *table.Table) {
 	}
 	l.supervision.voiding[id] = true
 	done := func(l *leadership) { delete(l.supervision.voiding, id) }
+	l.after(unplayableEvery, func() { l.announceUnplayable(id) })
 	l.after(grace, func() {
 		l.s.mu.Lock()
 		defer l.s.mu.Unlock()
@@ -68,6 +76,24 @@ func (l *leadership) voidUnplayable(t *table.Table) {
 			l.command(endCommand(id, table.Withdrawn), done)
 		}
 	})
+}
+
+// announceUnplayable notifies a table's attached players, and repeats that until the table or the leadership ends.
+func (l *leadership) announceUnplayable(id game.TableID) {
+	l.s.mu.Lock()
+	defer l.s.mu.Unlock()
+	t := l.s.state.Table(id)
+	if t == nil || t.Over() {
+		return
+	}
+	notice, err := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Unplayable{Unplayable: &wirepb.Unplayable{Table: uint64(id)}}})
+	if err != nil {
+		panic(err) // cannot happen: the message holds only a number
+	}
+	for _, a := range t.Attachments() {
+		l.s.cfg.Push(a.Gateway, &linkpb.Push{Session: a.Session, Epoch: a.Epoch, Kind: wirepb.Push_NOTICE, Payload: notice})
+	}
+	l.after(unplayableEvery, func() { l.announceUnplayable(id) })
 }
 
 // gameVersion identifies the rules of a table.

@@ -251,6 +251,7 @@ export class Engine {
         this.out.notices.push(n);
         return;
       case "moving":
+      case "unplayable":
         if (this.seats.has(b.value.table)) this.out.notices.push(n);
         return;
       case "detached": {

@@ -226,6 +226,15 @@ test("a planned transfer leaves the screen although no event follows", async () 
   expect(c.client.state.table).toMatchObject({ moving: false, question: { number: hand[asked]!.number } });
 });
 
+test("a listener learns that the table's node lacks its game", async () => {
+  const c = await Cluster.seated();
+  const kinds: unknown[] = [];
+  c.client.listen((notice) => kinds.push(notice.case));
+  c.notice({ case: "unplayable", value: { table } });
+  await tick();
+  expect(kinds).toEqual(["unplayable"]);
+});
+
 test("a table that makes no sense is asked for anew", async () => {
   const c = await Cluster.seated();
   const error = vi.spyOn(console, "error").mockImplementation(() => undefined);

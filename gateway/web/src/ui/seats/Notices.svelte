@@ -8,7 +8,7 @@
   import { markSeen } from "../room/seen.svelte";
   import { retract, toast } from "../toasts.svelte";
   import { announcement } from "./outcome";
-  import { dueAt, patienceMs } from "./stall";
+  import { dueAt, patienceMs, watchUnplayable } from "./stall";
   import { unseated } from "./status";
   import { keepAwake } from "./wake";
   import { t } from "./words";
@@ -36,7 +36,12 @@
     if (shown && player) markSeen("result", player.id, shown);
   });
 
-  const due = $derived(entry.has("deadlines") ? dueAt($client) : undefined); // in the playground, an expired clock waits
+  let unplayable = $state(false);
+  $effect(() => watchUnplayable(client, (now) => (unplayable = now)));
+  const due = $derived.by(() => {
+    if (unplayable && playing) return 0;
+    return entry.has("deadlines") ? dueAt($client) : undefined; // in the playground, an expired clock waits
+  });
   $effect(() => {
     if (due === undefined) return;
     const announce = (): void => toast(t("stalled"), { about: "stalled", ms: 3_600_000 });

@@ -1,9 +1,11 @@
-import { expect, test } from "vitest";
+import { create } from "@bufbuild/protobuf";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { TableState } from "../../model/state";
-import type { ClientState } from "../../net/client";
-import { Code } from "../../proto/wire";
+import type { ClientState, Told } from "../../net/client";
+import { Code, UnplayableSchema } from "../../proto/wire";
+import { fake } from "../../states/fake";
 import { states } from "../../states/states";
-import { dueAt } from "./stall";
+import { dueAt, watchUnplayable } from "./stall";
 
 const playing = states.gomoku!();
 const turn = { seats: [1], since: 1000, deadline: 2000, reserveUntil: 3000 };
@@ -26,4 +28,20 @@ test.each<[string, Partial<TableState>, Partial<ClientState>, number | undefined
   ["the round is over", { ended: true, waiting: true }, {}, undefined],
 ])("news is due: %s", (_, table, state, due) => {
   expect(dueAt({ ...playing, table: { ...playing.table!, turn, ...table }, ...state })).toBe(due);
+});
+
+test("the own table is unplayable for as long as its node repeats that", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const client = fake({ ...playing, bound: 7n });
+  const listen = vi.spyOn(client, "listen");
+  let unplayable = false;
+  watchUnplayable(client, (now) => (unplayable = now));
+  const after = (table: bigint, ms: number): boolean => {
+    const notice: Told = { case: "unplayable", value: create(UnplayableSchema, { table }) };
+    listen.mock.calls[0]![0](notice);
+    vi.advanceTimersByTime(ms);
+    return unplayable;
+  };
+  expect([after(8n, 0), after(7n, 3000), after(7n, 3000), after(7n, 5000)]).toEqual([false, true, true, false]);
 });
