@@ -11,12 +11,12 @@ import (
 
 // pages splits an update for spectators into consecutive parts that each fit a frame.
 func pages(m *wirepb.Watched) []*wirepb.Watched {
-	page := &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From, Said: m.Said}
+	page := &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From, Said: m.Said, TurnAgeMs: m.TurnAgeMs}
 	all, size := []*wirepb.Watched{page}, proto.Size(page)
 	for i, item := range m.Items {
 		n := proto.Size(item) + 4 // with its tag and length
 		if size += n; size > wire.PageBytes && len(page.Items) > 0 {
-			page = &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From + uint32(i)}
+			page = &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From + uint32(i), TurnAgeMs: m.TurnAgeMs}
 			all, size = append(all, page), n
 		}
 		page.Items = append(page.Items, item)

@@ -3,8 +3,10 @@ package session
 import (
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"sync"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -30,10 +32,21 @@ type watchedTable struct {
 	id      game.TableID       // the table id that the clients use
 	table   game.TableID       // the table to poll; differs from id if a correspondence match has moved
 	seen    *wirepb.WatchReply // the whole latest hand; nil = no answer yet
+	turnAt  time.Time          // when the hand's latest Turn began for spectators; zero = unknown
 	clients map[*session]bool
 	first   []waiter // watch calls that wait for the table's answer to the first poll
 	back    []viewer // spectators adopted in a hot restart, which also wait for the answer to the first poll
 	asking  bool
+}
+
+// current returns the cached hand, with the age of its turn brought up to date.
+func (st *watchedTable) current(now time.Time) *wirepb.Watched {
+	m := st.seen.Watched
+	m.TurnAgeMs = 0
+	if !st.turnAt.IsZero() {
+		m.TurnAgeMs = uint32(min(now.Sub(st.turnAt).Milliseconds(), math.MaxUint32))
+	}
+	return m
 }
 
 // waiter is a client's table.watch call that has not been answered yet.
@@ -78,7 +91,7 @@ func (h *Hub) watch(s *session, c *wirepb.Call) {
 // answerWatch replies with the first page of the hand, and sends the other pages as notices. The caller holds the
 // spectators' lock, so later updates follow them.
 func (h *Hub) answerWatch(st *watchedTable, to waiter) {
-	all := pages(st.seen.Watched)
+	all := pages(st.current(h.cfg.Now()))
 	payload, err := proto.Marshal(&wirepb.WatchReply{Watched: all[0], DelayMs: st.seen.DelayMs})
 	if err != nil {
 		panic(err) // cannot happen: the data was decoded from protobuf
@@ -145,11 +158,11 @@ func (h *Hub) returned(st *watchedTable, code wirepb.Code) {
 
 // catchUp sends a spectator the items that it has not seen. The caller holds the spectators' lock, so later updates follow them.
 func (h *Hub) catchUp(st *watchedTable, v viewer) {
-	all := st.seen.Watched
+	all := st.current(h.cfg.Now())
 	news := proto.CloneOf(all)
 	if all.Hand == v.seen.Hand {
 		from := min(int(v.seen.Items), len(all.Items))
-		news = &wirepb.Watched{Table: all.Table, Hand: all.Hand, From: uint32(from), Items: all.Items[from:], Over: all.Over}
+		news = &wirepb.Watched{Table: all.Table, Hand: all.Hand, From: uint32(from), Items: all.Items[from:], Over: all.Over, TurnAgeMs: all.TurnAgeMs}
 	}
 	if len(news.Items) > 0 || news.Over {
 		h.tellWatchers([]*session{v.s}, news)
@@ -264,6 +277,11 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 	w := &h.spectators
 	w.mu.Lock()
 	st.asking = false
+	if age := m.Watched.GetTurnAgeMs(); age > 0 {
+		st.turnAt = h.cfg.Now().Add(-time.Duration(age) * time.Millisecond)
+	} else if r.Code == wirepb.Code_OK {
+		st.turnAt = time.Time{}
+	}
 	clients := slices.Collect(maps.Keys(st.clients))
 	news := &wirepb.Watched{}
 	if st.seen == nil {

@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -103,6 +104,28 @@ func TestWatch(t *testing.T) {
 		c.answer(wirepb.Code_OK, &wirepb.BindingReply{})
 	}
 	one.reply(wirepb.Code_OK)
+}
+
+// The age of the turn includes the time that the hand has spent in the gateway's cache.
+func TestWatchInMidTurn(t *testing.T) {
+	start := time.Now()
+	var elapsed atomic.Int64
+	d := watching(t, func(c *Config) { c.Now = func() time.Time { return start.Add(time.Duration(elapsed.Load())) } })
+	one, two := d.client().login(9, 4), d.client().login(8, 5)
+	answer := func(poll upCall, m *wirepb.WatchReply, age uint32) {
+		m.Watched.TurnAgeMs = age
+		poll.answer(wirepb.Code_OK, m)
+	}
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	answer(d.asked(table, 0, 0), seen(1, 0, 3), 7000)
+	first := one.watched(wirepb.Code_OK).TurnAgeMs
+	answer(d.asked(table, 1, 3), seen(1, 3, 1), 100)
+	update := one.notice().GetWatched().GetTurnAgeMs()
+	elapsed.Store(int64(2 * time.Second))
+	two.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	if cached := two.watched(wirepb.Code_OK).TurnAgeMs; first != 7000 || update != 100 || cached != 2100 {
+		t.Errorf("ages of %d, %d and %d ms, want 7000, 100 and 2100", first, update, cached)
+	}
 }
 
 // Spectator chat is delivered once, with the table's updates. A spectator that joins later gets the most recent messages.

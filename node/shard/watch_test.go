@@ -89,6 +89,26 @@ func TestWatch(t *testing.T) {
 	})
 }
 
+// A gateway that starts to watch during a turn learns how much of the turn has passed in the delayed time.
+func TestWatchInMidTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := scriptCluster(t, newTally(1))
+		defer c.close()
+		m := createTable(1, "bench", ``, 1, 1, 2)
+		m.WatchS = 2
+		c.seatScripted(m) // takes 1 s
+		time.Sleep(4 * time.Second)
+		var reply wirepb.WatchReply
+		if err := proto.Unmarshal(c.call(link.MethodWatch, tableID(1), 0, 0, &linkpb.Watch{}).GetPayload(), &reply); err != nil {
+			t.Fatal(err)
+		}
+		age := time.Duration(reply.GetWatched().GetTurnAgeMs()) * time.Millisecond
+		if (age - 3*time.Second).Abs() > showEvery {
+			t.Errorf("the turn has run for %v, want 3s", age)
+		}
+	})
+}
+
 // A finished hand is shown at once, and the next hand is delayed again.
 func TestWatchUntilTheEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

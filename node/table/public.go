@@ -2,6 +2,8 @@ package table
 
 import (
 	"fmt"
+	"math"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -98,6 +100,10 @@ type Show struct {
 	items    []*wirepb.WatchedItem
 	finished bool
 
+	// In the time of the recording's entries:
+	now    uint64 // how far Play has advanced
+	turnAt uint64 // when the latest item with a Turn happened; 0 = the hand has none
+
 	fresh  int // bytes of the items since the last compact
 	worked int // bytes of the seats' events in this call of Play
 }
@@ -158,6 +164,7 @@ func (s *Show) Play(until uint64) error {
 	}
 	for s.worked = 0; len(s.hands) > 0 && s.worked < showBytes; {
 		r := s.hands[0]
+		s.now = until + r.offset
 		if s.applied == len(r.entries) {
 			if r.over {
 				s.hands, s.t, s.applied = s.hands[1:], nil, 0
@@ -165,7 +172,7 @@ func (s *Show) Play(until uint64) error {
 			return nil
 		}
 		e := r.entries[s.applied]
-		if r.entries[max(s.applied, restored)].GetLogMs() > until+r.offset && !r.over {
+		if r.entries[max(s.applied, restored)].GetLogMs() > s.now && !r.over {
 			return nil
 		}
 		if s.t == nil {
@@ -173,6 +180,7 @@ func (s *Show) Play(until uint64) error {
 				return err
 			}
 		}
+		known := len(s.items)
 		if err := s.t.replayEntry(e, [32]byte(r.seed)); err != nil {
 			return fmt.Errorf("table: hand %d, entry %d: %w", r.hand, s.applied, err)
 		}
@@ -181,8 +189,15 @@ func (s *Show) Play(until uint64) error {
 		if s.fresh > viewAfter {
 			s.compact()
 		}
+		if slices.ContainsFunc(s.items[known:], hasTurn) {
+			s.turnAt = e.GetLogMs()
+		}
 	}
 	return nil
+}
+
+func hasTurn(item *wirepb.WatchedItem) bool {
+	return item.GetEvent().GetTurn() != nil || item.GetView().GetTurn() != nil
 }
 
 // compact empties the items that a later view makes obsolete.
@@ -204,7 +219,7 @@ func (s *Show) begin(r Recording) error {
 	if err != nil {
 		return err
 	}
-	s.t, s.hand, s.fresh = t, r.hand, 0
+	s.t, s.hand, s.fresh, s.turnAt = t, r.hand, 0, 0
 	s.items = []*wirepb.WatchedItem{{Body: &wirepb.WatchedItem_View{View: t.PublicView()}}}
 	t.witness.step = func(_ *Table, step game.Step) {
 		for _, e := range step.Events {
@@ -241,5 +256,9 @@ func (s *Show) After(hand, seen uint32) *wirepb.Watched {
 		seen = 0
 	}
 	seen = min(seen, uint32(len(s.items)))
-	return &wirepb.Watched{Hand: s.hand, From: seen, Items: s.items[seen:len(s.items):len(s.items)], Over: s.finished}
+	m := &wirepb.Watched{Hand: s.hand, From: seen, Items: s.items[seen:len(s.items):len(s.items)], Over: s.finished}
+	if s.turnAt != 0 && s.turnAt <= s.now { // a hand that has ended is shown ahead of its time
+		m.TurnAgeMs = uint32(min(max(s.now-s.turnAt, 1), math.MaxUint32))
+	}
+	return m
 }

@@ -26,7 +26,7 @@ func ThinWatched(m *wirepb.Watched, first []*wirepb.WatchedItem) *wirepb.Watched
 		return &wirepb.WatchedItem{Body: &wirepb.WatchedItem_Event{Event: e}}
 	}
 	whole, empty := first[0].GetView().GetOpened().GetJson(), item(new(wirepb.TableEvent))
-	thin := &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From, Items: slices.Clone(m.Items), Over: m.Over, Said: m.Said}
+	thin := &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From, Items: slices.Clone(m.Items), Over: m.Over, Said: m.Said, TurnAgeMs: m.TurnAgeMs}
 	var view, turn bool // whether a later item has a view, and whether one has a Turn
 	for i, it := range slices.Backward(m.Items) {
 		e := it.GetEvent()

@@ -44,3 +44,12 @@ test("step by step one comes to the same, and the end comes last", () => {
   expect(stepwise(seen, part(1, 3, here(1)), 2000)).toBeUndefined();
   expect(stepwise(seen, part(2, 1, here(1)), 2000)).toBeUndefined();
 });
+
+test("a turn that is already running keeps the time that it has used", () => {
+  const turn = { seats: [0], limitMs: 30_000, clocks: [{ limitMs: 30_000, running: true }] };
+  const joined = part(1, 0, view(1), { body: { case: "event", value: { turn } } }, here(0));
+  joined.turnAgeMs = 12_000;
+  const { table } = watch(undefined, joined, 100_000)!;
+  expect(table.turn).toMatchObject({ deadline: 118_000, clocks: [{ at: 88_000 }] });
+  expect(table.log.at(-1)!.at).toBe(100_000);
+});

@@ -22,9 +22,11 @@ export function watch(seen: Seen | undefined, part: Watched, now: number): Seen 
   let table = seen.table;
   const news = part.items.slice(seen.items - part.from);
   const when = { at: now, late: news.length > 8 }; // many at once are what has been missed
+  const turnStart = { ...when, at: now - part.turnAgeMs };
   for (const { body } of news) {
-    if (body.case === "view") table = shown(table, body.value, when);
-    else if (body.case === "event") table = heard(table, body.value, 0n, when);
+    const time = body.value?.turn ? turnStart : when;
+    if (body.case === "view") table = shown(table, body.value, time);
+    else if (body.case === "event") table = heard(table, body.value, 0n, time);
     else throw new Nonsense("an item of no kind");
   }
   return { hand: seen.hand, items: seen.items + news.length, over: part.over || seen.over, table };
