@@ -10,6 +10,7 @@ export const en = {
   findSays: "Guests can't be found by name. To add one, tap their name in a chat, room or game.",
   ask: "Add friend",
   asked: "If an account has that name, it will get your request. A guest won't.",
+  ownName: "You can't add yourself as a friend.",
   asks: "sent you a friend request",
   accept: "Accept",
   acceptFriend: "Accept friend request",

@@ -431,6 +431,12 @@ export class People {
   }
 
   async befriend(who: { player: bigint } | { name: string }): Promise<boolean> {
+    // The server accepts every name, so that its reply reveals no account. A guest may have the same name as an account.
+    const { player } = this.#client.state;
+    if ("name" in who && !player?.guest && who.name.toLowerCase() === player?.name.toLowerCase()) {
+      toast(t("ownName"));
+      return false;
+    }
     const done = await this.#try(this.#ask("friend.ask", AskFriendRequestSchema, who, AskFriendReplySchema), "name" in who ? calls.friendRequest : undefined);
     if (done) await this.load();
     return done !== undefined;

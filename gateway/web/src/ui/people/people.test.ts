@@ -88,3 +88,14 @@ test("a message that is sent removes the toast about a rejected one", async () =
   await o.answer("chat.say", SayReplySchema, {});
   expect([await sent, toasts.length]).toEqual([true, 0]);
 });
+
+test("a friend request to the own account is refused, but a guest may share an account's name", async () => {
+  const o = online();
+  const own = o.people.befriend({ name: "LI" });
+  expect(toasts.map((toast) => toast.text)).toEqual(["You can't add yourself as a friend."]);
+  expect(await own).toBe(false);
+  clear();
+  o.client.set((s) => ({ ...s, player: { id: 1n, name: "Li", guest: true } }));
+  void o.people.befriend({ name: "Li" });
+  expect([toasts.length, o.next("friend.ask").method]).toEqual([0, "friend.ask"]);
+});

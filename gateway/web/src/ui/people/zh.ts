@@ -12,6 +12,7 @@ export const zh: Record<keyof typeof en, string> = {
   findSays: "游客无法按名字找到。要添加游客，请在聊天、房间或对局中点击其名字。",
   ask: "加好友",
   asked: "如果有账号使用这个名字，对方将收到你的好友申请。游客不会收到。",
+  ownName: "不能添加自己为好友。",
   asks: "请求加你为好友",
   accept: "接受",
   acceptFriend: "接受好友申请",
