@@ -115,6 +115,8 @@ export async function absence(on: Stage): Promise<void> {
 
   // A refusal disappears with its cause, while the page's timers stand still.
   await bob.tap("footer > .button:last-child");
+  await shown(bob, ".hero");
+  await bob.page.evaluate(() => (location.hash = "#/room"));
   await bob.page.locator(".none input").fill(code === "111111" ? "222222" : "111111");
   await bob.page.clock.pauseAt(await bob.page.evaluate(() => Date.now() + 10_000));
   await bob.tap(".none form button");

@@ -23,7 +23,7 @@
   import Help from "../rules/Help.svelte";
   import Row from "../rules/Row.svelte";
   import { sheet } from "../rules/sheet";
-  import { address } from "../route.svelte";
+  import { address, place, replace } from "../route.svelte";
   import { vacate } from "../table/leave";
   import { playerName, t as common } from "../texts";
   import { clear, toast } from "../toasts.svelte";
@@ -93,6 +93,11 @@
   async function sit() {
     await vacate(client);
     await client.room("sit", {});
+  }
+
+  async function leave() {
+    const code = await client.room("leave", {});
+    if (code === Code.OK && place(location.hash).page === "room") replace("lobby", "");
   }
 
   async function invite() {
@@ -240,7 +245,7 @@
         >
       {/if}
       <p role="status">{now}</p>
-      <button class="button" disabled={busy} onclick={() => does(() => client.room("leave", {}))}>{t("leave")}</button>
+      <button class="button" disabled={busy} onclick={() => does(leave)}>{t("leave")}</button>
     </footer>
   </div>
 {/if}
