@@ -48,6 +48,7 @@ import { offers } from "./lobby/offers";
   const needs = $derived(features[route.at.page]);
   const hidden = $derived(needs !== undefined && !entry.has(needs));
   const page = $derived(hidden ? "lobby" : route.at.page);
+  const inMatch = $derived(page === "matches" && route.at.of !== "");
 
   // An invitation is an address with a code: #/room/123456. It is followed once, after the login, also if the player is then led to a table.
   // Without one, a host that returns to this page enters the room that was kept for it.
@@ -86,7 +87,9 @@ import { offers } from "./lobby/offers";
   $effect(() => {
     if (page === "table" && !seated && !standby && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
   });
-  $effect(() => ((player && page !== "table" && !inMatch) || page === "rules" ? client.watchQueues() : undefined));
+  // The login page counts players only once the queues are known, so a new visitor spends none of its address's request limit on them.
+  const showsQueues = $derived(player ? page !== "table" && !inMatch : $client.queues.length > 0);
+  $effect(() => (showsQueues || page === "rules" ? client.watchQueues() : undefined));
   $effect.pre(() => void (offered.queues = [...$client.queues, ...($client.correspondence ?? [])]));
 
   /** A refusal holds until the player has what was refused: another room, a ticket or table, or a login. */
@@ -152,7 +155,6 @@ import { offers } from "./lobby/offers";
     if (player) (window.requestIdleCallback ?? setTimeout)(() => void Promise.all([table(), bar()]).catch(() => {}));
   });
 
-  const inMatch = $derived(page === "matches" && route.at.of !== "");
   let due = $state(0); // correspondence matches and challenges that wait for the player
   let turns = $state(0); // matches in which it is the player's turn
 

@@ -332,6 +332,28 @@ test.for(["1440x900", "360x640"])("the room form offers only what the cluster ac
   await page.context().close();
 });
 
+test("leaving a room leads to the lobby, unless it fails", async ({ expect }) => {
+  const { page } = await open(browser, looks[0]!);
+  await page.goto(`${base}?state=room#/room`);
+  for (const [code, hash] of [[Code.UNAVAILABLE, "#/room"], [Code.OK, "#/"]] as const) {
+    await page.evaluate(`client.answers = ${code}`);
+    await page.click(".room footer > .button:last-child");
+    expect(await page.evaluate("location.hash")).toBe(hash);
+  }
+  await page.locator(".hero").waitFor();
+  await page.context().close();
+});
+
+test("the login page keeps its player count current", async ({ expect }) => {
+  const { page } = await open(browser, looks[0]!);
+  await page.goto(`${base}?state=seated#/table`);
+  await page.evaluate("client.watchQueues = () => { client.watching = true; return () => (client.watching = false); }; undefined");
+  await page.evaluate("client.set((s) => ({ ...s, player: undefined, bound: 0n, connection: { ...s.connection, stage: 'out' } }))");
+  await page.locator(".door .people").waitFor();
+  expect(await page.evaluate("client.watching")).toBe(true);
+  await page.context().close();
+});
+
 // The tutorial from its first text to its last one, by keys alone on the larger screen.
 test.concurrent.for(sample(looks, 0))("the tutorial, $size, $theme, $language", async (by, { expect }) => {
   const { page, errors } = await open(browser, by);
