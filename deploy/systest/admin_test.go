@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -93,6 +94,14 @@ func TestOperators(t *testing.T) {
 	}
 	says("waits in standard/")
 	if err := c.Cancel(ctx, ticket); err != nil {
+		t.Fatal(err)
+	}
+	room, err := c.AskRoom(ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "gomoku", Hands: 1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	says(fmt.Sprintf("; is in room %06d", room.Code))
+	if _, err := c.AskRoom(ctx, &wirepb.RoomLeaveRequest{}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.Join(ctx, &wirepb.JoinRequest{Queue: "practice"}); err != nil {

@@ -19,7 +19,7 @@ type Whereabouts struct {
 	Gateway string        `json:"gateway"` // gateway of the player's newest session
 	Ticket  *Ticket       `json:"ticket"`  // null = none
 	Table   *Table        `json:"table"`   // null = none
-	Says    string        `json:"says"`    // a readable summary of the other fields, except Connections
+	Says    string        `json:"says"`    // a readable summary of the player's room and the other fields, except Connections
 
 	Correspondence *Correspondence `json:"correspondence,omitempty"` // absent = no such match or ticket
 	Connections    *Connections    `json:"connections,omitempty"`    // absent = the admin API runs release 0.6.0 or an earlier one
@@ -120,6 +120,9 @@ func (l *Links) locate(ctx context.Context, player game.PlayerID) (Whereabouts, 
 		w.Table.Leader, w.Table.Attached, w.Table.Phase, w.Table.Unsettled = leader, seat.Gateway, seat.Phase, seat.Unsettled
 	}
 	w.Says = w.say(r.Unqueued)
+	if r.Room != 0 {
+		w.Says += fmt.Sprintf("; is in room %06d", r.Room)
+	}
 	if r.Correspondence == nil {
 		return w, nil
 	}

@@ -163,6 +163,7 @@ func (s *State) Whereabouts(id game.PlayerID) *linkpb.WhyReply {
 	}
 	out := &linkpb.WhyReply{
 		Name: p.Name, Gateway: p.Gateway(), Ticket: p.Ticket, Table: uint64(p.Table), Confirmed: p.Table != 0, Unqueued: lostBy(p).Message(),
+		Room: p.Room.Code(),
 	}
 	if t := s.live.Get(p.Ticket); t != nil {
 		out.Queue, out.Mode, out.Stake, out.Hands, out.Away = t.Key.Queue, t.Key.Mode, t.Key.Stake, t.Key.Hands, t.Away

@@ -5290,6 +5290,7 @@ type WhyReply struct {
 	Confirmed      bool                   `protobuf:"varint,11,opt,name=confirmed,proto3" json:"confirmed,omitempty"`          // the table's shard has confirmed its creation
 	Unqueued       *wirepb.Unqueued       `protobuf:"bytes,12,opt,name=unqueued,proto3" json:"unqueued,omitempty"`             // why the player's last ticket ended; absent = it has not ended, or the player canceled it
 	Correspondence *PlayerMatchesReply    `protobuf:"bytes,13,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // absent = the player has no such match or ticket
+	Room           uint32                 `protobuf:"varint,14,opt,name=room,proto3" json:"room,omitempty"`                    // the code of the player's room; 0 = none
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -5413,6 +5414,13 @@ func (x *WhyReply) GetCorrespondence() *PlayerMatchesReply {
 		return x.Correspondence
 	}
 	return nil
+}
+
+func (x *WhyReply) GetRoom() uint32 {
+	if x != nil {
+		return x.Room
+	}
+	return 0
 }
 
 // Seated reports a player's state at Request.table. Codes: OK, NOT_LEADER, TABLE_GONE.
@@ -7912,7 +7920,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x06ticket\x18\x01 \x01(\x04R\x06ticket\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\rR\x04room\"\x1d\n" +
 	"\x03Why\x12\x16\n" +
-	"\x06player\x18\x01 \x01(\x04R\x06player\"\xa2\x03\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\"\xb6\x03\n" +
 	"\bWhyReply\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\agateway\x18\x02 \x01(\tR\agateway\x12\x16\n" +
@@ -7927,7 +7935,8 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	" \x01(\x04R\x05table\x12\x1c\n" +
 	"\tconfirmed\x18\v \x01(\bR\tconfirmed\x121\n" +
 	"\bunqueued\x18\f \x01(\v2\x15.teahouse.v1.UnqueuedR\bunqueued\x12L\n" +
-	"\x0ecorrespondence\x18\r \x01(\v2$.teahouse.link.v1.PlayerMatchesReplyR\x0ecorrespondence\" \n" +
+	"\x0ecorrespondence\x18\r \x01(\v2$.teahouse.link.v1.PlayerMatchesReplyR\x0ecorrespondence\x12\x12\n" +
+	"\x04room\x18\x0e \x01(\rR\x04room\" \n" +
 	"\x06Seated\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\"[\n" +
 	"\vSeatedReply\x12\x18\n" +
