@@ -168,6 +168,12 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
         value: RematchDeclined;
         case: "rematchDeclined";
     } | {
+        /**
+         * @generated from field: teahouse.v1.Unplayable unplayable = 28;
+         */
+        value: Unplayable;
+        case: "unplayable";
+    } | {
         case: undefined;
         value?: undefined;
     };
@@ -514,6 +520,12 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
      * @generated from field: repeated teahouse.v1.ChatLine said = 6;
      */
     said: ChatLine[];
+    /**
+     * how long the hand's latest Turn has been running, in the spectators' delayed time; 0 = unknown
+     *
+     * @generated from field: uint32 turn_age_ms = 7;
+     */
+    turnAgeMs: number;
 };
 /**
  * Describes the message teahouse.v1.Watched.
@@ -650,6 +662,22 @@ export type Moving = Message<"teahouse.v1.Moving"> & {
  * Use `create(MovingSchema)` to create a new message.
  */
 export declare const MovingSchema: GenMessage<Moving>;
+/**
+ * Unplayable means that the table's node lacks its game. It is repeated every 2 s until another node takes over or the round is voided.
+ *
+ * @generated from message teahouse.v1.Unplayable
+ */
+export type Unplayable = Message<"teahouse.v1.Unplayable"> & {
+    /**
+     * @generated from field: uint64 table = 1;
+     */
+    table: bigint;
+};
+/**
+ * Describes the message teahouse.v1.Unplayable.
+ * Use `create(UnplayableSchema)` to create a new message.
+ */
+export declare const UnplayableSchema: GenMessage<Unplayable>;
 /**
  * Progress reports the state of a waiting ticket.
  *
