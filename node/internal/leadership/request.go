@@ -6,6 +6,7 @@ import "slices"
 // it has just returned.
 type Links struct {
 	Timely    bool            // a quorum answers its pings in time
+	Pausing   bool            // its own process keeps being paused, so a transfer would be slow and would not last
 	Returning bool            // it has been cut off from the coordinator's leader, and that link is not proven yet
 	Voters    []Link          // to each voter of the group, including itself
 	Gateways  map[string]Link // of those that are up
@@ -30,7 +31,7 @@ func Asks(r Replica, links Links, gateway string) bool {
 	s := r.Standing
 	able := !r.lacksGames() && !s.Incompatible && !s.CutOff && !s.SlowDisk
 	flaps := func(l Link) bool { return l.Suspect && !l.Proven }
-	linksHold := links.Timely && !links.Returning && !links.quorumNeeds(flaps)
+	linksHold := links.Timely && !links.Pausing && !links.Returning && !links.quorumNeeds(flaps)
 	return r.Preferred && able && linksHold
 }
 

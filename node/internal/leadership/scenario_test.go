@@ -74,16 +74,16 @@ func parse(t *testing.T, text string) Group {
 
 // ownView is what only a replica knows. One that considers a request asks as Asks decides.
 type ownView struct {
-	considers, late, returning bool
-	gateway                    string
-	down, suspects, unproven   []string
+	considers, late, pausing, returning bool
+	gateway                             string
+	down, suspects, unproven            []string
 }
 
 func (v ownView) links(voters, gateways []string) Links {
 	to := func(name string) Link {
 		return Link{Up: !slices.Contains(v.down, name), Suspect: slices.Contains(v.suspects, name), Proven: !slices.Contains(v.unproven, name)}
 	}
-	links := Links{Timely: !v.late, Returning: v.returning, Gateways: make(map[string]Link)}
+	links := Links{Timely: !v.late, Pausing: v.pausing, Returning: v.returning, Gateways: make(map[string]Link)}
 	for _, name := range voters {
 		links.Voters = append(links.Voters, to(name))
 	}
@@ -102,7 +102,8 @@ func parseReplica(t *testing.T, name string, words []string) (Replica, ownView) 
 	noCalls := false
 	set(t, words, map[string]any{
 		"asks": &r.Asks, "preferred": &r.Preferred, "behind": &behind, "given": &r.Given, "matched": &r.Matched, "key": &key,
-		"considers": &own.considers, "for": &own.gateway, "late": &own.late, "returning": &own.returning, "down": &own.down, "suspects": &own.suspects, "unproven": &own.unproven,
+		"considers": &own.considers, "for": &own.gateway, "late": &own.late, "pausing": &own.pausing, "returning": &own.returning,
+		"down": &own.down, "suspects": &own.suspects, "unproven": &own.unproven,
 		"db-failing": &db.FailingMs, "db-wrote": &db.WroteMs, "db-suspect": &db.Impaired, "db-slow": &db.SlowMs, "db-slowest": &db.SlowestMs,
 		"workers-down": &r.GamesDown, "moves-failing": &move.FailingMs, "moved": &move.SucceededMs, "no-calls": &noCalls,
 		"lacks-tables": &s.LacksTables, "lacks-paused": &s.LacksPaused, "incompatible": &s.Incompatible,

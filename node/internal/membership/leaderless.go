@@ -48,7 +48,10 @@ func (n *Node) handleLeaderless(c service.Call[linkpb.Unled]) {
 // asks applies the policy to a group that this node follows. gateway is as in leadership.Asks.
 func (n *Node) asks(group *raftgroup.Group, gateway string) bool {
 	id, st := game.GroupID(group.ID()), group.Status()
-	links := leadership.Links{Timely: group.Steady(), Returning: n.contact.returning.Load(), Gateways: make(map[string]leadership.Link)}
+	links := leadership.Links{
+		Timely: group.Steady(), Pausing: n.keepsPausing(), Returning: n.contact.returning.Load(),
+		Gateways: make(map[string]leadership.Link),
+	}
 	for _, name := range n.in.Gateways() {
 		links.Gateways[name] = leadership.Link{Up: true, Proven: !n.contacts.Relinked(peer.RoleGateway, name, provenAfter)}
 	}
@@ -63,6 +66,13 @@ func (n *Node) asks(group *raftgroup.Group, gateway string) bool {
 		})
 	}
 	return !n.leaving.Load() && leadership.Asks(n.replica(id, n.name, n.describe(id)), links, gateway)
+}
+
+// keepsPausing reports whether this process has been paused repeatedly, and has not run steadily for calmAfter since.
+func (n *Node) keepsPausing() bool {
+	const calmAfter = 4 * time.Second
+	pauses := n.transport.Pauses()
+	return pauses.Slack() > 0 && pauses.Within(calmAfter) > 0
 }
 
 // ask requests a group's leadership from its leader, and reports whether the leader agreed. See handleTransferRequest.
