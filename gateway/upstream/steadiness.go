@@ -32,6 +32,7 @@ type steadiness struct {
 	nodes   map[string]*linkHistory
 	verdict verdict   // of the last sweep
 	swept   time.Time // when that ended
+	paused  time.Time // the last pause of this process that excuses another gateway's longFault
 	asked   time.Time // when the nodes were last asked to move leaderships away from suspect links
 }
 
@@ -52,7 +53,7 @@ type verdict struct {
 	recurring []string // those of them that have broken lately
 	suspect   []string // those of them that leaders and homes should avoid; at most half of all nodes
 
-	worst, common int // the severity of the worst recurring link, and the one that most links reach
+	worst, common int // the severity of the worst recurring link, and the one that most links or this process reach
 }
 
 // keepsBreakingLink reports whether a link stays in use although it keeps breaking, because too many others are no better.
@@ -75,8 +76,12 @@ func (h *linkHistory) severity(now time.Time) int {
 	return noFault
 }
 
-// notePause counts a pause of this process for every link. Links survive it, but players wait all the same.
+// notePause counts a pause of this process for every link. Links survive it, but players wait all the same. Half of longAfter
+// excuses other gateways, because the pauses on overloaded hosts vary that much.
 func (s *steadiness) notePause(now time.Time, length time.Duration) {
+	if length >= longAfter/2 {
+		s.paused = now
+	}
 	for _, h := range s.nodes {
 		h.brief = now
 		if length >= longAfter {
@@ -125,6 +130,9 @@ func (s *steadiness) sweep(now time.Time, known map[string]string) (v verdict) {
 				v.common = max(v.common, severity)
 			}
 		}
+	}
+	if now.Sub(s.paused) < sharedFor {
+		v.common = longFault
 	}
 	for _, node := range slices.Sorted(maps.Keys(s.nodes)) {
 		h := s.nodes[node]

@@ -58,6 +58,9 @@ func TestLinksAreJudgedAgainstEachOther(t *testing.T) {
 		"abcabcab.....c.....":       "[c] [] 1 0",
 		"bcbcbcAAA":                 "[a b c] [] 2 1",
 		"ppp":                       "[] [] 0 1",
+		"qqq":                       "[] [] 0 2",
+		"q..........":               "[] [] 0 0",
+		"qaaa":                      "[a] [] 1 2",
 		"PPP":                       "[a b c] [] 2 2",
 		"aaa..........a........bbb": "[b] [b] 1 0",
 	} {
@@ -80,6 +83,8 @@ func TestLinksAreJudgedAgainstEachOther(t *testing.T) {
 			switch node {
 			case "p":
 				s.notePause(now, length)
+			case "q":
+				s.notePause(now, 500*time.Millisecond)
 			case "x":
 				s.linkDown(now, "c")
 			}
