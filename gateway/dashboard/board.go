@@ -144,15 +144,35 @@ func (b *Board) Run(ctx context.Context) error {
 	b.mu.Unlock()
 	tick := time.NewTicker(every)
 	defer tick.Stop()
+	b.ask()
 	for {
-		b.ask()
 		select {
 		case <-tick.C:
-			b.sample()
+			b.tick()
 		case <-ctx.Done():
 			return nil
 		}
 	}
+}
+
+func (b *Board) tick() {
+	if !b.unpolled() {
+		b.sample()
+	}
+	b.ask()
+}
+
+// unpolled reports whether the first links have come up since the last poll. A sample would then show an empty cluster.
+func (b *Board) unpolled() bool {
+	linked := slices.ContainsFunc(b.cfg.Nodes.Contacts(), func(c link.Contact) bool { return c.Linked })
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, h := range b.nodes {
+		if !h.asked.IsZero() {
+			return false
+		}
+	}
+	return linked
 }
 
 func (b *Board) end() {

@@ -100,6 +100,17 @@ func TestClientsComeFromCurrentReplies(t *testing.T) {
 	}
 }
 
+// A gateway's links come up after its first poll. Its first sample must not read as an empty cluster.
+func TestFirstSampleWaitsForTheFirstPoll(t *testing.T) {
+	c, b := three()
+	c.answers["node-1"] = says(&linkpb.LiveReply{Gateways: []*linkpb.LiveGateway{{Name: "gateway-2", Clients: new(uint32(60))}}})
+	b.tick()
+	b.tick()
+	if all := b.after(0); len(all) != 1 || all[0].Clients != 60 {
+		t.Errorf("the samples are %+v, want one with 60 clients", all)
+	}
+}
+
 // A client that has moved to this gateway since the reports must not count twice.
 func TestClientsOfAllGatewaysHaveOneAge(t *testing.T) {
 	reports := []*linkpb.LiveGateway{{Name: "gateway-1", Clients: new(uint32(34))}, {Name: "gateway-2", Clients: new(uint32(26))}}
