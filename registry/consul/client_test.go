@@ -270,6 +270,29 @@ func TestHangingAgentHoldsNobodyUp(t *testing.T) {
 	})
 }
 
+func TestCanceledHeartbeatIsNoOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newAgent(func(req *http.Request) (*http.Response, error) {
+			if !strings.Contains(req.URL.Path, "/check/") {
+				return reply(http.StatusOK, ""), nil
+			}
+			<-req.Context().Done()
+			return nil, req.Context().Err()
+		})
+		var log strings.Builder
+		r := newClient(t, a, consul.Config{TTL: 3 * time.Second, Timeout: time.Second, Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		for range 2 { // the second registration replaces the first during its heartbeat
+			if _, err := r.Register(t.Context(), node1); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(1500 * time.Millisecond)
+		}
+		if err := r.Close(); err != nil || strings.Contains(log.String(), "WARN") {
+			t.Errorf("close: %v; log: %s", err, &log)
+		}
+	})
+}
+
 func TestClosingAnUnknownRegistrationIsNoError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		status := 404

@@ -2,6 +2,7 @@ package consul
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -129,6 +130,9 @@ func (g *registration) beat(ctx context.Context) bool {
 }
 
 func (g *registration) note(err error) bool {
+	if errors.Is(err, context.Canceled) { // by this process, which says nothing about the registry
+		return false
+	}
 	g.registry.report(g.instance, problemOf(err))
 	if err != nil {
 		g.accepted.Store(nil)
