@@ -21,7 +21,9 @@ func (e *Edge) newMonitor() *health.Monitor {
 		e.observe(c)
 		losses.observe(c, e.access.Stats().LogLinesLost, time.Now())
 	}
-	return health.NewMonitor(health.Config{Transport: e.cfg.Transport, Observe: observe, Certificates: e.certificates, Files: e.cfg.TLS.AuthorityFiles})
+	return health.NewMonitor(health.Config{
+		Transport: e.cfg.Transport, Observe: observe, Certificates: e.certificates, Files: e.cfg.TLS.AuthorityFiles, Logger: e.cfg.Logger,
+	})
 }
 
 // observe implements health.Config.Observe.

@@ -32,7 +32,7 @@ const (
 func (n *node) healthService() service.Service[Status] {
 	watch := new(diskWatch)
 	n.monitor = health.NewMonitor(health.Config{
-		Transport: n.transport, Files: n.certificateFiles,
+		Transport: n.transport, Files: n.certificateFiles, Logger: n.log,
 		Observe: func(c *health.Conditions) { n.observe(c, watch) },
 	})
 	relays := make(chan service.Call[linkpb.HealthQuery], maxRelays)

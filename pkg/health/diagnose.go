@@ -92,10 +92,24 @@ func Diagnose(f Findings) Result {
 
 // add adds a problem. onNode says whether a node has it, or is an end of its link.
 func (d *diagnosis) add(p Problem, onNode bool) {
-	if onNode && kindOf(p.Runbook).disrupts {
-		d.disrupted = append(d.disrupted, len(d.result.Problems))
+	i := slices.IndexFunc(d.result.Problems, func(q Problem) bool { return q.What == keepsPausing && p.What == keepsPausing })
+	if i < 0 {
+		i = len(d.result.Problems)
+		d.result.Problems = append(d.result.Problems, p)
+	} else {
+		d.result.Problems[i] = d.merged(d.result.Problems[i], p)
 	}
-	d.result.Problems = append(d.result.Problems, p)
+	if onNode && kindOf(p.Runbook).disrupts {
+		d.disrupted = append(d.disrupted, i)
+	}
+}
+
+// merged returns one problem for the processes of two that have the same words.
+func (d *diagnosis) merged(p, q Problem) Problem {
+	named := slices.Concat(p.Where, q.Where)
+	p.Where = slices.DeleteFunc(labels(d.live), func(process string) bool { return !slices.Contains(named, process) })
+	p.Since = earlier(p.Since, q.Since)
+	return p
 }
 
 func (d *diagnosis) unchecked(where, why string) {

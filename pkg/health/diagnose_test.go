@@ -138,6 +138,11 @@ func TestDiagnose(t *testing.T) {
 			c.have("gateway-1 gateway-2", LinkUnsteady, 9, "node-2")
 			c.reports["node-2"].Pauses, c.reports["node-3"].Pauses, c.reports["gateway-1"].Pauses = 2, 2, 1
 		}, "ticket ProcessPausing node-2 9", "keeps being paused"},
+		"long and short stalls": {func(c *cluster) {
+			c.have("gateway-1 gateway-2", LinkUnsteady, 9, "node-2")
+			c.reports["node-2"].Pauses = 2
+			c.reports["node-1"].Conditions = Conditions{{Name: ProcessPausing, Text: keepsPausing, AgeMs: 20_000}}
+		}, "ticket ProcessPausing node-1+node-2 20", "keeps being paused"},
 		"two gateways with one name": {func(c *cluster) {
 			c.have("gateway-2", LinkUnsteady, 9, "node-1", "node-2")
 			c.have(nodes, DuplicateName, 9, "gateway-2")

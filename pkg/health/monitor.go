@@ -1,7 +1,9 @@
 package health
 
 import (
+	"cmp"
 	"context"
+	"log/slog"
 	"strings"
 	"sync"
 	"time"
@@ -20,7 +22,7 @@ const (
 	stuckAfter = 10 * time.Second
 )
 
-// Config connects a Monitor to its process. Only Certificates may be nil.
+// Config connects a Monitor to its process. Only Certificates and Logger may be nil.
 type Config struct {
 	Transport *peer.Transport
 	// Observe adds the process's conditions, apart from its pauses and the ends of its certificates. Only Run calls it.
@@ -28,7 +30,8 @@ type Config struct {
 	// Certificates returns the certificates that the process holds in memory, apart from that of Transport.
 	Certificates func() []Certificate
 	// Files returns the PEM files with further certificates, by use; "" = there is none.
-	Files func() map[string]string
+	Files  func() map[string]string
+	Logger *slog.Logger
 }
 
 // Monitor tracks a process's conditions. It is safe for concurrent use.
@@ -39,6 +42,7 @@ type Monitor struct {
 	// owned by Run
 	files     []Certificate
 	filesRead time.Time
+	pausing   bool
 
 	mu           sync.Mutex
 	started      time.Time
@@ -48,6 +52,7 @@ type Monitor struct {
 
 // NewMonitor returns a Monitor that has observed nothing.
 func NewMonitor(cfg Config) *Monitor {
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	release, _, _ := strings.Cut(process.Version(), "\n")
 	return &Monitor{cfg: cfg, release: release, started: time.Now(), history: history{observed: time.Now()}}
 }
@@ -79,8 +84,9 @@ func (m *Monitor) observe(now time.Time) {
 	if m.cfg.Certificates != nil {
 		certificates = append(certificates, m.cfg.Certificates()...)
 	}
+	m.notePauses(m.cfg.Transport.Pauses().Since(now.Add(-pauseWindow)))
 	var c Conditions
-	c.addPauses(m.cfg.Transport.Pauses().Since(now.Add(-pauseWindow)))
+	c.When(m.pausing, ProcessPausing, keepsPausing)
 	for _, cert := range certificates {
 		c.addCertificate(cert, now)
 	}

@@ -3,6 +3,7 @@ package health
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
@@ -170,11 +171,26 @@ func TestPauses(t *testing.T) {
 		"three long ones": {3, 750 * milli, true}, "two": {2, 5 * time.Second, false},
 		"many short ones": {24, 250 * milli, true}, "too few short ones": {23, 250 * milli, false},
 	} {
-		var all Conditions
-		all.addPauses(slices.Repeat([]time.Duration{c.length}, c.count))
-		if all.Has(ProcessPausing) != c.want {
-			t.Errorf("%s: %v", name, all)
+		if got := pausing(false, slices.Repeat([]time.Duration{c.length}, c.count)); got != c.want {
+			t.Errorf("%s: %v", name, got)
 		}
+	}
+}
+
+// Pauses around the limit make one problem and one warning, which ends only well below the limit.
+func TestPausingEndsBelowItsLimit(t *testing.T) {
+	var log strings.Builder
+	m := NewMonitor(Config{Logger: slog.New(slog.NewTextHandler(&log, nil))})
+	var got []bool
+	for _, count := range []int{23, 24, 23, 24, 12, 11, 12} {
+		m.notePauses(slices.Repeat([]time.Duration{250 * time.Millisecond}, count))
+		got = append(got, m.pausing)
+	}
+	if want := []bool{false, true, true, true, true, false, false}; !slices.Equal(got, want) {
+		t.Errorf("%v, want %v", got, want)
+	}
+	if strings.Count(log.String(), "\n") != 1 || !strings.Contains(log.String(), "longest=250ms") {
+		t.Errorf("the log is %s", &log)
 	}
 }
 
