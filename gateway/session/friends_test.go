@@ -27,7 +27,10 @@ func TestOvertakenFriendList(t *testing.T) {
 	}
 	c.reply(wirepb.Code_OK)
 	c.call(wirepb.MethodFriendList, 0, &wirepb.FriendsRequest{})
-	receive(t, d.up.calls).answer(wirepb.Code_OK, &wirepb.FriendsReply{})
+	list = receive(t, d.up.calls)
+	d.hub.tell([]*linkpb.Told{{Players: []uint64{9}, Notice: news("about no friend")}})
+	c.notice()
+	list.answer(wirepb.Code_OK, &wirepb.FriendsReply{})
 	c.reply(wirepb.Code_OK) // no second Missed precedes it
 }
 

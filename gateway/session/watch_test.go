@@ -111,7 +111,7 @@ func TestWatchInMidTurn(t *testing.T) {
 	start := time.Now()
 	var elapsed atomic.Int64
 	d := watching(t, func(c *Config) { c.Now = func() time.Time { return start.Add(time.Duration(elapsed.Load())) } })
-	one, two := d.client().login(9, 4), d.client().login(8, 5)
+	one, two, three := d.client().login(9, 4), d.client().login(8, 5), d.client().login(7, 6)
 	answer := func(poll upCall, m *wirepb.WatchReply, age uint32) {
 		m.Watched.TurnAgeMs = age
 		poll.answer(wirepb.Code_OK, m)
@@ -125,6 +125,12 @@ func TestWatchInMidTurn(t *testing.T) {
 	two.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
 	if cached := two.watched(wirepb.Code_OK).TurnAgeMs; first != 7000 || update != 100 || cached != 2100 {
 		t.Errorf("ages of %d, %d and %d ms, want 7000, 100 and 2100", first, update, cached)
+	}
+	answer(d.asked(table, 1, 4), seen(1, 4, 1), 0)
+	one.notice()
+	three.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	if age := three.watched(wirepb.Code_OK).TurnAgeMs; age != 0 {
+		t.Errorf("an age of %d ms, although the node no longer gives one", age)
 	}
 }
 

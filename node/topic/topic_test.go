@@ -235,7 +235,7 @@ func TestThirdHome(t *testing.T) {
 	}
 }
 
-func TestLookupOfAnOfflinePlayerIsBounded(t *testing.T) {
+func TestLookupOfAPlayerIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, "a", "b", "c", "d", "e", "f")
 		calls := 0
@@ -246,6 +246,12 @@ func TestLookupOfAnOfflinePlayerIsBounded(t *testing.T) {
 		}
 		if here := c.nodes[c.home(7)].Here(t.Context(), []game.PlayerID{7}); len(here) != 0 || calls != maxHomes-1 {
 			t.Errorf("%d calls have found %v", calls, here)
+		}
+		g := &follower{name: "gateway", node: c.nodes[c.home(7)], run: 1}
+		g.call(nil, here(7, 1, linkpb.Doing_IDLE))
+		calls = 0
+		if here := g.node.Here(t.Context(), []game.PlayerID{7}); len(here) != 1 || calls != 0 {
+			t.Errorf("at the player's home node, %d further calls have found %v", calls, here)
 		}
 	})
 }
