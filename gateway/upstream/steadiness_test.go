@@ -110,6 +110,19 @@ func TestLossesCountAsBreaks(t *testing.T) {
 	}
 }
 
+func TestSteadyLinksMakeNoSuspects(t *testing.T) {
+	r := newRig(t, nil)
+	a := startNode(t, "a", "127.0.0.1:0")
+	r.reg.show(a)
+	if err := a.link().SendMembers(&linkpb.Members{Number: 1, Members: []*linkpb.Member{{Name: "a", Weight: 1}}}); err != nil {
+		t.Fatal(err)
+	}
+	receive(t, r.sink.members)
+	if suspects := r.up.Suspects(); len(suspects) > 0 {
+		t.Errorf("the suspects are %v", suspects)
+	}
+}
+
 func TestGatewayTurnsAwayFromAnUnsteadyNode(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
