@@ -60,6 +60,7 @@ func TestShares(t *testing.T) {
 		"saturated":       {"quiz", equal, []int{40, 40, 40}, nil, "333/32 333/32 333/32", isFull},
 		"a single node":   {"quiz", equal[:1], []int{12}, nil, "1000/16", ""},
 		"a slow node":     {"quiz", []float64{5, 20, 20}, []int{2, 11, 11}, nil, "127/4 437/16 437/16", noSpare},
+		"a slow last one": {"quiz", []float64{20, 20, 5}, []int{11, 11, 2}, nil, "437/16 437/16 127/4", noSpare},
 		"a node is empty": {"quiz", equal, []int{0, 8, 8}, nil, "333/16 333/16 333/16", ""},
 		"a weight":        {"quiz", equal, []int{3, 2, 2}, func(w *world) { w.cluster.Members[0].Weight = 2 }, "500/16 250/16 250/16", ""},
 		"too much weight": {"quiz", equal, []int{9, 8, 7}, func(w *world) { w.cluster.Members[0].Weight = 9 }, "400/16 300/16 300/16", ""},
@@ -235,6 +236,11 @@ func TestMoves(t *testing.T) {
 	second := func(change func(*placement.Member, *machine)) func(*world) {
 		return func(w *world) { change(&w.cluster.Members[1], w.nodes["node-2"]) }
 	}
+	barred := func(w *world) {
+		for i := range w.cluster.Shards {
+			w.cluster.Shards[i].Barred = []string{"node-2"}
+		}
+	}
 	for name, c := range map[string]struct {
 		tables  []int
 		prepare func(*world)
@@ -252,6 +258,7 @@ func TestMoves(t *testing.T) {
 		"to a failed node":     {[]int{16, 2, 14}, second(func(_ *placement.Member, m *machine) { m.failure = "database" }), "80 10 70"},
 		"to an unfit node":     {[]int{16, 2, 14}, second(func(m *placement.Member, _ *machine) { m.Fit = false }), "80 10 70"},
 		"to a probationer":     {[]int{16, 2, 14}, second(func(m *placement.Member, _ *machine) { m.Probation = "flapping" }), "80 10 70"},
+		"to a barred node":     {[]int{16, 2, 14}, barred, "80 10 70"},
 		"to a slow node":       {[]int{16, 1, 14}, second(func(_ *placement.Member, m *machine) { m.speed = 5 }), "80 20 70"},
 		"while one is down":    {[]int{16, 14, 2}, second(func(m *placement.Member, _ *machine) { m.Fit = false }), "40 70 50"},
 	} {
