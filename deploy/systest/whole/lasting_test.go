@@ -44,6 +44,8 @@ type fault struct {
 
 	// costsTurns means that players may lose turns to it: it is no loss of a gateway or of a leader that the nodes can see.
 	costsTurns bool
+	// intermittent means that its cuts are lossy or flap.
+	intermittent bool
 	// slowsClients means that clients can stay connected over a lossy or flapping link, which the guarantee does not cover.
 	slowsClients bool
 	// endsSessions means that a token may be one that no reachable gateway accepts, unless a core exists.
@@ -105,6 +107,7 @@ func cut(hosts []string, d direction, peers []string, s symptom) fault {
 		cuts:         paths,
 		suspects:     hosts,
 		hidden:       !slices.ContainsFunc(paths, s.shows),
+		intermittent: intermittent,
 		slowsClients: intermittent && slices.Contains(ends, chaos.Clients),
 		begin:        func(w *world) func() { return w.breakPaths(paths, s) },
 	}

@@ -137,7 +137,7 @@ func (w *world) settle(faults []fault) {
 // longestWait applies the guarantee's exceptions while the faults last; 0 = a player may wait for any time.
 func (p plan) longestWait() time.Duration {
 	switch {
-	case slices.ContainsFunc(p.faults, func(f fault) bool { return f.slowsClients }):
+	case slices.ContainsFunc(p.faults, func(f fault) bool { return f.slowsClients }), p.mostGatewaysAreSuspect():
 		return 0
 	case p.balancer.leastConn: // a drain must first find out that the balancer returns its clients
 		return 10 * time.Second

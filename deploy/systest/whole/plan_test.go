@@ -180,8 +180,7 @@ func drawSymptom(r *rand.Rand) symptom {
 func (p plan) core(groups [][]string) []string {
 	sound := func(a, b string) bool {
 		return !slices.ContainsFunc(p.faults, func(f fault) bool {
-			spoiled := slices.Contains(f.spoils, a) || slices.Contains(f.spoils, b)
-			return spoiled || slices.Contains(f.cuts, path{a, b}) || slices.Contains(f.cuts, path{b, a})
+			return slices.Contains(f.spoils, a) || slices.Contains(f.spoils, b) || f.cutsLink(a, b)
 		})
 	}
 	for _, gateway := range numbered("gateway", p.gateways) {
@@ -203,6 +202,25 @@ func (p plan) core(groups [][]string) []string {
 		}
 	}
 	return nil
+}
+
+func (f fault) cutsLink(a, b string) bool {
+	return slices.Contains(f.cuts, path{a, b}) || slices.Contains(f.cuts, path{b, a})
+}
+
+// mostGatewaysAreSuspect reports whether most gateways have lossy or flapping links to most nodes. One of them then stays in use,
+// because suspicion takes at most half of the gateways out.
+func (p plan) mostGatewaysAreSuspect() bool {
+	suspects := 0
+	for _, gateway := range numbered("gateway", p.gateways) {
+		breaking := slices.DeleteFunc(numbered("node", p.nodes), func(node string) bool {
+			return !slices.ContainsFunc(p.faults, func(f fault) bool { return f.intermittent && f.cutsLink(gateway, node) })
+		})
+		if 2*len(breaking) > p.nodes {
+			suspects++
+		}
+	}
+	return 2*suspects > p.gateways
 }
 
 func holdQuorums(nodes []string, groups [][]string) bool {
