@@ -123,8 +123,7 @@ test("two players set up a room and play, and no page mentions mahjong", async (
     await p.tap("dialog footer .accent");
     await visit(p.page, "#/room", "[data-play]");
     await p.tap("footer button:last-child");
-    await p.page.locator(".none").waitFor();
-    await visit(p.page, "#/", ".hero");
+    await p.page.locator(".hero").waitFor();
     await p.tap(".cards .card:has-text('Duel <i>royale</i>')");
   }
   await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
