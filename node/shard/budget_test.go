@@ -142,9 +142,9 @@ func (c *bulkyTable) move(text string) game.Code {
 	synctest.Wait()
 	player := c.moved%c.seats + 1
 	m := c.scriptedMove(player, c.moved/c.seats+1, `"`+text+`"`)
-	c.mu.Lock()
+	c.pushMu.Lock()
 	clear(c.pushes)
-	c.mu.Unlock()
+	c.pushMu.Unlock()
 	c.moved++
 	defer synctest.Wait()
 	return c.call("table.move", tableID(1), player, 1, m).Code

@@ -32,9 +32,9 @@ type client struct {
 
 func newClient(c *cluster, table game.TableID, player uint64) *client {
 	p := &client{c: c, table: table, player: player, wake: make(chan struct{}, 1), seen: make(map[uint64]string), acked: make(map[uint64]bool)}
-	c.mu.Lock()
+	c.pushMu.Lock()
 	c.onPush[player*100+1] = p.push
-	c.mu.Unlock()
+	c.pushMu.Unlock()
 	return p
 }
 

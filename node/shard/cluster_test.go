@@ -51,9 +51,11 @@ type cluster struct {
 	results  *fakeResults
 	ended    map[uint64]int
 	endedErr error
-	pushes   map[uint64][]*linkpb.Push // by session
-	onPush   map[uint64]func(*linkpb.Push)
 	said     []string // announcements
+
+	pushMu sync.Mutex                // not mu, which is held while an entry pushes, but not while a timer or a request does
+	pushes map[uint64][]*linkpb.Push // by session
+	onPush map[uint64]func(*linkpb.Push)
 }
 
 // proposal is a proposal to the fake log, and its own Future.
@@ -112,8 +114,7 @@ func (l nodeLog) Propose(data []byte) leader.Future {
 	return p
 }
 
-// appendLocked commits an entry and applies it on one replica after another. The caller holds mu; Push
-// relies on that and does not lock it.
+// appendLocked commits an entry and applies it on one replica after another. The caller holds mu.
 func (c *cluster) appendLocked(data []byte) (index, term uint64) {
 	e := raftgroup.Entry{Index: uint64(len(c.entries)) + 1, Term: c.term, Data: bytes.Clone(data)}
 	c.entries = append(c.entries, e)
@@ -157,7 +158,9 @@ func (c *cluster) newShard(n int, change func(*Config)) *Shard {
 			c.ended[e.GetTable()]++
 			return c.endedErr
 		},
-		Push: func(gateway string, p *linkpb.Push) { // under mu, from appendLocked
+		Push: func(gateway string, p *linkpb.Push) {
+			c.pushMu.Lock()
+			defer c.pushMu.Unlock()
 			c.pushes[p.GetSession()] = append(c.pushes[p.GetSession()], p)
 			if f := c.onPush[p.GetSession()]; f != nil {
 				f(p)
@@ -253,8 +256,10 @@ func (c *cluster) entryCount() int {
 
 // pushed are the pushes to a session so far.
 func (c *cluster) pushed(session uint64) []*linkpb.Push {
-	c.mu.Lock()
+	c.mu.Lock() // waits for the rest of an entry's pushes
 	defer c.mu.Unlock()
+	c.pushMu.Lock()
+	defer c.pushMu.Unlock()
 	return slices.Clone(c.pushes[session])
 }
 

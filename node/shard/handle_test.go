@@ -29,10 +29,8 @@ func sitDown(t *testing.T, c *cluster, rules string) {
 
 // count counts a session's pushed events of one type.
 func count[T any](c *cluster, session uint64) int {
-	c.mu.Lock()
-	defer c.mu.Unlock()
 	n := 0
-	for _, p := range c.pushes[session] {
+	for _, p := range c.pushed(session) {
 		var e wirepb.TableEvent
 		if err := proto.Unmarshal(p.GetPayload(), &e); err != nil {
 			c.t.Error(err)
