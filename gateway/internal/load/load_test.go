@@ -175,3 +175,35 @@ func TestRecentCalls(t *testing.T) {
 		}
 	})
 }
+
+func TestDrainResumesOnlyWhenAClientHasArrivedElsewhere(t *testing.T) {
+	type counters = map[string]uint64
+	for name, c := range map[string]struct {
+		reports  []counters // after the clients were stranded, while gateway "old" counted 5 logins
+		stranded bool
+	}{
+		"a new gateway's first report has logins":       {[]counters{{"old": 5, "new": 2}}, false},
+		"a new gateway has none":                        {[]counters{{"old": 5, "new": 0}}, true},
+		"a restarted gateway's first report has logins": {[]counters{{"old": 2}}, false},
+		"a restarted gateway has none":                  {[]counters{{"old": 0}}, true},
+		"a gateway had logins while it was not heard":   {[]counters{{}, {"old": 6}}, false},
+		"a gateway had none while it was not heard":     {[]counters{{}, {"old": 5}}, true},
+	} {
+		var r refusals
+		now, stranded := time.Unix(0, 0), false
+		for refused := range uint64(10) {
+			now = now.Add(time.Second)
+			stranded = r.observe(now, refused, counters{"old": 5}, true)
+		}
+		if !stranded {
+			t.Fatal("the clients are not stranded")
+		}
+		for _, logins := range c.reports {
+			now = now.Add(time.Minute)
+			stranded = r.observe(now, 9, logins, true)
+		}
+		if stranded != c.stranded {
+			t.Errorf("%s: stranded is %v", name, stranded)
+		}
+	}
+}

@@ -21,7 +21,7 @@ var leastSuspension = retry.Backoff{Min: backoffEnds, Max: 5 * time.Minute}
 // other gateway may have lost its network toward the clients, or the load balancer may send them all here.
 type refusals struct {
 	count  uint64            // of refused clients, at the last observation
-	logins map[string]uint64 // of the other gateways, at the last observation
+	logins map[string]uint64 // of the other gateways in this drain, when each was last heard
 
 	first, last time.Time // the refusals since another gateway last admitted a client; zero = there are none
 	before      uint64    // count before the first of them
@@ -37,13 +37,8 @@ func (r *refusals) observe(now time.Time, count uint64, logins map[string]uint64
 		*r = refusals{count: count, logins: logins}
 		return false
 	}
-	previous, admitted := r.count, false
-	for gateway, n := range logins {
-		if before, seen := r.logins[gateway]; seen && n > before {
-			admitted = true
-		}
-	}
-	r.count, r.logins = count, logins
+	previous, admitted := r.count, r.admitted(logins)
+	r.count = count
 	switch refused := count != previous; {
 	case admitted:
 		r.first, r.noWayOut = time.Time{}, false
@@ -59,6 +54,22 @@ func (r *refusals) observe(now time.Time, count uint64, logins map[string]uint64
 		r.first, r.until, r.noWayOut = time.Time{}, now.Add(leastSuspension.After(r.strandings)), true
 	}
 	return r.noWayOut || now.Before(r.until)
+}
+
+// admitted takes in the other gateways' login counters, and reports whether one has admitted a client since it was last heard.
+// A counter starts at zero with each start of its gateway.
+func (r *refusals) admitted(logins map[string]uint64) bool {
+	if r.logins == nil {
+		r.logins = make(map[string]uint64)
+	}
+	admitted := false
+	for gateway, n := range logins {
+		if n > 0 && n != r.logins[gateway] {
+			admitted = true
+		}
+		r.logins[gateway] = n
+	}
+	return admitted
 }
 
 // pending reports whether a refused client has yet to arrive elsewhere. No other client should be sent after it meanwhile.
