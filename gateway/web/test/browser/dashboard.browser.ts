@@ -110,7 +110,7 @@ test("a huge cluster is shown, and names are text", async () => {
   const node = { zone: "B", linked: true, draining: false, silent_ms: 9, old_ms: 9, why: "", cpu: 1, heap_bytes: 1e9, free_bytes: 1e12, sync_us: 900, tables: 50, groups };
   const view = {
     gateway: "gateway-1", most: 1, demo: false, hold: false, next: name, queues: [], gateways: [{ name: "gateway-1", clients: 3, down: "node-7" }, { name: "gateway-2", clients: -1, down: "" }],
-    nodes: Array.from({ length: 100 }, (_, i) => ({ ...node, name: `node-${i + 1}`, linked: i !== 90, database_problem: i === 95 ? "read-only" : "" })),
+    nodes: Array.from({ length: 100 }, (_, i) => ({ ...node, name: `node-${i + 1}`, linked: i !== 90, weight: i === 1 ? 3 : 1, database_problem: i === 95 ? "read-only" : "" })),
     tables: [{ id: "1099511627777", shard: 1, node: "node-1", queue: name, game: "mahjong", hand: 1, hands: 8, phase: "playing", seats: [{ player: "7", name }] }],
     events: [],
   };
@@ -122,6 +122,7 @@ test("a huge cluster is shown, and names are text", async () => {
   await page.getByRole("button", { name: "and 88 more" }).waitFor();
   expect(await page.locator("[data-name]").nth(2).getAttribute("data-name")).toBe("node-91"); // first the one that is down
   expect(await page.locator("[data-name]").nth(3).innerText()).toMatch(/node-96[^]*Database: read-only/);
+  expect(await page.locator("[data-name]", { hasText: "weight" }).allInnerTexts()).toEqual([expect.stringMatching(/node-2[^]*weight 3/)]);
   expect(await page.getByText("≥ 3").count()).toBe(1); // gateway-2 has not reported its players
   expect(await page.getByText(name).count()).toBeGreaterThan(1);
   expect(await page.locator("img").count()).toBe(0);
@@ -130,6 +131,7 @@ test("a huge cluster is shown, and names are text", async () => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth), "with a table that scrolls sideways").toBe(360);
   await page.getByRole("button", { name: "and 88 more" }).click();
   expect(await page.locator("tbody tr").count()).toBe(100);
+  expect(await page.locator("tbody tr", { hasText: "weight" }).allInnerTexts()).toEqual([expect.stringMatching(/^node-2\s+weight 3/)]);
   await page.getByLabel("Filter by node").fill("node-42");
   await page.locator("tbody tr").nth(1).waitFor({ state: "detached" });
   expect(errors).toEqual([]);
