@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"teahouse/pkg/health"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
@@ -23,7 +24,8 @@ type Check struct {
 }
 
 // Check asks the leader of each group on a node whether the group could continue immediately without the node. The answer
-// holds only for that moment. It also refuses a stop after which the process or its peers could not link again.
+// holds only for that moment. It also refuses a stop after which the process or its peers could not link again, or
+// a quorum would need a node that keeps being paused.
 // If only a gateway has the name, or it is given as gateway/NAME, Check asks whether the other gateways have room for its clients.
 func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 	found := l.findings(ctx)
@@ -54,6 +56,7 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 		if s.Group == 0 {
 			what = "the coordinator"
 		}
+		pausing := pausingInQuorum(s.Replicas, name, found)
 		reply := new(linkpb.SpareReply)
 		_, err := l.ask(ctx, cmp.Or(s.Leader, s.Replicas[0]), &linkpb.Request{Method: link.MethodSpare, Group: s.Group}, &linkpb.Spare{Node: name}, reply)
 		switch {
@@ -63,7 +66,28 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 			return c, err
 		case reply.Lacks != "":
 			c.Stops = append(c.Stops, what+": "+reply.Lacks)
+		case len(pausing) > 0:
+			c.Stops = append(c.Stops, fmt.Sprintf("%s: its quorum would need a node that keeps being paused (%s)", what, strings.Join(pausing, ", ")))
 		}
 	}
 	return c, nil
+}
+
+// pausingInQuorum returns the replicas that keep being paused, if the others are no quorum without the stopped node. It returns none if
+// that node is paused too, so that an overloaded cluster can still be restarted with other settings.
+func pausingInQuorum(replicas []string, stopped string, found health.Findings) (pausing []string) {
+	steady := 0
+	for _, name := range replicas {
+		conditions := health.Conditions(found.Nodes[name].Report.GetProcess().GetConditions())
+		switch {
+		case conditions.Has(health.ProcessPausing):
+			pausing = append(pausing, name)
+		case name != stopped:
+			steady++
+		}
+	}
+	if steady > len(replicas)/2 || slices.Contains(pausing, stopped) {
+		return nil
+	}
+	return pausing
 }

@@ -16,7 +16,8 @@ func checkCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "check NAME", Short: "Check whether a node or gateway can be stopped without an outage", Args: cobra.ExactArgs(1),
 		Long: `Exits with status 0 if every group on the node could continue immediately without it, using the data the other replicas have now.
-It also requires that the process and its peers could link again, as they cannot with an expired certificate.
+It also requires that the process and its peers could link again, as they cannot with an expired certificate,
+and that no quorum would need a node that keeps being paused, unless this node is paused too.
 Otherwise lists what would stall. The answer applies to one node at this moment: check again before stopping the next.
 If NAME is a gateway and no node, this is "admin gateway check".`,
 		Example: "  until admin check node-2; do sleep 1; done",

@@ -1,0 +1,57 @@
+package operator
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/health"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/peer/peertest"
+)
+
+func TestCheckRefusesAQuorumThatNeedsAPausingNode(t *testing.T) {
+	const refusal = "the coordinator: its quorum would need a node that keeps being paused (b)"
+	for name, c := range map[string]struct{ replicas, pausing, want string }{
+		"no node pauses":         {"a b c", "", ""},
+		"a peer pauses":          {"a b c", "b", refusal},
+		"the node itself pauses": {"a b c", "a", ""},
+		"all nodes pause":        {"a b c", "a b c", ""},
+		"another group's node":   {"a c d", "b", ""},
+		"one of five pauses":     {"a b c d e", "b", ""},
+		"two of five pause":      {"a b c d e", "b e", strings.Replace(refusal, "(b)", "(b, e)", 1)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			nodes := members("a", "b", "c", "d", "e")
+			nodes.Shards = []*linkpb.Placement{{Replicas: strings.Fields(c.replicas), Leader: "a"}}
+			reports := new(linkpb.HealthReply)
+			for _, m := range nodes.Members.Members {
+				var conditions health.Conditions
+				conditions.When(slices.Contains(strings.Fields(c.pausing), m.Name), health.ProcessPausing, "pauses")
+				reports.Nodes = append(reports.Nodes, &linkpb.NodeReport{Name: m.Name, Members: nodes.Members, Process: &linkpb.ProcessReport{Conditions: conditions}})
+			}
+			nodes.Members.Number = 1
+			replies := map[string]proto.Message{link.MethodHealth: reports, link.MethodNodes: nodes, link.MethodSpare: new(linkpb.SpareReply)}
+			handle := func(c *link.Conn, req *linkpb.Request) {
+				c.Respond(req.Id, &linkpb.Response{Payload: must(proto.Marshal(replies[req.Method]))})
+			}
+			transport := peertest.Transport(t, peer.RoleNode, "a")
+			port, served := peertest.Port(t, transport, "127.0.0.1:0"), make(chan error, 1)
+			go func() {
+				served <- link.Serve(t.Context(), port, link.Config{Transport: transport}, link.Handler{Request: handle})
+			}()
+			t.Cleanup(func() { <-served })
+			l := &Links{
+				Transport: peertest.Transport(t, peer.RoleAdmin, "operator"),
+				Addresses: func() map[string]string { return map[string]string{"a": port.Addr().String()} },
+			}
+			if check, err := l.Check(t.Context(), "a"); err != nil || strings.Join(check.Stops, "; ") != c.want {
+				t.Errorf("%+v, %v", check, err)
+			}
+		})
+	}
+}
