@@ -65,7 +65,8 @@ func (d *Drain) Advise(advice *linkpb.LoadReply, clients int) {
 	noRoom := !hasRoom && !d.hadRoom // wait for two answers without room, so that one late load report does not cause flapping
 	d.hadRoom = hasRoom
 	logins, known := d.Others.Logins()
-	stranded := d.refusals.observe(time.Now(), d.State.Refused.Load(), logins, known && advice.Drained && !forced)
+	nowhereToGo := noRoom && room == 0 // that explains the refusals, so they say nothing about a gateway that returns
+	stranded := d.refusals.observe(time.Now(), d.State.Refused.Load(), logins, known && advice.Drained && !forced && !nowhereToGo)
 	d.State.Set(availability.Stranded, stranded)
 	switch changed := d.State.Set(availability.Suspended, noRoom || stranded); {
 	case changed && stranded:

@@ -207,3 +207,42 @@ func TestDrainResumesOnlyWhenAClientHasArrivedElsewhere(t *testing.T) {
 		}
 	}
 }
+
+// The other gateway dies during a drain, and returns. Its clients have all come here, so it admits none by itself.
+func TestDrainContinuesAfterTheOtherGatewayRestarts(t *testing.T) {
+	for _, noticedAfter := range []int{1, 5} { // seconds; before and after the refused clients count as stranded
+		synctest.Test(t, func(t *testing.T) {
+			other := new(others)
+			d := &Drain{
+				Order: func() *linkpb.DrainedGateway { return new(linkpb.DrainedGateway) }, Clients: new(clients), Others: other,
+				State: new(availability.Tracker), Logger: slog.New(slog.DiscardHandler),
+			}
+			run := func(seconds, room int, refusals uint64) {
+				other.room = room
+				for range seconds {
+					time.Sleep(time.Second)
+					if d.InEffect() {
+						d.State.Refused.Add(refusals)
+					}
+					d.Advise(&linkpb.LoadReply{Drained: true}, 9)
+				}
+			}
+			run(1, 900, 0)
+			run(noticedAfter, 900, 4)
+			run(5, 0, 4)
+			if d.InEffect() || d.State.Load().Has(availability.Stranded) {
+				t.Errorf("noticed after %d s: the drain is not suspended for lack of room alone", noticedAfter)
+			}
+			run(1, 900, 0)
+			if !d.InEffect() {
+				t.Errorf("noticed after %d s: the drain has not continued", noticedAfter)
+			}
+			run(5, 900, 4)
+			run(1, 0, 0) // one late load report
+			run(1, 900, 0)
+			if d.InEffect() {
+				t.Errorf("noticed after %d s: the drain continues although its clients are stranded", noticedAfter)
+			}
+		})
+	}
+}
