@@ -77,6 +77,15 @@ test("neither a change of readiness nor a new request overtakes a cancellation",
   expect(p.calls()[0]).toBe("not ready");
 });
 
+test("leaving the room does not overtake a cancellation", async () => {
+  const p = await asking();
+  p.rematch.decline();
+  void p.set({ table: undefined });
+  expect(p.calls()).toEqual(["room.decline"]);
+  await p.rematch.declined();
+  expect(p.calls()).toEqual(["leave", "show lobby"]);
+});
+
 /** A page on which Ann has asked, and is alone in the new room. */
 async function asking(seats?: bigint[]) {
   const p = page(seats);

@@ -144,6 +144,11 @@ export class Rematch {
     this.#update();
   }
 
+  /** Resolves once the opponents know of a decline. A player that has left the table has then asked to leave the rematch's room. */
+  async declined(): Promise<void> {
+    await this.#declining;
+  }
+
   /** Turns the rematch's room into an ordinary one, whose host decides about bots and settings. */
   openRoom(): void {
     const { round } = this.#saved;
@@ -273,7 +278,7 @@ export class Rematch {
     const { room } = state;
     const idle = !round?.request && state.bound === 0n && !state.table && !room?.ticket;
     const mayCall = !this.#calling && !this.#declining;
-    if (room && room.code === this.#saved.room && idle) {
+    if (room && room.code === this.#saved.room && idle && !this.#declining) {
       this.#saved.room = 0;
       void this.#client.room("leave", {});
       this.#page.show("lobby");

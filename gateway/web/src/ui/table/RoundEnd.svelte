@@ -58,8 +58,11 @@
     try {
       const wish = settings.wish;
       if (!table.match) rematch.decline();
+      const declined = rematch.declined();
       await client.leave();
-      if (again && wish) await client.join(wish);
+      if (!again || !wish) return;
+      await declined;
+      await client.join(wish);
     } finally {
       busy = false;
     }
