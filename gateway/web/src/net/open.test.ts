@@ -3,7 +3,7 @@ import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { recorded } from "../../test/fixtures";
 import {
   AttachReplySchema, AttachRequestSchema, CancelReplySchema, Code, EnvelopeSchema, LoginReplySchema, MoveReplySchema, MoveRequestSchema, NoticeSchema, Push_Kind,
-  PushSchema, RoomReplySchema, type Call, type Envelope, type LoginReply, type Push,
+  PushSchema, RoomReplySchema, TableEventSchema, type Call, type Envelope, type LoginReply, type Push,
 } from "../proto/wire";
 import { listOf } from "../ui/matches/list.svelte";
 import { peopleOf } from "../ui/people/people.svelte";
@@ -233,6 +233,31 @@ test("a listener learns that the table's node lacks its game", async () => {
   c.notice({ case: "unplayable", value: { table } });
   await tick();
   expect(kinds).toEqual(["unplayable"]);
+});
+
+test.each([
+  ["Released, then Matched", "moved matched", 1],
+  ["Matched, then Released", "matched moved", 1],
+  ["both just after a sleep", "sleep moved matched", 1],
+  ["a new table after a lost chair", "absent matched", undefined],
+])("a move to another open table is counted once: %s", async (_, steps, moves) => {
+  const c = new Cluster();
+  c.login.table = table;
+  await c.client.resume();
+  await tick();
+  const event = (number: bigint, body: MessageInitShape<typeof TableEventSchema>["body"]) =>
+    c.push(create(PushSchema, { kind: Push_Kind.EVENT, table, number, payload: toBinary(TableEventSchema, create(TableEventSchema, { body })) }));
+  event(1n, { case: "opened", value: { game: "poker", json: true, chairs: 3, minSeats: 2, seats: [{ player: 11n, name: "Li", chair: 1 }] } });
+  await tick();
+  expect(c.client.state.table?.chairs).toBe(3);
+  for (const step of steps.split(" ")) {
+    if (step === "sleep") vi.setSystemTime(Date.now() + 8000);
+    else if (step === "matched") c.notice({ case: "matched", value: { ticket: 2n, table: table + 1n } });
+    else event(2n, { case: "released", value: { reason: step, ticket: step === "moved" ? 2n : 0n } });
+    await tick();
+  }
+  await vi.advanceTimersByTimeAsync(2000);
+  expect([c.client.state.bound, c.client.state.tableMoves]).toEqual([table + 1n, moves]);
 });
 
 test("a table that makes no sense is asked for anew", async () => {

@@ -609,6 +609,9 @@ class Playing implements Client {
   }
 
   private sit(id: bigint): void {
+    const old = this.table;
+    const holdsChair = !!old?.chairs && !old.ended && !old.released && !this.leaving;
+    if (holdsChair && old.id !== id && !this.match) this.countMove(); // Matched has come before the Released was read
     this.table = undefined; // the screen keeps what it shows until the table has told how things stand
     this.nonces = 0;
     if (!this.match) this.wish = undefined;
@@ -690,8 +693,12 @@ class Playing implements Client {
   /** Gives up an open table that has returned the player to the queue. */
   private followMove(table: bigint): void {
     this.session!.do((e) => e.queue.moved(table, 0n)); // for a party, which gets the ticket of its room; the engine has taken any other
-    this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
+    this.countMove();
     this.detach();
+  }
+
+  private countMove(): void {
+    this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
   }
 
   /** Adds the seat's own nonce to the next deal, so that the table alone cannot have chosen it. */

@@ -203,16 +203,17 @@ test("a rematch of three waits for all, and a lone player is told of a move to a
     await p.tap("[data-call=leaveNow]");
   }
   const told = async () => {
+    const texts: string[] = [];
     for (const p of [ann, dee]) {
       // The hand must end first, and a player with a score is asked before the move.
       for (const button of ["[data-move]", "[data-call=changeTable]", "[data-call=changeTableNow]"]) {
         await p.page.locator(button).evaluateAll((found) => (found[0] as HTMLElement | undefined)?.click());
       }
-      if (await p.page.locator(".toast", { hasText: /moving to another table|正在为你换/ }).isVisible()) return true;
+      texts.push(...(await p.page.locator(".toast, [data-seat-status], [data-plate]").allInnerTexts())); // a failure shows where each is
     }
-    return false;
+    return texts;
   };
-  await expect.poll(told).toBe(true);
+  await expect.poll(told).toContainEqual(expect.stringMatching(/moving to another table|正在为你换/));
   await shown(ann, "[data-plate]", "Dee");
   await dee.tap("[data-does=roster]");
   await dee.tap("[data-roster] [data-person]");
