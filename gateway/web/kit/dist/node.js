@@ -12509,6 +12509,8 @@ var Playing = class {
 		this.leaving?.finish(this.leaving.send ? Code.OUTCOME_UNKNOWN : Code.OK);
 	}
 	sit(id) {
+		const old = this.table;
+		if (!!old?.chairs && !old.ended && !old.released && !this.leaving && old.id !== id && !this.match) this.countMove();
 		this.table = void 0;
 		this.nonces = 0;
 		if (!this.match) this.wish = void 0;
@@ -12596,8 +12598,11 @@ var Playing = class {
 	/** Gives up an open table that has returned the player to the queue. */
 	followMove(table) {
 		this.session.do((e) => e.queue.moved(table, 0n));
-		this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
+		this.countMove();
 		this.detach();
+	}
+	countMove() {
+		this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
 	}
 	/** Adds the seat's own nonce to the next deal, so that the table alone cannot have chosen it. */
 	mix() {

@@ -8119,7 +8119,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		this.leaving?.finish(this.leaving.send ? r.OUTCOME_UNKNOWN : r.OK);
 	}
 	sit(e) {
-		this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), !this.match && this.state.rematchOffer?.table !== e && this.show({ rematchOffer: void 0 }), this.session.do((t) => {
+		let t = this.table;
+		!t?.chairs || t.ended || t.released || this.leaving || t.id === e || this.match || this.countMove(), this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), !this.match && this.state.rematchOffer?.table !== e && this.show({ rematchOffer: void 0 }), this.session.do((t) => {
 			this.stopLeaving(), this.seat?.close(new Ql()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
 		});
 	}
@@ -8180,7 +8181,10 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		}
 	}
 	followMove(e) {
-		this.session.do((t) => t.queue.moved(e, 0n)), this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 }), this.detach();
+		this.session.do((t) => t.queue.moved(e, 0n)), this.countMove(), this.detach();
+	}
+	countMove() {
+		this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
 	}
 	mix() {
 		let e = this.table, t = e.committed?.hand ?? 0;
