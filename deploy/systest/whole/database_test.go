@@ -148,6 +148,7 @@ func (c *remoteConn) PrepareContext(ctx context.Context, query string) (driver.S
 		c.purchases = true
 	}
 	if c.database.flaws.rejected.Load() && strings.HasPrefix(query, "INSERT") && strings.Contains(query, "archives") {
+		c.database.flaws.hasRejected.Store(true)
 		return nil, &mysql.MySQLError{Number: 1142, Message: "INSERT command denied"}
 	}
 	return c.sqliteConn.PrepareContext(ctx, query)

@@ -228,8 +228,8 @@ type flaws struct {
 	olderGame bool
 	drained   bool
 
-	syncTakes                                             atomic.Int64 // as a time.Duration
-	diskFull, rejected, workersHang, hasHung, workersDown atomic.Bool
+	syncTakes                                                          atomic.Int64 // as a time.Duration
+	diskFull, rejected, hasRejected, workersHang, hasHung, workersDown atomic.Bool
 
 	loseCommit atomic.Pointer[func() bool] // reports whether the reply to a commit that has changed a player's inventory is lost
 }

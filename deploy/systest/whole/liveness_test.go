@@ -194,7 +194,14 @@ func (w *world) demandPlay(visitors []visitor, wait time.Duration) error {
 	w.swarm.Lap()
 	w.rounds.forget()
 	moved, history := w.front.moves.Load(), leaderHistory{}
+	noticed := make(map[string]bool) // the nodes whose first settlement has been rejected
 	for ctx.Err() == nil {
+		for node := range w.replicas() {
+			if !noticed[node] && w.flawsOf(node).hasRejected.Load() { // the fault counts from its first effect
+				noticed[node] = true
+				history.restartAt(node)
+			}
+		}
 		err := errors.Join(history.add(w.leaders()), w.overdueHands(), serves(visitors, wait))
 		if outage := w.swarm.LongestOutage(); timely && outage > wait {
 			err = errors.Join(err, fmt.Errorf("a player has waited for %v", outage))
@@ -304,6 +311,15 @@ func (w *world) overdueHands() error {
 
 // leaderHistory holds the leaderships that were seen, by group.
 type leaderHistory map[uint32][]leadership
+
+// restartAt forgets the earlier leaders of a node's groups, so that it may hand them back. It must not get them again.
+func (h leaderHistory) restartAt(node string) {
+	for group, seen := range h {
+		if last := len(seen) - 1; seen[last].node == node {
+			h[group] = seen[last:]
+		}
+	}
+}
 
 // add returns an error if a node leads a group again that it has led before.
 func (h leaderHistory) add(now map[uint32]leadership) error {
