@@ -240,8 +240,14 @@ func TestDrainContinuesAfterTheOtherGatewayRestarts(t *testing.T) {
 			run(5, 900, 4)
 			run(1, 0, 0) // one late load report
 			run(1, 900, 0)
+			run(3, 5, 0) // room for some of the clients
+			run(1, 900, 0)
 			if d.InEffect() {
 				t.Errorf("noticed after %d s: the drain continues although its clients are stranded", noticedAfter)
+			}
+			d.Advise(new(linkpb.LoadReply), 9)
+			if d.State.Load().Has(availability.Stranded) {
+				t.Errorf("noticed after %d s: clients count as stranded after the drain was withdrawn", noticedAfter)
 			}
 		})
 	}
