@@ -117,6 +117,20 @@ func (d *diagnosis) blamePauses(edges []edge) []edge {
 	return rest
 }
 
+// PausingNodes returns the members that keep being paused, by their own account or because Diagnose blames them for broken links.
+func (f Findings) PausingNodes() []string {
+	var blamed []string
+	for _, p := range Diagnose(f).Problems {
+		if p.Runbook == ProcessPausing {
+			blamed = append(blamed, p.Where...)
+		}
+	}
+	return slices.DeleteFunc(f.Members(), func(name string) bool {
+		own := Conditions(f.Nodes[name].Report.GetProcess().GetConditions())
+		return !own.Has(ProcessPausing) && !slices.Contains(blamed, label(peer.RoleNode, name))
+	})
+}
+
 // checkLinks reports the faulty links between processes that have no other problem to explain them.
 func (d *diagnosis) checkLinks() {
 	var ends []*reporter

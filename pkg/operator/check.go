@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/health"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
@@ -48,6 +47,7 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+	pausingNodes := found.PausingNodes()
 	for _, s := range nodes.Shards {
 		if !s.Moving && !slices.Contains(s.Replicas, name) { // a moving shard may have replicas on other nodes too
 			continue
@@ -56,7 +56,7 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 		if s.Group == 0 {
 			what = "the coordinator"
 		}
-		pausing := pausingInQuorum(s.Replicas, name, found)
+		pausing := pausingInQuorum(s.Replicas, name, pausingNodes)
 		reply := new(linkpb.SpareReply)
 		_, err := l.ask(ctx, cmp.Or(s.Leader, s.Replicas[0]), &linkpb.Request{Method: link.MethodSpare, Group: s.Group}, &linkpb.Spare{Node: name}, reply)
 		switch {
@@ -75,12 +75,11 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 
 // pausingInQuorum returns the replicas that keep being paused, if the others are no quorum without the stopped node. It returns none if
 // that node is paused too, so that an overloaded cluster can still be restarted with other settings.
-func pausingInQuorum(replicas []string, stopped string, found health.Findings) (pausing []string) {
+func pausingInQuorum(replicas []string, stopped string, pausingNodes []string) (pausing []string) {
 	steady := 0
 	for _, name := range replicas {
-		conditions := health.Conditions(found.Nodes[name].Report.GetProcess().GetConditions())
 		switch {
-		case conditions.Has(health.ProcessPausing):
+		case slices.Contains(pausingNodes, name):
 			pausing = append(pausing, name)
 		case name != stopped:
 			steady++

@@ -16,14 +16,17 @@ import (
 
 func TestCheckRefusesAQuorumThatNeedsAPausingNode(t *testing.T) {
 	const refusal = "the coordinator: its quorum would need a node that keeps being paused (b)"
-	for name, c := range map[string]struct{ replicas, pausing, want string }{
-		"no node pauses":         {"a b c", "", ""},
-		"a peer pauses":          {"a b c", "b", refusal},
-		"the node itself pauses": {"a b c", "a", ""},
-		"all nodes pause":        {"a b c", "a b c", ""},
-		"another group's node":   {"a c d", "b", ""},
-		"one of five pauses":     {"a b c d e", "b", ""},
-		"two of five pause":      {"a b c d e", "b e", strings.Replace(refusal, "(b)", "(b, e)", 1)},
+	for name, c := range map[string]struct{ replicas, pausing, briefly, lossy, want string }{
+		"no node pauses":            {replicas: "a b c"},
+		"a peer pauses":             {replicas: "a b c", pausing: "b", want: refusal},
+		"the node itself pauses":    {replicas: "a b c", pausing: "a"},
+		"all nodes pause":           {replicas: "a b c", pausing: "a b c"},
+		"another group's node":      {replicas: "a c d", pausing: "b"},
+		"one of five pauses":        {replicas: "a b c d e", pausing: "b"},
+		"two of five pause":         {replicas: "a b c d e", pausing: "b e", want: strings.Replace(refusal, "(b)", "(b, e)", 1)},
+		"brief pauses break a link": {replicas: "a b c", briefly: "b", lossy: "b", want: refusal},
+		"brief pauses do no harm":   {replicas: "a b c", briefly: "b"},
+		"a link is lossy by itself": {replicas: "a b c", lossy: "b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			nodes := members("a", "b", "c", "d", "e")
@@ -32,7 +35,14 @@ func TestCheckRefusesAQuorumThatNeedsAPausingNode(t *testing.T) {
 			for _, m := range nodes.Members.Members {
 				var conditions health.Conditions
 				conditions.When(slices.Contains(strings.Fields(c.pausing), m.Name), health.ProcessPausing, "pauses")
-				reports.Nodes = append(reports.Nodes, &linkpb.NodeReport{Name: m.Name, Members: nodes.Members, Process: &linkpb.ProcessReport{Conditions: conditions}})
+				if m.Name == "c" && c.lossy != "" {
+					conditions.AddLink(c.lossy, true, false)
+				}
+				process := &linkpb.ProcessReport{Conditions: conditions}
+				if m.Name == c.briefly {
+					process.Pauses = 5
+				}
+				reports.Nodes = append(reports.Nodes, &linkpb.NodeReport{Name: m.Name, Members: nodes.Members, Process: process})
 			}
 			nodes.Members.Number = 1
 			replies := map[string]proto.Message{link.MethodHealth: reports, link.MethodNodes: nodes, link.MethodSpare: new(linkpb.SpareReply)}
