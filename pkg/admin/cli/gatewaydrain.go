@@ -152,7 +152,7 @@ func drainProgress(n operator.Nodes, name string) (string, error) {
 			"reach another gateway, and that the load balancer checks /acceptz. The drain continues once another gateway admits a client. "+
 			"To try again sooner, undrain %[1]s, wait two seconds, and drain it again", name)
 	case g.Suspended:
-		return "no other gateway has room", nil
+		return "suspended: no other gateway is in service and has room", nil
 	case g.Clients > 0:
 		return fmt.Sprintf("%s has %s", name, clientCount(g.Clients)), nil
 	case !g.Confirmed:

@@ -38,7 +38,7 @@ func TestGatewayStates(t *testing.T) {
 		{operator.Gateway{Reported: true, Refusal: "full"}, "full", ""},
 		{operator.Gateway{Drained: true}, "-\t-\tdrained, no report", "g does not report its load"},
 		{operator.Gateway{Drained: true, Reported: true}, "drained", "g has yet to confirm the drain"},
-		{operator.Gateway{Drained: true, Reported: true, Suspended: true}, "suspended: no other gateway has room", "no other gateway has room"},
+		{operator.Gateway{Drained: true, Reported: true, Suspended: true}, "suspended: no other gateway has room", "suspended: no other gateway is in service and has room"},
 		{operator.Gateway{Drained: true, Reported: true, Suspended: true, Stranded: true}, "suspended: its clients arrive at no other gateway", ""},
 		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Clients: 1}, "draining", "g has 1 client"},
 		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Forced: true}, "drained, forced", ""},
