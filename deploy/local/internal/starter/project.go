@@ -34,7 +34,10 @@ func Open(dir string) (Project, error) {
 			found = append(found, l)
 		}
 	}
-	if len(found) != 1 {
+	if len(found) == 0 {
+		return Project{}, fmt.Errorf("%s is not a game's directory: it has no main.go, main.js or main.py; name the game's directory or, for another layout, use --game or --build", dir)
+	}
+	if len(found) > 1 {
 		return Project{}, fmt.Errorf("%s must have exactly one of main.go, main.js and main.py; for another layout, use --game or --build", dir)
 	}
 	lang := found[0]

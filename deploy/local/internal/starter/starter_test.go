@@ -153,8 +153,8 @@ func TestBadConfig(t *testing.T) {
 
 func TestOpenDoesNotGuess(t *testing.T) {
 	dir := t.TempDir()
-	if _, err := Open(dir); err == nil {
-		t.Error("an empty directory is a project")
+	if _, err := Open(dir); err == nil || !strings.Contains(err.Error(), "is not a game's directory") {
+		t.Errorf("an empty directory: %v", err)
 	}
 	must(t, createFile(filepath.Join(dir, "main.py"), nil))
 	if p, err := Open(dir); err != nil || p.Web != "" || p.Queues != "" {

@@ -168,6 +168,8 @@ export async function starterRoom({ browser }: Stage, url: string): Promise<void
   guest.once("dialog", (dialog) => void dialog.accept());
   await guest.click("#resign");
   await guest.locator("#status", { hasText: "You resigned." }).waitFor();
+  await host.locator("#results li").first().waitFor();
+  expect(await host.innerText("#status")).toBe("The round is over: a player resigned.");
   expect([await guest.innerText("#clock"), await guest.isVisible("#resign"), await guest.locator("#moves button").count()]).toEqual(["", false, 0]);
   expect([...errors, ...guestErrors]).toEqual([]);
 }

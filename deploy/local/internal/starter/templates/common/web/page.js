@@ -162,9 +162,12 @@ setInterval(showClock, 250);
 client.on("end", showResult);
 client.on("missedResult", showResult); // the last round ended before this page was loaded, or while it was offline
 
-/** @param {Pick<import("./teahouse.js").Result, "seat" | "standings" | "voided">} result */
-function showResult({ seat, standings, voided }) {
-  showStatus(voided ? "The round was aborted." : "The round is over.");
+/** @param {import("./teahouse.js").Result<View>} result */
+function showResult({ seat, standings, voided, ending, view }) {
+  if (voided) showStatus("The round was aborted.");
+  else if (ending === "resignation") showStatus("The round is over: a player resigned.");
+  else if (view?.left === 0) showStatus(`The number was ${view.answer}. The round is over.`);
+  else showStatus("The round is over.");
   byId("points").replaceChildren();
   byId("results").replaceChildren(...standings.map((line) => scoreLine(line, seat)));
 }
