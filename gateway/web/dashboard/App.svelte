@@ -167,6 +167,7 @@
 {#if keys}<p class="note">{t("keysSay")}</p>{/if}
 {#if commands}<p class="note" role="status">{mistaken} {t("commands", { all: verbs(view?.demo ?? false).join(" · ") })}</p>{/if}
 {#if readOnly && view && ["tables", "players", "reports", "clips", "notices", "chat"].includes(tab)}<p class="note">{t("readOnlySays")}</p>{/if}
+{#if live.state === "lost" && view?.demo}<p class="note" role="alert">{t("demoLost")}</p>{/if}
 {#if live.state === "full"}<p class="note" role="alert">{t("full")}</p>{/if}
 
 {#if live.state === "token"}

@@ -28,7 +28,7 @@
           { name: t("clients"), value: (uncounted ? "≥ " : "") + last.clients.toLocaleString(), says: t("ofMost", { n: view.most }), of: (s: Sample) => s.clients, label: tick },
           { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls, label: tick },
           { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us, label: timeTick },
-          { name: t("tablesLive"), value: total(last.tables), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: tick },
+          { name: t("tables"), value: total(last.tables), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: tick },
           { name: t("inQueue"), value: total(last.waiting), says: wait ? t("longestWait", { s: Math.ceil(wait / 1000) }) : last.waiting ? "" : t("nobodyWaits"), of: (s: Sample) => s.waiting, label: tick },
           { name: t("unsettled"), value: total(last.unsettled), says: t("unsettledSays"), of: (s: Sample) => s.unsettled, label: tick },
         ]

@@ -66,6 +66,7 @@
     overflow-wrap: anywhere;
   }
   li small {
+    display: block;
     color: var(--text-2);
   }
 </style>

@@ -8,12 +8,13 @@
 
   let { live, view, fits }: { live: Live; view: View; fits: (...texts: string[]) => boolean } = $props();
 
+  const active = $derived(view.tables.filter((x) => x.phase !== "ended" && x.phase !== "released"));
   const all = $derived(
-    view.tables.flatMap((x) => x.seats.filter((s) => s.player !== "0").map((s) => ({ ...s, table: x.id, node: x.node }))).filter((s) => fits(s.name, s.player, s.table, place(s.table), s.node)),
+    active.flatMap((x) => x.seats.filter((s) => s.player !== "0").map((s) => ({ ...s, table: x.id, node: x.node }))).filter((s) => fits(s.name, s.player, s.table, place(s.table), s.node)),
   );
 </script>
 
-<Sheet {live} title={t("players")} file="tables" says={t("playersSay")} head={[t("player"), t("playerID"), t("table"), t("node")]} empty={view.tables.length === 0 ? t("noTables") : all.length === 0 ? t("nothingFits") : ""}>
+<Sheet {live} title={t("players")} file="tables" says={t("playersSay")} head={[t("player"), t("playerID"), t("table"), t("node")]} empty={active.length === 0 ? t("noTables") : all.length === 0 ? t("nothingFits") : ""}>
   {#each all.slice(0, 200) as s (s.player + s.table)}
     <tr>
       <td><a href={playerPage(s.player)}><bdi>{s.name || s.player}</bdi></a></td>

@@ -137,3 +137,20 @@ test("a huge cluster is shown, and names are text", async () => {
   expect(errors).toEqual([]);
   await page.context().close();
 });
+
+test("an ended table has no players, and a lost local cluster says how to find it again", async () => {
+  const { page } = await open(on.browser, { size: "360x740", theme: "day", language: "en" });
+  const table = { shard: 1, node: "node-1", queue: "quiz", game: "quiz", hand: 1, hands: 1, seats: [{ player: "7", name: "Ada" }] };
+  const tables = ["ended", "released", "playing"].map((phase, i) => ({ ...table, id: `109951162777${i + 6}`, phase }));
+  const view = { gateway: "gateway-1", most: 1, demo: true, hold: false, next: "", queues: [], gateways: [], nodes: [], tables, matches: [], events: [] };
+  await page.route("**/dashboard/stream", (route) => route.abort());
+  const message = { contentType: "text/event-stream", body: `id: a-1\ndata: ${JSON.stringify({ samples: [], view })}\n\n` };
+  await page.route("**/dashboard/stream", (route) => route.fulfill(message), { times: 1 });
+  await page.goto(on.cluster.dashboard);
+  await page.getByRole("link", { name: "Players" }).click();
+  await page.getByText("At active tables").waitFor();
+  expect(await page.locator("tbody tr").allInnerTexts()).toEqual([expect.stringMatching(/^Ada\s+7\s+1-2\s/)]);
+  await page.getByText(/restarted.*Dashboard:/).waitFor();
+  await shoot(page, "dashboard-lost");
+  await page.context().close();
+});
