@@ -103,6 +103,9 @@ const (
 	// lead through a pause. It also lets an open table deal without a newcomer whose inventory is unread, and completes the
 	// record of a hand in which a seat attaches again.
 	Leavers Feature = Balancing
+
+	// Custody is every replicated format that release 0.9.0 cannot read.
+	Custody Feature = 17
 )
 
 const (
@@ -120,4 +123,4 @@ func (f Feature) At(level uint32) bool { return level >= uint32(f) }
 func (f Feature) Level() uint32 { return uint32(f) }
 
 // Levels returns the cluster levels at which this build can run.
-func Levels() Range { return Range{FirstLevel, Balancing.Level()} }
+func Levels() Range { return Range{FirstLevel, Custody.Level()} }
