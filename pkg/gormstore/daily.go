@@ -1,6 +1,7 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -54,13 +55,17 @@ func (s *Store) Daily(ctx context.Context, d game.Daily) (game.Daily, error) {
 	if known, err := s.Dealt(ctx, d.Day); err == nil {
 		return known, nil
 	}
+	var row daily
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&daily{d.Day, d.Secret, d.Game, d.Version, d.Rules}).Error
+		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&daily{d.Day, d.Secret, d.Game, d.Version, d.Rules}).Error; err != nil {
+			return err
+		}
+		return tx.Where("day = ?", d.Day).Take(&row).Error
 	})
 	if err != nil {
 		return game.Daily{}, fmt.Errorf("gormstore: hand of day %d: %w", d.Day, err)
 	}
-	return s.Dealt(ctx, d.Day)
+	return game.Daily(row), nil
 }
 
 // Dealt implements game.Dailies.
@@ -75,16 +80,22 @@ func (s *Store) Dealt(ctx context.Context, day int32) (game.Daily, error) {
 
 // Begin implements game.Dailies.
 func (s *Store) Begin(ctx context.Context, a game.Attempt) (game.Attempt, error) {
+	var row attempt
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if gone, err := s.anyDeleted(tx, a.Player); err != nil || gone {
-			return err // for a deleted player, the call of Attempt below returns ErrNotFound
+			return cmp.Or(err, game.ErrNotFound)
 		}
-		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&attempt{Player: int64(a.Player), Day: a.Day, AtMs: a.AtMs, State: a.State}).Error
+		err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&attempt{Player: int64(a.Player), Day: a.Day, AtMs: a.AtMs, State: a.State}).Error
+		if err != nil {
+			return err
+		}
+		row = attempt{} // Take would search for the id that an earlier run has read
+		return attempted(tx, a.Day, int64(a.Player)).Take(&row).Error
 	})
 	if err != nil {
-		return game.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", a.Player, err)
+		return game.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", a.Player, notFound(err))
 	}
-	return s.Attempt(ctx, a.Day, a.Player)
+	return row.value(), nil
 }
 
 // Attempt implements game.Dailies.

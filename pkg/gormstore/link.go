@@ -33,6 +33,7 @@ func (nameless) TableName() string { return "nameless" }
 
 // Share implements game.Links.
 func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, had int, err error) {
+	stored := l
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockRetention(tx); err != nil {
 			return err
@@ -56,7 +57,7 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 		if i < 0 {
 			return errors.New("the token belongs to another link")
 		}
-		l.Token, l.Made, had = all[i].Token, time.UnixMilli(all[i].AtMs).UTC(), len(all)
+		stored.Token, stored.Made, had = all[i].Token, time.UnixMilli(all[i].AtMs).UTC(), len(all)
 		var surplus []string
 		for _, old := range all[min(most, len(all)):] {
 			surplus = append(surplus, old.Token)
@@ -69,7 +70,7 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 	if err != nil {
 		return game.Link{}, 0, fmt.Errorf("gormstore: share %v: %w", l.Key, notFound(err))
 	}
-	return l, had, nil
+	return stored, had, nil
 }
 
 // lockRetention locks the retention row until the transaction ends, so that a hand cannot expire while it is being linked.

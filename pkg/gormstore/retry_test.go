@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
@@ -86,5 +87,53 @@ func TestRetryable(t *testing.T) {
 	}
 	if newSQLite("x").retryable(errors.New("database is locked (5) (SQLITE_BUSY)")) {
 		t.Error("SQLite has waited already")
+	}
+}
+
+// However a transaction's body treats a failed statement, no later one is sent, nothing commits, and the caller gets that first error.
+func TestTransactionEndsWithItsFirstError(t *testing.T) {
+	s, err := Open(t.Context(), Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	if err := s.db.Exec("CREATE TABLE numbers (n INTEGER PRIMARY KEY); INSERT INTO numbers VALUES (1), (2)").Error; err != nil {
+		t.Fatal(err)
+	}
+	const secondRowFails = "SELECT IIF(n = 2, json('{'), n) FROM numbers ORDER BY n"
+	for name, c := range map[string]struct {
+		fail func(tx *gorm.DB)
+		want string
+	}{
+		"rolled back by the database": {func(tx *gorm.DB) { tx.Exec("INSERT OR ROLLBACK INTO numbers VALUES (1)") }, "UNIQUE"},
+		"duplicate key":               {func(tx *gorm.DB) { tx.Exec("INSERT INTO numbers VALUES (1)") }, "UNIQUE"},
+		"query":                       {func(tx *gorm.DB) { tx.Table("missing").Find(new([]int)) }, "no such table"},
+		"row of Find":                 {func(tx *gorm.DB) { tx.Raw(secondRowFails).Find(new([]int)) }, "JSON"},
+		"row of Scan":                 {func(tx *gorm.DB) { tx.Raw(secondRowFails).Scan(new([]int)) }, "JSON"},
+		"Row":                         {func(tx *gorm.DB) { tx.Raw("SELECT 1").Row().Scan(new(int)) }, "cannot use Row"},
+		"prepared statement":          {func(tx *gorm.DB) { tx.Statement.ConnPool.PrepareContext(t.Context(), "SELECT 1") }, "cannot use Row"},
+	} {
+		for then, goOn := range map[string]func(tx *gorm.DB) error{
+			"return": func(*gorm.DB) error { return nil },
+			"refuse": func(*gorm.DB) error { return errors.New("the name is taken") },
+			"commit": func(tx *gorm.DB) error { return tx.Commit().Error },
+			"exec":   func(tx *gorm.DB) error { return tx.Exec("INSERT INTO numbers VALUES (4)").Error },
+			"query": func(tx *gorm.DB) error {
+				return tx.Raw("INSERT INTO numbers VALUES (4) RETURNING n").Scan(new(int)).Error
+			},
+		} {
+			err := s.write(t.Context(), func(tx *gorm.DB) error {
+				tx.Exec("INSERT INTO numbers VALUES (3)")
+				c.fail(tx)
+				return goOn(tx)
+			})
+			if err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("%s, then %s: %v", name, then, err)
+			}
+			var rows []int
+			if err := s.db.Raw("SELECT n FROM numbers").Scan(&rows).Error; err != nil || len(rows) != 2 {
+				t.Fatalf("%s, then %s: left %v, %v", name, then, rows, err)
+			}
+		}
 	}
 }

@@ -251,7 +251,8 @@ const maxTries = 8
 // deadlockPause lets the other transactions finish. A victim that retries at once tends to lose again.
 var deadlockPause = retry.Backoff{Min: 5 * time.Millisecond, Max: 50 * time.Millisecond}
 
-// write runs f in a transaction that takes effect as a whole or not at all.
+// write runs f in a transaction that takes effect as a whole or not at all (see strictly). f runs again after a deadlock, so it must
+// not read what an earlier run has assigned.
 func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
 	if err := s.admit(ctx); err != nil {
 		return err
@@ -305,7 +306,7 @@ func (s *Store) inTransaction(ctx context.Context, wait time.Duration, f func(tx
 		defer leave()
 	}
 	for try := 1; ; try++ {
-		err := s.db.WithContext(ctx).Transaction(f, s.dialect.tx)
+		err := s.db.WithContext(ctx).Transaction(strictly(f), s.dialect.tx)
 		// The server was demoted during the transaction, or stands behind a proxy that hides that.
 		demoted := try == 1 && refusedAsReadOnly(err) && !errors.Is(err, errReadOnly)
 		stale := demoted || Denied(err) // a session keeps its privileges on the database even after a GRANT

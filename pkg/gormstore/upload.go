@@ -1,6 +1,7 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -37,23 +38,34 @@ func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) 
 		return game.ErrTooOften
 	}
 	r.Practice, r.Totals, r.Last = true, nil, true
-	if err := s.Settle(ctx, r); err != nil || known > 0 || len(surplus) == 0 {
+	if known > 0 || len(surplus) == 0 {
+		return s.Settle(ctx, r)
+	}
+	if err := s.settleOver(ctx, r, surplus); err != nil {
+		return fmt.Errorf("gormstore: upload of player %d: %w", r.Players[0], err)
+	}
+	return nil
+}
+
+// settleOver settles a hand, and in the same transaction deletes those of the older hands that have no share link.
+func (s *Store) settleOver(ctx context.Context, r game.HandResult, older []int64) error {
+	if err := valid(r); err != nil {
 		return err
 	}
-	err = s.write(ctx, func(tx *gorm.DB) error {
+	hand := &unsettled{HandResult: r}
+	return s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockRetention(tx); err != nil {
 			return err
 		}
-		old, err := unlinked(tx, slices.Clone(surplus))
+		if err := s.settlementOf([]*unsettled{hand})(tx); err != nil || hand.err != nil {
+			return cmp.Or(err, hand.err)
+		}
+		old, err := unlinked(tx, slices.Clone(older))
 		if err != nil || len(old) == 0 {
 			return err
 		}
 		return dropAll(tx, old, handTables)
 	})
-	if err != nil {
-		return fmt.Errorf("gormstore: old uploads of player %d: %w", r.Players[0], err)
-	}
-	return nil
 }
 
 // uploads returns a player's uploaded hands, newest first. No index has them, so it pages through the player's history.
