@@ -11,16 +11,16 @@ import (
 	"teahouse/node/coordinator/state"
 )
 
-// A run is a log that release 0.5.0 has applied in its simulation or its tests, at level 12 or below.
+// A run is a log that a release has applied in its simulation or its tests.
 type run struct {
 	Name     string
 	Snapshot []byte // state before the first entry; empty for a new state
 	Entries  [][]byte
-	Digests  []uint32 // digest of each entry, as release 0.5.0 computed it
+	Digests  []uint32 // digest of each entry, as the release computed it
 }
 
-// digests applies a run, and returns a checksum of each entry's results and of the snapshot after it. It names the fields that the
-// release had, so new fields do not change it.
+// digests applies a run, and returns a checksum of each entry's results and of the snapshot after it. It names the fields that
+// release 0.5.0 had, so new fields do not change it.
 func (r run) digests() (all []uint32, err error) {
 	s := state.New()
 	if len(r.Snapshot) > 0 {
@@ -49,10 +49,16 @@ func (r run) digests() (all []uint32, err error) {
 	return all, nil
 }
 
-// Replicas of this build and of release 0.5.0 must agree on every log of level 12 or below. If this test fails, gate the change on a
-// higher level. The recording is never regenerated.
+// Replicas of this build and of a release must agree on every log of a level that the release knows. If this test fails, gate the change
+// on a higher level. The recordings are never regenerated: that of 0.5.0 has the levels up to 12, and that of 0.9.0 has 13 to 16.
 func TestReleasedLogsReplay(t *testing.T) {
-	file, err := os.Open("testdata/logs-0.5.0.gob.gz")
+	for _, release := range []string{"0.5.0", "0.9.0"} {
+		t.Run(release, func(t *testing.T) { replayRecording(t, "testdata/logs-"+release+".gob.gz") })
+	}
+}
+
+func replayRecording(t *testing.T, name string) {
+	file, err := os.Open(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +79,7 @@ func TestReleasedLogsReplay(t *testing.T) {
 		for i, want := range r.Digests {
 			if got[i] != want {
 				batch, _ := state.Read(r.Entries[i])
-				t.Errorf("%s: entry %d has other results or another snapshot than in release 0.5.0: %v", r.Name, i, batch)
+				t.Errorf("%s: entry %d has other results or another snapshot than in the release: %v", r.Name, i, batch)
 				break
 			}
 		}
