@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"sync"
 	"syscall"
 	"testing"
 
@@ -14,19 +15,23 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// TestUpgradeOfAnEarlierBuild does a rolling upgrade from the last release to this build during play. The release's supervisor keeps
-// running, and its gateways hand their clients over. No client is disconnected and the audit is clean, as is the release's own audit
-// after the cluster version is raised.
+// TestUpgradeOfAnEarlierBuild does a rolling upgrade from the last release to this build during play, on either kind of database. The
+// release's supervisor keeps running, and its gateways hand their clients over. No client is disconnected and the audit is clean, as is
+// the release's own audit after the cluster version is raised.
 func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	list := releases(t)
-	commit := list[len(list)-1].commit
-	needHistory(t, commit)
-	dir, source := t.TempDir(), t.TempDir()
-	unpackCommit(t, commit, source)
-	compile(t, source, dir, "./deploy/local", "./bench")
-	c, state := startEarlierBuild(t, dir, "--nodes", "3", "--gateways", "2")
+	bin := t.TempDir()
+	lastRelease(t).build(t, bin, "./deploy/local", "./bench")
+	t.Run("SQLite", func(t *testing.T) { upgradeEarlierBuild(t, bin) })
+	t.Run("MariaDB", func(t *testing.T) { upgradeEarlierBuild(t, bin, "--db", needMariaDB(t).DSN("teahouse")) })
+}
+
+// upgradeEarlierBuild starts a cluster with the programs in bin, and upgrades it.
+func upgradeEarlierBuild(t *testing.T, bin string, flags ...string) {
+	dir := t.TempDir()
+	must(t, os.Link(filepath.Join(bin, "local"), filepath.Join(dir, "local")))
+	c, state := startEarlierBuild(t, dir, append(flags, "--nodes", "3", "--gateways", "2")...)
 	crowd := startCrowd(t, state)
 	this, err := os.Executable()
 	if err != nil {
@@ -51,11 +56,26 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 		return level.Level == versions.Levels().Max
 	})
 	for _, mode := range []string{"xuezhan", "gomoku"} {
-		swarm := exec.CommandContext(t.Context(), filepath.Join(dir, "bench"), "swarm", "--state", state, "--mode", mode, "--players", "8", "--duration", "1s", "--pace", "2ms")
+		swarm := exec.CommandContext(t.Context(), filepath.Join(bin, "bench"), "swarm", "--state", state, "--mode", mode, "--players", "8", "--duration", "1s", "--pace", "2ms")
 		if out, err := swarm.CombinedOutput(); err != nil {
 			t.Errorf("the release's swarm in the mode %s: %v\n%s", mode, err, out)
 		}
 	}
+}
+
+// buildingRelease makes the builds of a release take turns, so that all but the first find their packages in the build cache.
+var buildingRelease sync.Mutex
+
+// build compiles programs of the release into dir, and returns the directory of its source.
+func (r release) build(t *testing.T, dir string, programs ...string) (source string) {
+	t.Helper()
+	needHistory(t, r.commit)
+	source = t.TempDir()
+	unpackCommit(t, r.commit, source)
+	buildingRelease.Lock()
+	defer buildingRelease.Unlock()
+	compile(t, source, dir, programs...)
+	return source
 }
 
 // unpackCommit writes the files of a commit into dir: all of them, or those below paths.

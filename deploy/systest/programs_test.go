@@ -24,40 +24,31 @@ import (
 	"teahouse/pkg/operator"
 )
 
-var recordTrace = flag.String("record-trace", "", "write the trace of release `NAME`'s libraries on a cluster of that release")
+var recordTrace = flag.Bool("record-trace", false, "write the trace of the last release's libraries on a cluster of that release")
 
-const (
-	programsDir = "testdata/programs"
-	// firstTraced is the oldest release with recorded traces. It lacks afterHand, and does not move players between open tables.
-	firstTraced = "0.5.0"
-)
+const programsDir = "testdata/programs"
 
-// TestReleasedPrograms plays every kind of ending and seating on this build, with the npm client and the worker libraries of each
+// TestReleasedPrograms plays every kind of ending and seating on this build, with the npm client and the worker libraries of the last
 // release. Their events and callback inputs, the webhooks and the fields of admin --json must be those that were recorded on the
 // release, except as NAME.allow says.
 func TestReleasedPrograms(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	list := releases(t)
-	for _, r := range list[slices.IndexFunc(list, func(r release) bool { return r.name == firstTraced }):] {
-		t.Run(r.name, func(t *testing.T) {
-			t.Parallel()
-			file := filepath.Join(programsDir, r.name)
-			if *recordTrace == r.name {
-				traces := unpackPrograms(t, r).playOnRelease(t)
-				must(t, os.WriteFile(file+".trace", []byte(strings.Join(traces["js"], "\n")+"\n"), 0o644))
-			}
-			recorded, err := os.ReadFile(file + ".trace")
-			must(t, err)
-			lines := strings.Split(strings.TrimSpace(string(recorded)), "\n")
-			traces := unpackPrograms(t, r).playOnThisBuild(t, lines)
-			for _, language := range []string{"js", "py"} {
-				found := traceDifferences(lines, traces[language], contents(file+".allow"))
-				if len(found) > 0 {
-					t.Errorf("%s: if a difference breaks no program of the release, add it to %s.allow below its reason:\n%s", language, file, strings.Join(found, "\n"))
-				}
-			}
-		})
+	r := lastRelease(t)
+	file := filepath.Join(programsDir, r.name)
+	if *recordTrace {
+		traces := unpackPrograms(t, r).playOnRelease(t)
+		must(t, os.WriteFile(file+".trace", []byte(strings.Join(traces["js"], "\n")+"\n"), 0o644))
+	}
+	recorded, err := os.ReadFile(file + ".trace")
+	must(t, err)
+	lines := strings.Split(strings.TrimSpace(string(recorded)), "\n")
+	traces := unpackPrograms(t, r).playOnThisBuild(t, lines)
+	for _, language := range []string{"js", "py"} {
+		found := traceDifferences(lines, traces[language], contents(file+".allow"))
+		if len(found) > 0 {
+			t.Errorf("%s: if a difference is intended, add it to %s.allow below its reason:\n%s", language, file, strings.Join(found, "\n"))
+		}
 	}
 }
 
@@ -85,13 +76,9 @@ func unpackPrograms(t *testing.T, r release) releasedPrograms {
 	must(t, os.Symlink(modules, filepath.Join(dir, "node_modules")))
 	must(t, os.CopyFS(dir, os.DirFS(programsDir)))
 
-	variants := []string{"plain", "teams"}
-	if r.name != firstTraced {
-		variants = append(variants, "after")
-	}
 	var queues []string
 	for language, command := range map[string]string{"js": "node '%s/picks.mjs' %s '%s'", "py": "python3 '%s/picks.py' %s '%s'"} {
-		for _, variant := range variants {
+		for _, variant := range []string{"plain", "teams", "after"} {
 			name := language + "-" + variant
 			p.games = append(p.games, name)
 			p.commands = append(p.commands, fmt.Sprintf(command, dir, name, p.log))
@@ -112,7 +99,7 @@ func (p releasedPrograms) playOnThisBuild(t *testing.T, recorded []string) map[s
 	c := start(t, cluster.Config{Nodes: 1, BotPace: "none", Queues: p.queues, Scripts: scripts, Backend: p.backend.config})
 	_, state := ready(t, c)
 	links := operate(t, state)
-	return p.backend.trace(t, p.play(t, c, true), recorded, func(args []string) ([]byte, error) {
+	return p.backend.trace(t, p.play(t, c), recorded, func(args []string) ([]byte, error) {
 		var out bytes.Buffer
 		cmd := cli.New(func(context.Context) (admin.Cluster, error) { return links, nil })
 		cmd.SetArgs(args)
@@ -124,22 +111,21 @@ func (p releasedPrograms) playOnThisBuild(t *testing.T, recorded []string) map[s
 }
 
 func (p releasedPrograms) playOnRelease(t *testing.T) map[string][]string {
-	source, dir := t.TempDir(), t.TempDir() // build outside p.dir, because any change there makes the cluster reload the scripts
-	unpackCommit(t, p.commit, source)
-	compile(t, source, dir, "./deploy/local")
+	dir := t.TempDir() // build outside p.dir, because any change there makes the cluster reload the scripts
+	p.build(t, dir, "./deploy/local")
 	flags := []string{"--nodes", "1", "--bot-pace", "none", "--queues", p.queues, "--game-workers", "1", "--game-timeout", "30s"}
 	for _, command := range p.commands {
 		flags = append(flags, "--game", command)
 	}
 	flags = append(flags, "--webhook-url", p.backend.config.WebhookURL, "--backend-secret-file", p.backend.config.SecretFile)
 	c, state := startEarlierBuild(t, dir, flags...)
-	return p.backend.trace(t, p.play(t, c, p.name != firstTraced), nil, func(args []string) ([]byte, error) {
+	return p.backend.trace(t, p.play(t, c), nil, func(args []string) ([]byte, error) {
 		return exec.Command(filepath.Join(dir, "local"), slices.Concat([]string{"admin", "--state", state}, args)...).Output()
 	})
 }
 
 // play runs scenarios.mjs against the cluster.
-func (p releasedPrograms) play(t *testing.T, c *cluster.Client, clusterMovesPlayers bool) (traces []scenarioTrace) {
+func (p releasedPrograms) play(t *testing.T, c *cluster.Client) (traces []scenarioTrace) {
 	ctx, state := ready(t, c)
 	links := operate(t, state)
 	backend := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -153,9 +139,7 @@ func (p releasedPrograms) play(t *testing.T, c *cluster.Client, clusterMovesPlay
 		}
 	}))
 	defer backend.Close()
-	settings, err := json.Marshal(map[string]any{
-		"url": "http://" + state.Address, "backend": backend.URL, "log": p.log, "games": p.games, "clusterMovesPlayers": clusterMovesPlayers,
-	})
+	settings, err := json.Marshal(map[string]any{"url": "http://" + state.Address, "backend": backend.URL, "log": p.log, "games": p.games})
 	must(t, err)
 	scenarios := exec.CommandContext(ctx, "node", filepath.Join(p.dir, "scenarios.mjs"), string(settings))
 	scenarios.Stderr = t.Output()

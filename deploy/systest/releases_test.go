@@ -76,6 +76,12 @@ func releases(t *testing.T) []release {
 	return list
 }
 
+func lastRelease(t *testing.T) release {
+	t.Helper()
+	list := releases(t)
+	return list[len(list)-1]
+}
+
 // needHistory skips the test in a source archive, a shallow clone or a squashed history:
 // wherever HEAD does not descend from the given commit.
 func needHistory(t *testing.T, commit string) {
@@ -90,15 +96,16 @@ func needHistory(t *testing.T, commit string) {
 func TestReleases(t *testing.T) {
 	t.Parallel()
 	list := releases(t)
-	for i, r := range list {
+	for _, r := range list {
 		f := unpackFixture(t, r.fixture())
 		f.speaksAlike(t)
 		if got := f.release; got != r {
 			t.Errorf("the fixture of %s %s is that of %s %s", r.name, r.commit, got.name, got.commit)
 		}
-		if i > 0 && contents(filepath.Join(surfaces, r.name+".txt")) == "" { // the guarantee starts with the second release
-			t.Errorf("%s has no record of the flags, routes and metrics of %s", surfaces, r.name)
-		}
+	}
+	last := lastRelease(t).name
+	if contents(filepath.Join(surfaces, last+".txt")) == "" {
+		t.Errorf("%s has no record of the flags, routes and metrics of %s", surfaces, last)
 	}
 	t.Run("history", func(t *testing.T) {
 		needHistory(t, list[0].commit)

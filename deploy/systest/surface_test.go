@@ -22,8 +22,8 @@ import (
 	"teahouse/pkg/metrics"
 )
 
-// A release's surface is what scripts, clients and dashboards depend on: one line for each
-// command, flag, HTTP route and metric. Every later build must offer all of it.
+// The last release's surface is what scripts, clients and dashboards depend on: one line for each command, flag, documented HTTP route
+// and metric. To remove one on purpose, delete its line and put the upgrade step in the changelog.
 const surfaces = "testdata/surfaces"
 
 var recordSurface = flag.String("record-surface", "", "write this build's commands, flags, routes and metrics as those of release `NAME`")
@@ -47,7 +47,7 @@ func TestReleasedFlagsAndRoutes(t *testing.T) {
 	keepsSurface(t, lines, "command", "flag", "route")
 }
 
-// released returns the recorded lines of one kind, from all releases.
+// released returns the recorded lines of one kind.
 func released(kind string) (lines []string) {
 	files, _ := filepath.Glob(filepath.Join(surfaces, "*.txt"))
 	for _, file := range files {
@@ -128,10 +128,9 @@ func routeSurface(t *testing.T) (lines []string) {
 		prefixes         []string
 	}{
 		{"client", address("gateway", "client"), "", []string{"gateway/httpapi", "gateway/internal/availability"}, nil},
-		{"admin", dashboard, adminToken, []string{"pkg/admin", "gateway/dashboard"}, []string{admin.Prefix, admin.Prefix + "dashboard/", admin.Prefix + "demo/"}},
+		{"admin", dashboard, adminToken, []string{"pkg/admin", "gateway/dashboard"}, []string{admin.Prefix, admin.Prefix + "dashboard/"}},
 		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/status", "gateway/internal/availability"}, nil},
 		{"node-status", address("node", "status"), state.StatusToken, []string{"pkg/status"}, nil},
-		{"supervisor", "http://" + state.Control, state.Token, []string{"deploy/cluster"}, nil},
 	} {
 		var paths []string
 		for _, line := range released("route " + l.name) {

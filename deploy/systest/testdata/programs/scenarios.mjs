@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Stage, until } from "./stage.mjs";
 
-const { url, backend, log, games, clusterMovesPlayers } = JSON.parse(process.argv[2]);
+const { url, backend, log, games } = JSON.parse(process.argv[2]);
 
 const draw = (player) => player.offerDraw();
 const abort = (player) => player.abort();
@@ -146,11 +146,10 @@ const plain = {
   },
   async "open move"(stage) {
     const ann = await strand(stage, "move", zero);
-    if (clusterMovesPlayers) await prompted(ann, 2);
+    await prompted(ann, 2);
   },
   async "open offer"(stage) {
     const ann = await strand(stage, "offer", "");
-    if (!ann.changeTable) return;
     await until(() => ann.table.moveOffered);
     await ann.changeTable();
     await prompted(ann, 2);
