@@ -5,5 +5,3 @@ modules:
 lint:
   use: [MINIMAL]
   except: [PACKAGE_DIRECTORY_MATCH, PACKAGE_SAME_DIRECTORY]
-breaking:
-  use: [FILE]

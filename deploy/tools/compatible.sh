@@ -1,23 +1,33 @@
 #!/usr/bin/env bash
 # Compares the working tree with the last release in deploy/RELEASES: bash deploy/tools/compatible.sh [CHECK...]
-# It fails on a breaking change, and on a new exported Go name that compatible.allow does not permit.
+# It fails on a change that breaks a program that follows the user docs, a peer of that release, or stored data.
 # The checks are proto, go, npm (with the worker libraries) and csharp (which needs the .NET 10 SDK); the default is all.
-# Flags, HTTP routes and metric names are checked by the TestReleased… tests in deploy/systest.
+# Flags, HTTP routes, metric names and the release's Go programs are checked by the TestReleased… tests in deploy/systest.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 [ $# -gt 0 ] || set -- proto go npm csharp
 
+# All messages keep their wire format and JSON names, in whichever file they are. Clients compile the public files, so those also keep
+# their generated code.
 check_proto() {
   (cd "$work/release" && buf build --config deploy/tools/buf.yaml -o "$work/release.binpb") &&
-    buf breaking --config deploy/tools/buf.yaml --against "$work/release.binpb"
+    buf build --config deploy/tools/buf.yaml -o "$work/tree.binpb" &&
+    buf_breaking WIRE_JSON &&
+    buf_breaking FILE --path pkg/wire/wirepb --path pkg/gomoku/gomokupb --path pkg/mahjong/tablegame/mahjongpb
+}
+
+# buf_breaking RULES [FLAG...]
+buf_breaking() {
+  buf breaking "$work/tree.binpb" --against "$work/release.binpb" --config "{\"version\": \"v2\", \"breaking\": {\"use\": [\"$1\"]}}" "${@:2}"
 }
 
 check_go() {
-  local module
+  local module broken
   module=$(go list -m) &&
     (cd "$work/release" && apidiff -m -w "$work/release.api" "$module") &&
-    apidiff -m "$work/release.api" "$module" 2> >(grep -v '^Ignoring internal package' >&2) >"$work/changes" &&
-    bash deploy/tools/go-api.sh deploy/tools/compatible.allow <"$work/changes"
+    apidiff -m -incompatible "$work/release.api" "$module" 2> >(grep -v '^Ignoring internal package' >&2) >"$work/changes" &&
+    broken=$(awk -f deploy/tools/documented.awk deploy/tools/documented.txt "$work/changes") || return
+  [ -z "$broken" ] || { printf 'These changes break names in deploy/tools/documented.txt:\n%s\n' "$broken"; return 1; }
 }
 
 check_npm() {
