@@ -42,8 +42,7 @@ a second Ctrl-C exits immediately.`,
 	cli.Group(root, "Results and capacity planning", reportCommand(), compareCommand(), planCommand())
 	cli.Group(root, "Fault injection", failoverCommand(p), chaosCommand(p), restartCommand(), reconnectCommand(),
 		attackCommand(p), simulateCommand(), logsCommand())
-	cli.Group(root, "Component benchmarks", abCommand(), echoCommand(), echoServerCommand(), relayCommand(), edgeCommand(),
-		idleCommand(), lobbyCommand(), watchCommand(), matchCommand(), objectsCommand())
+	cli.Group(root, "Component benchmarks", echoCommand(), echoServerCommand(), relayCommand(), edgeCommand(), idleCommand(), objectsCommand())
 	cli.Group(root, "Games and rules", playCommand(), botsCommand(), filter(fairCommand()), explainCommand(), rulesCommand(),
 		filter(&cobra.Command{
 			Use: "hand", Short: "Evaluate hands from standard input, one JSON line each", Args: cobra.NoArgs,
@@ -88,7 +87,7 @@ func (r rate) Set(text string) error {
 // flagGroups are the help sections of commands with long flag lists.
 var flagGroups = []process.FlagGroup{
 	{Title: "Common", Flags: "addr players duration pace"},
-	{Title: "Cluster", Flags: "state status* db redis nodes gateways gateway-* front sync dir binary from plain a b"},
+	{Title: "Cluster", Flags: "state status* db redis nodes gateways gateway-* front sync dir binary from plain"},
 	{Title: "Load", Flags: "clients connections load payload rate arrival-rate spawn-rate queue* mode hands cancel absent objects cores use"},
 	{Title: "Fault", Flags: "fault* role tries kill plan minutes for"},
 	{Title: "Run", Flags: "warmup grace calm pairs seed only workers measure*"},

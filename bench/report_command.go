@@ -47,7 +47,7 @@ func compareCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "compare FILE FILE...", Short: "Compare saved results of bench swarm, failover or chaos", Args: cobra.MinimumNArgs(2),
 		Long: `Reads results saved with --json and compares each with the first. Differences below 10 % are not marked, because they are
-mostly noise; larger ones can be noise too. To compare two revisions, use bench ab.
+mostly noise; larger ones can be noise too.
 A run that failed its audit is named, and meets no threshold unless it is the first.
 
 Figures for --threshold, which applies to the ratio to the first file:

@@ -1,6 +1,0 @@
-package main
-
-const (
-	audit = "clean"
-	hangs = false
-)

@@ -1,3 +1,0 @@
-module teahouse
-
-go 1.26
