@@ -221,14 +221,18 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 	if want.Player != 0 {
 		return new(wirepb.AskFriendReply), s.befriend(ctx, player, game.PlayerID(want.Player))
 	}
-	// Reply at once, so that neither the reply nor its timing reveals whether the name exists.
-	err := s.cfg.Pool.Submit(func() {
+	other, err := s.cfg.Find(ctx, want.Name)
+	if err != nil && !errors.Is(err, game.ErrNotFound) {
+		return nil, err
+	}
+	// Reply before the write, so that neither the reply nor its timing reveals whether the name exists.
+	err = s.cfg.Pool.Submit(func() {
+		if other == 0 || other == player {
+			return
+		}
 		ctx, cancel := context.WithTimeout(context.Background(), withinPush)
 		defer cancel()
-		other, err := s.cfg.Find(ctx, want.Name)
-		if err == nil && other != player {
-			err = s.befriend(ctx, player, other)
-		}
+		err := s.befriend(ctx, player, other)
 		if err != nil && !errors.Is(err, game.ErrNotFound) {
 			s.cfg.Logger.Warn("cannot deliver a friend request", "by", player, "error", err)
 		}

@@ -74,6 +74,9 @@ func newRig(t *testing.T) *rig {
 			if name == "zhou" {
 				return 8, nil
 			}
+			if name == "outage" {
+				return 0, errors.New("connection refused")
+			}
 			return 0, game.ErrNotFound
 		},
 		Public: func() []string { return []string{"standard"} },
@@ -240,6 +243,12 @@ func TestNobodyIsEnumerated(t *testing.T) {
 	}
 	if code := r.call(7, "friend.ask", &wirepb.AskFriendRequest{Name: "nobody"}, nil); code != wirepb.Code_TOO_OFTEN {
 		t.Error(code)
+	}
+}
+
+func TestAFriendRequestFailsWhileTheDatabaseIsDown(t *testing.T) {
+	if code := newRig(t).call(7, "friend.ask", &wirepb.AskFriendRequest{Name: "outage"}, nil); code != wirepb.Code_UNAVAILABLE {
+		t.Errorf("a request that was not stored gets %v", code)
 	}
 }
 
