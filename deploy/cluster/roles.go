@@ -463,6 +463,7 @@ func (r roleSpec) runGateway(ctx context.Context, logger *slog.Logger, ready fun
 	if r.TLS != "" {
 		pair := certs.LocalPair(r.TLS)
 		args = append(args, "--tls-cert", pair.Cert, "--tls-key", pair.Key, "--tls-tickets", ticketsFile(r.TLS))
+		args = append(args, "--tls-only=false") // the local CA is for trials, and most browsers do not trust it
 	}
 	if r.Engine != "" {
 		args = append(args, "--engine", r.Engine)

@@ -33,6 +33,7 @@ type Flags struct {
 	flushWindow       time.Duration
 	multiplier        peer.Multiplier
 	tls               certs.Config
+	tlsOnly           choice
 	tlsCerts, tlsKeys []string
 	adminCert         string
 	adjusted          chan Bounds // from Adjust; holds only the newest value
@@ -83,7 +84,9 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets (default: keys private to this process)")
 	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the CA certificates that verify client certificates")
 	fs.BoolVar(&f.tls.Required, "tls-client-required", false, "reject clients without a valid certificate")
-	fs.BoolVar(&f.cfg.TLSOnly, "tls-only", false, "reject clear-text clients and redirect browsers to https; /livez, /readyz, /servez and /acceptz still answer")
+	f.tlsOnly = auto
+	tlsOnly := fs.VarPF(&f.tlsOnly, "tls-only", "", "reject clear-text clients and redirect browsers to https; /livez, /readyz, /servez and /acceptz still answer (default: auto; on with a certificate, except on loopback without a proxy)")
+	tlsOnly.NoOptDefVal, tlsOnly.DefValue = string(on), ""
 	fs.Var((*networks)(&f.cfg.Proxies), "proxy-from", "`NETWORK` of TCP proxies that start each connection with a PROXY protocol header (version 1 or 2); limits apply to the client address in it; may be repeated")
 	fs.Var((*networks)(&f.cfg.TrustedProxies), "trusted-proxy", "`NETWORK` of HTTP reverse proxies, such as nginx, whose X-Forwarded-For, -Proto and -Host or Forwarded headers are believed; limits apply to the client address in them; may be repeated")
 	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored (default: x-forwarded-for if a request has it, else forwarded)")
@@ -99,7 +102,7 @@ func (f *Flags) keeper(logger *slog.Logger) (*certs.Keeper, error) {
 		return nil, errors.New("edge: the --acme-* flags have no effect without --domain")
 	}
 	if len(f.tlsCerts) == 0 && len(acme.Domains) == 0 {
-		if f.tls.Tickets != "" || f.tls.Clients != "" || f.tls.Required || f.cfg.TLSOnly {
+		if f.tls.Tickets != "" || f.tls.Clients != "" || f.tls.Required || f.tlsOnly == on {
 			return nil, errors.New("edge: there is no TLS without --tls-cert and --tls-key, or --domain: add them, or remove the other --tls-* flags")
 		}
 		return nil, nil
@@ -283,6 +286,10 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	}
 	var err error
 	if cfg.TLS, err = f.keeper(logger); err != nil {
+		return cfg, nil, err
+	}
+	cfg.TLSOnly, err = f.requiresTLS(cfg.TLS != nil)
+	if err != nil {
 		return cfg, nil, err
 	}
 	creds, err := peer.Load(f.certs, logger)

@@ -17,8 +17,8 @@
 // FRAME_TOO_LONG before the body is read. A body that is not an Envelope, or is not allowed at this
 // point, is rejected with Bye BAD_FRAME.
 //
-// A gateway accepts this protocol in plaintext and, if it has a certificate, over TLS 1.2 or 1.3 on the
-// same port. The ALPN name is teahouse. A client that starts with an unsupported protocol gets an error
+// A gateway accepts this protocol in plaintext or, if it has a certificate, over TLS 1.2 or 1.3. Its operator
+// can allow both on one port. The ALPN name is teahouse. A client that starts with an unsupported protocol gets an error
 // in that protocol.
 //
 // # WebSocket
