@@ -213,6 +213,10 @@ groups:
         expr: max(teahouse_backend_webhooks_oldest_seconds) > 600
         labels: {severity: ticket}
         annotations: {summary: "A webhook event has been waiting for delivery for over 10 minutes"}
+      - alert: WebhookBacklogHigh
+        expr: max(teahouse_backend_webhooks_usage) > 0.5
+        labels: {severity: page}
+        annotations: {summary: "Undelivered webhook events exceed half of the backlog's limit"}
       - alert: WebhooksDropped
         expr: increase(teahouse_backend_webhooks_dropped_total[10m]) > 0
         labels: {severity: page}

@@ -29,7 +29,7 @@ func healthy() cluster {
 		c[name] = samples{
 			`groups{}`: "3", `disk_low{}`: "0", `packs_missing{}`: "0", `objects_thin{}`: "0",
 			`database_degraded{}`: "0", `redis_degraded{}`: "0", `registry_degraded{}`: "0", `database_refused_total{}`: "+30",
-			`backend_webhooks_oldest_seconds{}`: "600", `backend_webhooks_dropped_total{}`: "2", `backend_provider_down{}`: "0",
+			`backend_webhooks_oldest_seconds{}`: "600", `backend_webhooks_usage{}`: "0.5", `backend_webhooks_dropped_total{}`: "2", `backend_provider_down{}`: "0",
 			`certificate_until_timestamp_seconds{}`:         fmt.Sprint(31 * 86400),
 			`peers_linked{peer="node-9",role="node"}`:       "1",
 			`peers_linked{peer="gateway-1",role="gateway"}`: "1", `peers_linked{peer="gateway-2",role="gateway"}`: "1",
@@ -123,7 +123,7 @@ var blindSpots = map[string]scenario{
 	// a process waits at its start, as for a valid certificate, and answers scrapes with 503
 	"CertificateEnds CertificateExpired": {stop("gateway-1"), 2, "ProcessDown@gateway-1"},
 	// only the coordinator's leader has the figure, and there is none
-	"GroupDegraded NodeOnProbation GatewayOutdated MatchesNotRestored RevocationsUnsaved RevocationsNearLimit WebhooksDelayed": {
+	"GroupDegraded NodeOnProbation GatewayOutdated MatchesNotRestored RevocationsUnsaved RevocationsNearLimit WebhooksDelayed WebhookBacklogHigh": {
 		set("node-1", `replicas_serving{group="0"}`, "0"), 1, "ShardWithoutLeader",
 	},
 	// the same for a shard
@@ -210,6 +210,7 @@ var scenarios = append(slices.Collect(maps.Values(blindSpots)), []scenario{
 	{latencies(2, 100, 390), 5, ""},
 	{set("gateway-1", `door_conns{}`, "901"), 2, "GatewayFull@gateway-1"},
 	{set("node-2", `backend_webhooks_oldest_seconds{}`, "601"), 1, "WebhooksDelayed"},
+	{set("node-2", `backend_webhooks_usage{}`, "0.51"), 1, "WebhookBacklogHigh"},
 	{set("node-2", `backend_webhooks_dropped_total{}`, "+1"), 2, "WebhooksDropped@node-2"},
 	{set("node-2", `backend_provider_down{}`, "1"), 2, ""},
 	{set("node-2", `backend_provider_down{}`, "1"), 6, "IdentityProviderDown@node-2"},

@@ -40,6 +40,7 @@ func TestStatusShowsConditions(t *testing.T) {
 		health.RevocationsUnsaved:   func(s *Status, _ *GroupStatus) { s.Revocations.Unsaved = 1 },
 		health.RevocationsNearLimit: func(s *Status, _ *GroupStatus) { s.Revocations.Usage = 0.81 },
 		health.WebhooksDelayed:      func(s *Status, _ *GroupStatus) { s.Backend.Webhooks.OldestSeconds = 601 },
+		health.WebhookBacklogHigh:   func(s *Status, _ *GroupStatus) { s.Backend.Webhooks.Usage = 0.51 },
 		health.IdentityProviderDown: func(s *Status, _ *GroupStatus) { s.Backend.ProviderDown = true },
 		health.ArchivesMissing:      func(s *Status, _ *GroupStatus) { s.Packs.Missing = 1 },
 		health.ObjectsThin:          func(s *Status, _ *GroupStatus) { s.Objects.Thin = 1 },

@@ -48,7 +48,7 @@ type WebhookState uint32
 const (
 	WebhookPending WebhookState = iota
 	WebhookDelivered
-	WebhookDropped // the backlog exceeded its limit
+	WebhookDropped // the backlog exceeded its limit; not attempted until the backlog has room again
 	WebhookKept    // webhooks were off; only the backend that created the table reads it
 )
 
@@ -143,7 +143,7 @@ type Rounds interface {
 
 // WebhookBacklog summarizes the outbox.
 type WebhookBacklog struct {
-	Pending, Dropped int64
+	Pending, Dropped int64     // the count of Dropped may stop at a million
 	Oldest           time.Time // creation of the first pending event; zero = there is none
 }
 
@@ -153,6 +153,7 @@ type WebhookFilter struct {
 	Table TableID
 	Since time.Time
 	State WebhookState
+	Limit int // of a batch; 0 = the implementation's own
 }
 
 // Webhooks is a transactional outbox for results. Implementations are safe for concurrent use.
@@ -169,8 +170,8 @@ type Webhooks interface {
 	// DropWebhooks marks up to n of the oldest pending events as dropped; it may do so in batches. Events about turns, draw offers and
 	// challenges are dropped before all others.
 	DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error)
-	// ExpireWebhooks deletes a batch of events that were delivered, dropped or kept before the given time, or that
-	// are more than keep numbers behind the newest. It never deletes a pending event.
+	// ExpireWebhooks deletes a batch of events that were delivered or kept before the given time, or that are more than keep numbers
+	// behind the newest. It deletes a dropped event only 400 days later, however many there are, and never a pending one.
 	ExpireWebhooks(ctx context.Context, before time.Time, keep int) (deleted int, err error)
 	// ListWebhooks lists the events in a state with numbers below before (0 = all), newest first.
 	ListWebhooks(ctx context.Context, state WebhookState, before uint64, limit int) ([]Webhook, error)

@@ -56,6 +56,13 @@ func (e webhook) isRecord() bool {
 // webhookBatch limits the rows that one statement changes.
 const webhookBatch = 1000
 
+const (
+	// keepDropped is how much longer than a delivered event a dropped one is kept. It matches the default retention of hands.
+	keepDropped = 400 * 24 * time.Hour
+	// maxDroppedCounted limits the rows that a count of the dropped events reads.
+	maxDroppedCounted = 1_000_000
+)
+
 // eventPrefix begins the ids of all events of a table.
 func eventPrefix(table game.TableID) string { return fmt.Sprintf("evt_%d_", uint64(table)) }
 
@@ -276,7 +283,8 @@ func (s *Store) WebhookBacklog(ctx context.Context) (b game.WebhookBacklog, err 
 		if err := inState(db, game.WebhookPending).Count(&b.Pending).Error; err != nil {
 			return err
 		}
-		return inState(db, game.WebhookDropped).Count(&b.Dropped).Error
+		dropped := inState(db, game.WebhookDropped).Select("id").Limit(maxDroppedCounted)
+		return db.Table("(?) AS dropped", dropped).Count(&b.Dropped).Error
 	})
 	return b, webhookError(err)
 }
@@ -337,7 +345,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 		if err := db.Model(&webhook{}).Order("id DESC").Limit(1).Pluck("id", &newest).Error; err != nil || len(newest) == 0 {
 			return err
 		}
-		for _, state := range []game.WebhookState{game.WebhookDelivered, game.WebhookDropped, game.WebhookKept} {
+		for _, state := range []game.WebhookState{game.WebhookDelivered, game.WebhookKept} {
 			for _, old := range []*gorm.DB{
 				inState(db, state).Where("due_ms < ?", before.UnixMilli()), inState(db, state).Where("id <= ?", newest[0]-int64(keep)),
 			} {
@@ -346,7 +354,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 				}
 			}
 		}
-		return nil
+		return inState(db, game.WebhookDropped).Where("due_ms < ?", before.Add(-keepDropped).UnixMilli()).Limit(webhookBatch).Pluck("id", &ids).Error
 	})
 	if err == nil && len(ids) > 0 {
 		err = s.write(ctx, func(tx *gorm.DB) error {
@@ -375,6 +383,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 
 // RedeliverWebhooks implements game.Webhooks.
 func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.WebhookFilter, after uint64) (queued int, next uint64, err error) {
+	limit := min(cmp.Or(f.Limit, webhookBatch), webhookBatch)
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		query, id := tx.Select("id, created_ms"), "id"
 		since := int64(math.MinInt64)
@@ -390,7 +399,7 @@ func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.Web
 			query = query.Where("state = ?", f.State)
 		}
 		var rows []webhook
-		if err := query.Where(id+" > ?", int64(after)).Order(id).Limit(webhookBatch).Find(&rows).Error; err != nil {
+		if err := query.Where(id+" > ?", int64(after)).Order(id).Limit(limit).Find(&rows).Error; err != nil {
 			return err
 		}
 		var ids []int64
@@ -399,7 +408,8 @@ func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.Web
 				ids = append(ids, r.ID)
 			}
 		}
-		if queued, next = len(ids), 0; len(rows) == webhookBatch {
+		queued, next = len(ids), 0
+		if len(rows) == limit {
 			next = uint64(rows[len(rows)-1].ID)
 		}
 		if len(ids) == 0 {

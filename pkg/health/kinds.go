@@ -65,6 +65,7 @@ const (
 	SettlementDelayed         = "SettlementDelayed"
 	ShardWithoutLeader        = "ShardWithoutLeader"
 	TokenKeyMismatch          = "TokenKeyMismatch"
+	WebhookBacklogHigh        = "WebhookBacklogHigh"
 	WebhooksDelayed           = "WebhooksDelayed"
 )
 
@@ -135,6 +136,7 @@ var kinds = []kind{
 	{name: HandUnsettled, severity: page, causes: byDatabase},
 	{name: MatchesUnsaved, severity: page, causes: byDatabase},
 	{name: RevocationsNearLimit, severity: page},
+	{name: WebhookBacklogHigh, severity: page, causes: byDatabase},
 	{name: ArchivesMissing, severity: page},
 	{name: RegistryDegraded, severity: ticket, after: settling, service: "registry", causes: byPauses},
 	{name: RedisDegraded, severity: ticket, after: settling, service: "Redis", causes: byPauses},

@@ -308,6 +308,9 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 	if n, err := outbox.DropWebhooks(ctx, now, 1); n != 1 || err != nil {
 		t.Fatalf("dropped %d, %v; want 1", n, err)
 	}
+	if n, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{State: game.WebhookPending, Limit: 1}, 0); n != 1 || err != nil {
+		t.Errorf("a batch with a limit of 1 has %d events, %v", n, err)
+	}
 	b, err := outbox.WebhookBacklog(ctx)
 	if want := (game.WebhookBacklog{Pending: 2, Dropped: 1, Oldest: finished.Add(2 * time.Second)}); b != want || err != nil {
 		t.Errorf("backlog %+v, %v; want %+v", b, err, want)
@@ -351,4 +354,14 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 		}
 	}
 	due(now, 1)
+
+	// Neither newer events nor a long outage delete a dropped event.
+	if _, err := outbox.DropWebhooks(ctx, now, 1); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ days, deleted int }{{399, 0}, {401, 1}} {
+		if n, err := outbox.ExpireWebhooks(ctx, now.AddDate(0, 0, c.days), 0); n != c.deleted || err != nil {
+			t.Errorf("after %d days, %d dropped events expire, %v; want %d", c.days, n, err, c.deleted)
+		}
+	}
 }

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	tidyEvery = 5 * time.Second
-	// keepFinished is how long a delivered or dropped event can be redelivered.
+	tidyEvery   = 5 * time.Second
+	maxRequeued = 10_000 // dropped events per tidyEvery
+	// keepFinished is how long a delivered event can be redelivered.
 	keepFinished = 7 * 24 * time.Hour
 )
 
@@ -30,11 +31,12 @@ type Config struct {
 
 // Stats describes one node's sender. Only the coordinator's leader reports a backlog.
 type Stats struct {
-	Pending       int64  `json:"pending" help:"Webhook events waiting for delivery, as the coordinator's leader counts them."`
-	OldestSeconds int64  `json:"oldest_seconds" help:"Age in seconds of the oldest webhook event that waits for delivery."`
-	Delivered     uint64 `json:"delivered" help:"Webhook events that the receiver acknowledged."`
-	Failed        uint64 `json:"failed" help:"Webhook delivery attempts that failed."`
-	Dropped       uint64 `json:"dropped" help:"Webhook events dropped because the backlog exceeded --webhook-backlog."`
+	Usage         float64 `json:"usage" help:"Undelivered webhook events, pending or dropped, as a fraction of --webhook-backlog."`
+	Pending       int64   `json:"pending" help:"Webhook events waiting for delivery, as the coordinator's leader counts them."`
+	OldestSeconds int64   `json:"oldest_seconds" help:"Age in seconds of the oldest webhook event that waits for delivery."`
+	Delivered     uint64  `json:"delivered" help:"Webhook events that the receiver acknowledged."`
+	Failed        uint64  `json:"failed" help:"Webhook delivery attempts that failed."`
+	Dropped       uint64  `json:"dropped" help:"Webhook events dropped because the backlog exceeded --webhook-backlog. They are queued again once it has room."`
 }
 
 // Sender delivers the outbox at least once, in no guaranteed order.
@@ -50,7 +52,12 @@ func NewSender(cfg Config) *Sender { return &Sender{cfg: cfg} }
 // Stats may be called at any time.
 func (s *Sender) Stats() Stats {
 	out := Stats{Delivered: s.delivered.Load(), Failed: s.failed.Load(), Dropped: s.dropped.Load()}
-	if b := s.backlog.Load(); b != nil && b.Pending > 0 {
+	b := s.backlog.Load()
+	if b == nil {
+		return out
+	}
+	out.Usage = float64(b.Pending+b.Dropped) / float64(s.cfg.Backlog)
+	if b.Pending > 0 {
 		out.Pending, out.OldestSeconds = b.Pending, max(0, int64(time.Since(b.Oldest).Seconds()))
 	}
 	return out
@@ -69,7 +76,7 @@ func (s *Sender) Run(ctx context.Context) {
 	s.dispatch(ctx)
 }
 
-// tidy counts the backlog, drops what exceeds its limit, and deletes old events.
+// tidy counts the backlog, drops what exceeds its limit, takes dropped events back once it has room, and deletes old events.
 func (s *Sender) tidy(ctx context.Context) error {
 	b, err := s.cfg.Outbox.WebhookBacklog(ctx)
 	if err != nil {
@@ -85,9 +92,27 @@ func (s *Sender) tidy(ctx context.Context) error {
 			return err
 		}
 		b.Pending -= int64(n)
+		b.Dropped += int64(n)
 		s.dropped.Add(uint64(n))
 	}
+	if err := s.requeue(ctx, b); err != nil {
+		return err
+	}
 	return Expire(ctx, s.cfg.Outbox, s.cfg.Backlog)
+}
+
+// requeue makes the oldest dropped events pending. It leaves a quarter of the backlog to new events, so that those drop none again,
+// and limits the work of one call.
+func (s *Sender) requeue(ctx context.Context, b game.WebhookBacklog) error {
+	free := int64(s.cfg.Backlog-s.cfg.Backlog/4) - b.Pending
+	for room := int(min(free, b.Dropped, maxRequeued)); room > 0; {
+		n, _, err := s.cfg.Outbox.RedeliverWebhooks(ctx, time.Now(), game.WebhookFilter{State: game.WebhookDropped, Limit: room}, 0)
+		if err != nil || n == 0 {
+			return err
+		}
+		room -= n
+	}
+	return nil
 }
 
 // Expire deletes the events that need no delivery and are too old or too many.

@@ -121,7 +121,7 @@ func (w *world) RecordWebhooks(_ context.Context, _ time.Time, attempts []game.W
 }
 
 func (w *world) WebhookBacklog(context.Context) (game.WebhookBacklog, error) {
-	return game.WebhookBacklog{Pending: int64(len(w.in(game.WebhookPending)))}, nil
+	return game.WebhookBacklog{Pending: int64(len(w.in(game.WebhookPending))), Dropped: int64(len(w.in(game.WebhookDropped)))}, nil
 }
 
 func (w *world) DropWebhooks(_ context.Context, _ time.Time, n int) (int, error) {
@@ -132,6 +132,18 @@ func (w *world) DropWebhooks(_ context.Context, _ time.Time, n int) (int, error)
 		w.events[e.Number].State = game.WebhookDropped
 	}
 	return n, nil
+}
+
+func (w *world) RedeliverWebhooks(_ context.Context, now time.Time, f game.WebhookFilter, _ uint64) (int, uint64, error) {
+	oldest := w.in(f.State)
+	oldest = oldest[:min(len(oldest), f.Limit, 100)]
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, e := range oldest {
+		e.State, e.Due, e.Attempts = game.WebhookPending, now, 0
+		w.events[e.Number] = e
+	}
+	return len(oldest), 0, nil
 }
 
 func (w *world) ExpireWebhooks(context.Context, time.Time, int) (int, error) { return 0, nil }
@@ -184,11 +196,11 @@ func TestBadEventsStayPendingAndDelayNoOthers(t *testing.T) {
 func TestOutageOfTheReceiver(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{status: func(string) int { return 0 }}
-		w.add("evt_", 1000)
+		w.add("evt_", 2700)
 		s := w.run(t)
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		if got := s.Stats(); got.Pending != 900 || got.Dropped != 100 || got.Failed == 0 || got.Failed > 10*2*atOnce {
+		if got := s.Stats(); got.Pending != 900 || got.Dropped != 1800 || got.Usage != 3 || got.Failed == 0 || got.Failed > 10*2*atOnce {
 			t.Errorf("during the outage: %+v", got)
 		}
 
@@ -202,7 +214,7 @@ func TestOutageOfTheReceiver(t *testing.T) {
 			t.Error("no attempt was recorded")
 		}
 		w.status = func(id string) int {
-			if id == "evt_100" {
+			if id == "evt_2000" {
 				return http.StatusInternalServerError
 			}
 			return http.StatusNoContent
@@ -210,7 +222,7 @@ func TestOutageOfTheReceiver(t *testing.T) {
 		w.mu.Unlock()
 		time.Sleep(10 * time.Minute)
 		synctest.Wait()
-		if left := w.in(game.WebhookPending); len(left) != 1 || left[0].Failure != "HTTP 500" || left[0].Attempts > 12 || s.Stats().Delivered != 899 {
+		if left := w.in(game.WebhookPending); len(left) != 1 || left[0].Failure != "HTTP 500" || left[0].Attempts > 12 || s.Stats().Delivered != 2699 || s.Stats().Dropped != 1800 {
 			t.Errorf("%d events are left: %+v; %+v", len(left), left[:min(len(left), 1)], s.Stats())
 		}
 	})
