@@ -31,6 +31,11 @@ func loadCredentials(dsn string, dialTimeout time.Duration) (*credentials, error
 	return loaded, err
 }
 
+func (c *credentials) Connect(ctx context.Context) (driver.Conn, error) {
+	conn, err := c.Connector.Connect(ctx)
+	return conn, explainTLS(c.target[1], err)
+}
+
 // followCredentials reloads the DSN file, if there is one, and the TLS files until ctx ends.
 func (s *Store) followCredentials(ctx context.Context, dsnFile string) {
 	failing := false

@@ -9,13 +9,15 @@ import (
 
 	mysqldriver "github.com/go-sql-driver/mysql"
 
+	"teahouse/pkg/internal/loopback"
 	"teahouse/pkg/keyfile"
 )
 
 // maxPEM bounds a file of certificates, in bytes.
 const maxPEM = 4 << 20
 
-// applyTLS turns the ssl-* parameters, which are named as in MySQL's own clients, into the driver's TLS settings.
+// applyTLS turns the ssl-* parameters, which are named as in MySQL's own clients, into the driver's TLS settings. A DSN that
+// says nothing about TLS gets VERIFY_IDENTITY, unless its server is on loopback or a Unix socket.
 func applyTLS(c *mysqldriver.Config) error {
 	given := false
 	take := func(name string) string {
@@ -25,7 +27,8 @@ func applyTLS(c *mysqldriver.Config) error {
 		return value
 	}
 	mode, ca, cert, key := strings.ToUpper(take("ssl-mode")), take("ssl-ca"), take("ssl-cert"), take("ssl-key")
-	if !given {
+	local := c.Net == "unix" || loopback.Is(c.Addr)
+	if !given && (local || c.TLSConfig != "") {
 		return nil
 	}
 	if c.TLSConfig != "" && (c.TLSConfig != "true" || mode != "") {
@@ -84,7 +87,21 @@ func verifyChain(roots *x509.CertPool) func(tls.ConnectionState) error {
 		for _, c := range s.PeerCertificates[1:] {
 			options.Intermediates.AddCert(c)
 		}
-		_, err := s.PeerCertificates[0].Verify(options)
-		return err
+		if _, err := s.PeerCertificates[0].Verify(options); err != nil {
+			return &tls.CertificateVerificationError{UnverifiedCertificates: s.PeerCertificates, Err: err}
+		}
+		return nil
 	}
+}
+
+// explainTLS adds the remedies to the error of a connection that could not be encrypted.
+func explainTLS(addr string, err error) error {
+	if errors.Is(err, mysqldriver.ErrNoTLS) {
+		return fmt.Errorf("%s: %w; turn on TLS on the server, or on a network that you trust, append ?ssl-mode=DISABLED to the DSN", addr, err)
+	}
+	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
+		return fmt.Errorf("%s: %w; append one of these to the DSN: ?ssl-ca=FILE with the CA that signed the certificate, "+
+			"?ssl-ca=FILE&ssl-mode=VERIFY_CA if it does not name this host, or ?ssl-mode=REQUIRED to encrypt without verifying the server", addr, err)
+	}
+	return err
 }

@@ -40,8 +40,10 @@ func (a *Access) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&a.ServerName, "redis-server-name", "", "`NAME` to verify in the Redis certificates (default: the host that is dialed)")
 }
 
-// applyAccess adds the settings to the options that the URL has given.
-func applyAccess(a Access, o *redis.UniversalOptions, passwordFile string) (err error) {
+// applyAccess adds the settings to the options and the dialer that the URL has given.
+func applyAccess(a Access, o *redis.UniversalOptions, d dialer, passwordFile string) (err error) {
+	namesOthers := o.MasterName != "" || o.IsClusterMode
+	mayEncrypt := d.encrypts(o.Addrs[0]) || namesOthers && d.tls != nil
 	switch {
 	case a.User != "" && o.Username != "" && a.User != o.Username:
 		return errors.New("--redis-user and the URL name different users; set only one")
@@ -51,8 +53,8 @@ func applyAccess(a Access, o *redis.UniversalOptions, passwordFile string) (err 
 		return errors.New("--redis-sentinel-user needs --redis-sentinel-password-file")
 	case a.User != "" && passwordFile == "":
 		return errors.New("--redis-user needs --redis-password-file")
-	case o.TLSConfig == nil && a.CAFile+a.CertFile+a.KeyFile+a.ServerName != "":
-		return errors.New("TLS settings are given, but the URL does not use TLS; use rediss://, rediss-sentinel:// or rediss-cluster://")
+	case !mayEncrypt && a.CAFile+a.CertFile+a.KeyFile+a.ServerName != "":
+		return errors.New("TLS settings are given, but the URL does not use TLS; use rediss://, rediss-sentinel:// or rediss-cluster://, without ?tls=false")
 	case (a.CertFile == "") != (a.KeyFile == ""):
 		return errors.New("--redis-cert-file and --redis-key-file must be set together")
 	}
@@ -66,16 +68,16 @@ func applyAccess(a Access, o *redis.UniversalOptions, passwordFile string) (err 
 	if o.SentinelPassword, err = readPassword(a.SentinelPasswordFile); err != nil {
 		return fmt.Errorf("--redis-sentinel-password-file: %w", err)
 	}
-	if o.TLSConfig == nil {
+	if d.tls == nil {
 		return nil
 	}
-	o.TLSConfig.ServerName = a.ServerName
+	d.tls.ServerName = a.ServerName
 	if a.CAFile != "" {
 		text, err := keyfile.ReadPublicPEM(a.CAFile, maxPEM)
 		if err != nil {
 			return fmt.Errorf("--redis-ca-file: %w", err)
 		}
-		if o.TLSConfig.RootCAs = x509.NewCertPool(); !o.TLSConfig.RootCAs.AppendCertsFromPEM(text) {
+		if d.tls.RootCAs = x509.NewCertPool(); !d.tls.RootCAs.AppendCertsFromPEM(text) {
 			return fmt.Errorf("--redis-ca-file: %s contains no PEM certificate", a.CAFile)
 		}
 	}
@@ -84,7 +86,7 @@ func applyAccess(a Access, o *redis.UniversalOptions, passwordFile string) (err 
 		if err != nil {
 			return fmt.Errorf("--redis-cert-file and --redis-key-file: %w", err)
 		}
-		o.TLSConfig.Certificates = []tls.Certificate{own}
+		d.tls.Certificates = []tls.Certificate{own}
 	}
 	return nil
 }

@@ -42,7 +42,6 @@ func classify(err error) (problem string, permanent bool) {
 		return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(err.Error(), text) })
 	}
 	_, badCertificate := errors.AsType[*tls.CertificateVerificationError](err)
-	_, notTLS := errors.AsType[tls.RecordHeaderError](err)
 	_, reply := errors.AsType[redis.Error](err)
 	switch {
 	case says("READONLY ", "NOREPLICAS ", "MISCONF "):
@@ -51,7 +50,7 @@ func classify(err error) (problem string, permanent bool) {
 		return full, false
 	case says("NOAUTH ", "WRONGPASS ", "NOPERM ", "DENIED ", "ERR AUTH ", "ERR invalid password"):
 		return denied, true
-	case badCertificate, notTLS, says("remote error: tls: "):
+	case badCertificate, says(errNoTLS.Error(), "remote error: tls: "):
 		return badTLS, true
 	case reply && !says("LOADING ", "BUSY ", "MASTERDOWN ", "CLUSTERDOWN ", "TRYAGAIN ", "MOVED ", "ASK ", "UNBLOCKED ", "REDIRECT ", "max number of clients"):
 		return rejected, true
@@ -101,7 +100,7 @@ func dropSilent(ctx context.Context, o *redis.UniversalOptions) {
 	for i, addr := range o.Addrs {
 		pings.Go(func() {
 			server := redis.NewClient(&redis.Options{
-				Addr: addr, TLSConfig: o.TLSConfig, ContextTimeoutEnabled: true, DialTimeout: probeEvery, DialerRetries: 1, MaxRetries: -1,
+				Addr: addr, Dialer: o.Dialer, ContextTimeoutEnabled: true, DialTimeout: probeEvery, DialerRetries: 1, MaxRetries: -1,
 				MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
 			})
 			defer server.Close()

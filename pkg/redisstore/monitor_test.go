@@ -263,7 +263,10 @@ func TestProblems(t *testing.T) {
 func TestContradictorySettings(t *testing.T) {
 	file := secretFile(t, "secret")
 	for want, cfg := range map[string]Config{
-		"does not use TLS":            {URL: "redis://h:1", Access: Access{CAFile: file}},
+		"does not use TLS":            {URL: "redis://localhost:1", Access: Access{CAFile: file}},
+		"without ?tls=false":          {URL: "redis-cluster://h:1?tls=false", Access: Access{CAFile: file}},
+		"turns it off":                {URL: "rediss://h:1?tls=false"},
+		"other than tls=false":        {URL: "redis://h:1?tls=flase"},
 		"no PEM certificate":          {URL: "rediss://h:1", Access: Access{CAFile: file}},
 		"set together":                {URL: "rediss-cluster://h:1", Access: Access{CertFile: file}},
 		"different users":             {URL: "redis://a@h:1", Access: Access{User: "b"}},

@@ -40,7 +40,8 @@ var quiet = sync.OnceFunc(logging.Disable)
 // Config says where Redis is. URL and Cluster are required.
 type Config struct {
 	// URL is redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,HOST:PORT or redis-cluster://HOST:PORT,HOST:PORT. With /N at its end
-	// the first two use that database. With rediss in place of redis, all connections use TLS. It holds no password.
+	// the first two use that database. Connections beyond loopback use TLS, unless it ends in ?tls=false. With rediss in place of
+	// redis, all do. It holds no password.
 	URL string
 	// PasswordFile has the password, mode 0600; "" = no password.
 	PasswordFile string
@@ -108,13 +109,15 @@ func Open(cfg Config) (*Store, error) {
 
 // clientOptions builds the Redis client's options from the URL and from the password and TLS files.
 func clientOptions(cfg Config) (*redis.UniversalOptions, error) {
-	options, err := parse(cfg.URL)
+	options, dialer, err := parse(cfg.URL)
 	if err != nil {
 		return nil, err
 	}
-	if err := applyAccess(cfg.Access, options, cfg.PasswordFile); err != nil {
+	if err := applyAccess(cfg.Access, options, dialer, cfg.PasswordFile); err != nil {
 		return nil, fmt.Errorf("redisstore: %w", err)
 	}
+	dialer.timeout = cfg.Timeout
+	options.Dialer = dialer.dial
 	options.DialTimeout, options.ReadTimeout, options.WriteTimeout, options.PoolTimeout = cfg.Timeout, cfg.Timeout, cfg.Timeout, cfg.Timeout
 	options.DialerRetries, options.MaxRetries = 1, -1 // the caller retries, or gets the error
 	options.ContextTimeoutEnabled = true
@@ -164,9 +167,9 @@ func (s *connection) Stats() Stats {
 }
 
 // parse reads a Config.URL.
-func parse(text string) (*redis.UniversalOptions, error) {
-	wrong := func(why string) (*redis.UniversalOptions, error) {
-		return nil, errors.New("redisstore: invalid --redis: " + why + "; use redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,… or redis-cluster://HOST:PORT,…, with rediss in place of redis for TLS")
+func parse(text string) (*redis.UniversalOptions, dialer, error) {
+	wrong := func(why string) (*redis.UniversalOptions, dialer, error) {
+		return nil, dialer{}, errors.New("redisstore: invalid --redis: " + why + "; use redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,… or redis-cluster://HOST:PORT,…")
 	}
 	scheme, rest, found := strings.Cut(text, "://")
 	if !found {
@@ -176,8 +179,13 @@ func parse(text string) (*redis.UniversalOptions, error) {
 	if at := strings.LastIndex(rest, "@"); at >= 0 {
 		user, hosts = rest[:at], rest[at+1:]
 	}
-	if strings.Contains(hosts, "?") { // the error does not quote the query, which may hold a password
-		return wrong("query parameters are not supported (see the --redis-… flags)")
+	hosts, query, plaintext := strings.Cut(hosts, "?")
+	if plaintext && !strings.EqualFold(query, "tls=false") { // the error does not quote the query, which may hold a password
+		return wrong("query parameters other than tls=false are not supported (see the --redis-… flags)")
+	}
+	alwaysTLS := strings.HasPrefix(scheme, "rediss")
+	if plaintext && alwaysTLS {
+		return wrong("rediss selects TLS, but tls=false turns it off")
 	}
 	if strings.Contains(user, ":") {
 		return wrong("the URL must not contain a password (put it in --redis-password-file)")
@@ -200,8 +208,9 @@ func parse(text string) (*redis.UniversalOptions, error) {
 			return wrong(fmt.Sprintf("%q is not a database number", database))
 		}
 	}
-	if strings.HasPrefix(scheme, "rediss") {
-		o.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12}
+	d := dialer{plainLoopback: !alwaysTLS}
+	if !plaintext {
+		d.tls = &tls.Config{MinVersion: tls.VersionTLS12}
 	}
 	switch scheme {
 	case "redis", "rediss":
@@ -219,5 +228,5 @@ func parse(text string) (*redis.UniversalOptions, error) {
 	default:
 		return wrong(fmt.Sprintf("unknown scheme %q", scheme))
 	}
-	return o, nil
+	return o, d, nil
 }

@@ -234,7 +234,7 @@ func TestURLs(t *testing.T) {
 		"redis-cluster://h:1/1":           "one database",
 		"http://h:1":                      "http",
 	} {
-		o, err := parse(url)
+		o, _, err := parse(url)
 		if err != nil {
 			if !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "secret") {
 				t.Errorf("%s: %v", url, err)

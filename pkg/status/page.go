@@ -13,7 +13,6 @@ import (
 	"net"
 	"net/http"
 	"net/http/pprof"
-	"net/netip"
 	"runtime"
 	"strings"
 	"sync"
@@ -22,6 +21,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/pkg/durable"
+	"teahouse/pkg/internal/loopback"
 	"teahouse/pkg/keyfile"
 	"teahouse/pkg/metrics"
 )
@@ -200,7 +200,7 @@ func (p *Page) handler(s Source) http.Handler {
 		switch _, probe := open.Handler(r); {
 		case probe != "":
 			open.ServeHTTP(w, r)
-		case proven, p.token == nil && isLoopbackHost(r.Host):
+		case proven, p.token == nil && loopback.Is(r.Host):
 			closed.ServeHTTP(w, r)
 		case p.token == nil:
 			// Refuse other host names, to prevent DNS rebinding.
@@ -219,15 +219,6 @@ func (p *Page) hasToken(authorization string) bool {
 	scheme, token, _ := strings.Cut(authorization, " ")
 	sum, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(p.token.Get()))
 	return subtle.ConstantTimeCompare(sum[:], want[:]) == 1 && strings.EqualFold(scheme, "Bearer")
-}
-
-// isLoopbackHost reports whether a request's Host is localhost or a loopback address.
-func isLoopbackHost(host string) bool {
-	if name, _, err := net.SplitHostPort(host); err == nil {
-		host = name
-	}
-	addr, err := netip.ParseAddr(strings.Trim(host, "[]"))
-	return host == "localhost" || err == nil && addr.Unmap().IsLoopback()
 }
 
 func ready(w http.ResponseWriter, missing func() []string) {

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"teahouse/pkg/internal/loopback"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -142,7 +144,7 @@ func TestForeignNames(t *testing.T) {
 		"localhost": true, "localhost:7800": true, "127.0.0.1:7800": true, "127.9.9.9": true, "[::1]:7800": true, "[::1]": true,
 		"": false, "evil.example": false, "evil.example:7800": false, "10.0.0.1:7800": false, "127.0.0.1.evil.example": false,
 	} {
-		if isLoopbackHost(host) != ours {
+		if loopback.Is(host) != ours {
 			t.Errorf("%q is ours: %v", host, !ours)
 		}
 	}
