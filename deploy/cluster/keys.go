@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"teahouse/pkg/admin"
 	"teahouse/pkg/durable"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
@@ -25,7 +26,7 @@ const (
 	lockFile    = "lock"
 
 	registryTokenFile  = "registry.token"
-	operatorsTokenFile = "admin.token"
+	operatorsTokenFile = admin.TokenFile
 	redisPasswordFile  = "redis.password"
 	ticketKeysFile     = "tls.tickets"
 )
@@ -46,7 +47,7 @@ func (k Keys) TokenPublic() string { return filepath.Join(string(k), token.Publi
 // Registry is the file with the token of the cluster's embedded registry, mode 0600.
 func (k Keys) Registry() string { return filepath.Join(string(k), registryTokenFile) }
 
-// Operators is the file with the token for the admin listeners of a local cluster's gateways, mode 0600.
+// Operators is the file with the token for the gateways' admin listeners, mode 0600.
 func (k Keys) Operators() string { return filepath.Join(string(k), operatorsTokenFile) }
 
 // Status is the file with the token for the status endpoints of a cluster's processes, mode 0600.
@@ -120,8 +121,8 @@ func (k Keys) Issue(role, name string, life time.Duration) error {
 }
 
 // Provision fills the directory to with one process's credentials: its own certificate, and the files of k except the CA's.
-// Only nodes get the session signing key and the files named "db.*", and only gateways get the TLS ticket keys. The files of k
-// may be group-readable, as mounted secrets are; the copies are private to the process.
+// Only nodes get the session signing key and the files named "db.*", only gateways the TLS ticket keys, and only operators the
+// admin token. The files of k may be group-readable, as mounted secrets are; the copies are private to the process.
 func (k Keys) Provision(to, role, name string, life time.Duration) error {
 	bundle, err := k.certificate(role, name, life)
 	if err == nil {
@@ -142,7 +143,7 @@ func (k Keys) Provision(to, role, name string, life time.Duration) error {
 			return fmt.Errorf("cluster: %w", err)
 		case !info.Mode().IsRegular(), f.Name() == peer.AuthorityFile, role != peer.RoleNode && (f.Name() == token.SecretFile || strings.HasPrefix(f.Name(), "db.")):
 			continue
-		case role != peer.RoleGateway && f.Name() == ticketKeysFile:
+		case role != peer.RoleGateway && f.Name() == ticketKeysFile, role != peer.RoleAdmin && f.Name() == operatorsTokenFile:
 			continue
 		case slices.Contains(bundle.Files(), f.Name()):
 			return fmt.Errorf("cluster: %s: this name is reserved for the process's own certificate; give the file another name", file)

@@ -22,6 +22,9 @@ func TestProvision(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(from, "db.dsn"), []byte("mysql:…"), 0o640); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.WriteFile(keys.Operators(), []byte("0123456789abcdef"), 0o640); err != nil {
+		t.Fatal(err)
+	}
 	files, err := os.ReadDir(from)
 	if err != nil {
 		t.Fatal(err)
@@ -33,6 +36,7 @@ func TestProvision(t *testing.T) {
 	}
 	for role, want := range map[string][]string{
 		peer.RoleNode:    {"ca.crt", "db.dsn", "registry.token", "session.key", "session.pub", "status.token", "tls.crt", "tls.key"},
+		peer.RoleAdmin:   {"admin.token", "ca.crt", "registry.token", "session.pub", "status.token", "tls.crt", "tls.key"},
 		peer.RoleGateway: {"ca.crt", "registry.token", "session.pub", "status.token", "tls.crt", "tls.key"},
 	} {
 		to := filepath.Join(t.TempDir(), "keys")

@@ -115,8 +115,8 @@ func provisionCommand() *cobra.Command {
 		Use: "provision --from DIR --to DIR ROLE/NAME", Short: "Fill a directory with the credentials of one process", Args: cobra.ExactArgs(1),
 		Long: `For containers that start with mounted secrets. --from holds the output of keygen and any other files, such as the
 database DSN. --to receives a new certificate and private copies of those files, except the authority. Only nodes get
-the session signing key and files named "db.*"; only gateways get tls.tickets. Run it again before the certificate
-expires, within two years.`,
+the session signing key and files named "db.*"; only gateways get tls.tickets, and only admin gets admin.token. Run it
+again before the certificate expires, within two years.`,
 		Example: "  local provision --from /secrets --to /keys node/teahouse-node-0",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			role, name, _ := strings.Cut(args[0], "/")

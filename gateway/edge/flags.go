@@ -55,7 +55,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.cfg.Traces.AddShare(fs)
 	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` for the admin API and dashboard, see teahouse-node admin --help (default: off)")
 	fs.StringVar(&f.adminCert, "admin-cert", "", "`DIR` with the operator certificate that the admin API presents to nodes")
-	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with admin tokens, mode 0600, one per line, each optionally preceded by its owner's name; required unless --admin is on loopback")
+	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with admin tokens, mode 0600, one per line, each optionally preceded by its owner's name (default: admin.token in --admin-cert, created if missing)")
 	fs.StringArrayVar(&f.cfg.Admin.Names, "admin-name", nil, "`HOST` name that the admin API accepts in addition to localhost and IP addresses; may be repeated")
 	f.registry.AddFlags(fs)
 	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down (default: known-nodes.json in --certs, if writable)")
@@ -301,6 +301,11 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	}
 	if cfg.Admin.Transport, err = f.operator(logger); err != nil {
 		return cfg, nil, err
+	}
+	if f.adminCert != "" && cfg.Admin.TokenFile == "" {
+		if cfg.Admin.TokenFile, err = defaultTokenFile(f.adminCert); err != nil {
+			return cfg, nil, err
+		}
 	}
 	if cfg.Verifier, err = token.LoadVerifier(f.publicFile); err != nil {
 		return cfg, nil, err

@@ -150,16 +150,14 @@ func (f *fake) LogLevels(_ context.Context, w operator.Verbosity) ([]operator.Lo
 
 const token = "0123456789abcdef"
 
-// serve runs a server until the test ends. text is the content of its token file; "" = no file.
+// serve runs a server until the test ends. text is the content of its token file.
 func serve(t *testing.T, text string) (*fake, *Server, string) {
 	t.Helper()
 	f := new(fake)
 	cfg := Config{Listen: "127.0.0.1:0", Names: []string{"ops.example"}, Cluster: f, Logger: slog.New(slog.DiscardHandler)}
-	if text != "" {
-		cfg.TokenFile = filepath.Join(t.TempDir(), "tokens")
-		if err := os.WriteFile(cfg.TokenFile, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+	cfg.TokenFile = filepath.Join(t.TempDir(), "tokens")
+	if err := os.WriteFile(cfg.TokenFile, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
 	}
 	s, err := New(t.Context(), cfg)
 	if err != nil {
@@ -262,7 +260,6 @@ func TestStrangers(t *testing.T) {
 	for name, c := range map[string]struct {
 		method, path, body string
 		header             map[string]string // request headers, which may include Host
-		open               bool              // the server requires no token
 		status             int
 	}{
 		"a token":          {status: 200},
@@ -271,20 +268,18 @@ func TestStrangers(t *testing.T) {
 		"the name for one": {header: map[string]string{"Authorization": "Bearer alice"}, status: 401},
 		"another scheme":   {header: map[string]string{"Authorization": "Basic " + token}, status: 401},
 
-		"this machine":           {open: true, header: map[string]string{"Authorization": ""}, status: 200},
 		"localhost":              {header: map[string]string{"Host": "localhost:7710"}, status: 200},
 		"IPv6":                   {header: map[string]string{"Host": "[::1]:7710"}, status: 200},
 		"a name of its own":      {header: map[string]string{"Host": "OPS.example:7710"}, status: 200},
-		"a name that is rebound": {open: true, header: map[string]string{"Host": "evil.example:7710"}, status: 421},
-		"the same with a token":  {header: map[string]string{"Host": "evil.example:7710"}, status: 421},
-		"an address as a name":   {open: true, header: map[string]string{"Host": "127.0.0.1.evil.example"}, status: 421},
+		"a name that is rebound": {header: map[string]string{"Host": "evil.example:7710"}, status: 421},
+		"an address as a name":   {header: map[string]string{"Host": "127.0.0.1.evil.example"}, status: 421},
 
 		"its own page":        {header: map[string]string{"Host": "localhost:1", "Origin": "http://localhost:1", "Sec-Fetch-Site": "same-origin"}, status: 200},
-		"a page elsewhere":    {open: true, header: map[string]string{"Origin": "http://evil.example"}, status: 403},
-		"another port":        {open: true, header: map[string]string{"Host": "localhost:1", "Origin": "http://localhost:2"}, status: 403},
-		"a page without name": {open: true, header: map[string]string{"Origin": "null"}, status: 403},
-		"a site elsewhere":    {open: true, header: map[string]string{"Sec-Fetch-Site": "cross-site"}, status: 403},
-		"its neighbour":       {open: true, header: map[string]string{"Sec-Fetch-Site": "same-site"}, status: 403},
+		"a page elsewhere":    {header: map[string]string{"Origin": "http://evil.example"}, status: 403},
+		"another port":        {header: map[string]string{"Host": "localhost:1", "Origin": "http://localhost:2"}, status: 403},
+		"a page without name": {header: map[string]string{"Origin": "null"}, status: 403},
+		"a site elsewhere":    {header: map[string]string{"Sec-Fetch-Site": "cross-site"}, status: 403},
+		"its neighbour":       {header: map[string]string{"Sec-Fetch-Site": "same-site"}, status: 403},
 
 		"a form":            {method: "POST", path: "drain", body: drains, header: map[string]string{"Content-Type": "text/plain"}, status: 415},
 		"a change by GET":   {method: "GET", path: "drain", status: 405},
@@ -307,9 +302,6 @@ func TestStrangers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := "# who may\n\nalice " + token + "\nfedcba9876543210\n"
-			if c.open {
-				text = ""
-			}
 			f, s, _ := serve(t, text)
 			if c.method == "" {
 				c.method, c.path = "GET", "nodes"
@@ -385,7 +377,7 @@ func TestOpen(t *testing.T) {
 			s.Close()
 		}
 	}
-	if _, err := New(t.Context(), Config{Listen: "0.0.0.0:0"}); err == nil || !strings.Contains(err.Error(), "--admin-token-file") {
+	if _, err := New(t.Context(), Config{Listen: "127.0.0.1:0"}); err == nil || !strings.Contains(err.Error(), "--admin-token-file") {
 		t.Errorf("everybody can do anything: %v", err)
 	}
 }

@@ -1,6 +1,6 @@
 // Package admin serves the operator API, as JSON over HTTP on a separate listener:
 //
-//	server, err := admin.New(ctx, admin.Config{Listen: "127.0.0.1:7710", Cluster: links})
+//	server, err := admin.New(ctx, admin.Config{Listen: "127.0.0.1:7710", TokenFile: file, Cluster: links})
 //	err = server.Run(ctx)
 //
 // Client is its client. Under /admin/api/v1/, the routes include GET for nodes, shards, moves, plan, check/NODE, level, queues,
@@ -9,7 +9,7 @@
 //
 // The gateway's dashboard package serves the routes below GET /admin/api/v1/dashboard/.
 //
-// Without tokens, any caller that reaches the listener has full rights, so it must then be a loopback address. The server
+// Every request needs a token, also on loopback, which all users and programs of a machine can reach. The server also
 // rejects cross-origin requests, and unknown host names to prevent DNS rebinding.
 //
 // The package reaches the cluster through an interface and knows nothing of game clients. Package edge runs the server,

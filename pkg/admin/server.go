@@ -46,7 +46,7 @@ type Config struct {
 	Listen string // host:port
 	// Listener, if set, is used instead of Listen, for a socket inherited from another process.
 	Listener net.Listener
-	// TokenFile holds one token per operator; see tokens. Without it, Listen must be a loopback address.
+	// TokenFile holds one token per operator; see tokens. Required.
 	TokenFile string
 	// Names are the allowed Host names, besides localhost and IP addresses.
 	Names   []string
@@ -70,10 +70,11 @@ type Server struct {
 
 // New opens the port.
 func New(ctx context.Context, cfg Config) (*Server, error) {
-	if cfg.TokenFile != "" {
-		if _, err := tokens(cfg.TokenFile); err != nil {
-			return nil, err
-		}
+	if cfg.TokenFile == "" {
+		return nil, errors.New("admin: the admin port requires a token: set --admin-token-file FILE")
+	}
+	if _, err := tokens(cfg.TokenFile); err != nil {
+		return nil, err
 	}
 	ln := cfg.Listener
 	if ln == nil {
@@ -81,11 +82,6 @@ func New(ctx context.Context, cfg Config) (*Server, error) {
 		if ln, err = new(net.ListenConfig).Listen(ctx, "tcp", cfg.Listen); err != nil {
 			return nil, fmt.Errorf("admin: %w", err)
 		}
-	}
-	if addr := ln.Addr().(*net.TCPAddr); cfg.TokenFile == "" && !addr.IP.IsLoopback() {
-		ln.Close()
-		return nil, fmt.Errorf("admin: %s is reachable from other machines and has no authentication: set --admin-token-file FILE, or listen on a "+
-			"loopback address such as 127.0.0.1", addr)
 	}
 	return &Server{cfg: cfg, ln: ln}, nil
 }
@@ -168,8 +164,6 @@ func (s *Server) admit(r *http.Request) (who holder, p problem) {
 		return who, problem{Status: http.StatusMisdirectedRequest, Detail: "host name not allowed: use localhost, an IP address, or a name listed in --admin-name"}
 	case !sameOrigin(r):
 		return who, problem{Status: http.StatusForbidden, Detail: "cross-origin requests are not allowed"}
-	case s.cfg.TokenFile == "":
-		return who, p
 	}
 	all, err := tokens(s.cfg.TokenFile)
 	if err != nil {
@@ -178,7 +172,7 @@ func (s *Server) admit(r *http.Request) (who holder, p problem) {
 	}
 	owner, ok := all.owner(r.Header.Get("Authorization"))
 	if !ok {
-		return who, problem{Status: http.StatusUnauthorized, Detail: "a valid admin token is required: use --token-file FILE, or the header Authorization: Bearer TOKEN"}
+		return who, problem{Status: http.StatusUnauthorized, Detail: "a valid admin token is required: use --token-file FILE, or the header Authorization: Bearer TOKEN; the tokens are in the gateway's --admin-token-file, by default " + TokenFile + " in its --admin-cert directory"}
 	}
 	if why := outOfScope(owner.scope, r); why != "" {
 		return who, problem{Status: http.StatusForbidden, Detail: why}

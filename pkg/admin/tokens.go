@@ -19,6 +19,9 @@ const (
 	maxTokenFile = 64 << 10
 )
 
+// TokenFile is the name of the default token file, which lies beside the operator's certificate.
+const TokenFile = "admin.token"
+
 // holder is the owner of a token.
 type holder struct {
 	name    string
@@ -39,6 +42,9 @@ func tokens(file string) (tokenHolders, error) {
 // FirstToken returns the first unscoped token of an admin token file, for a client on the same machine.
 func FirstToken(file string) (string, error) {
 	_, first, err := readTokens(file)
+	if err == nil && first == "" {
+		return "", fmt.Errorf("admin: every token in %s has a scope; to use one, put it alone into a file", file)
+	}
 	return first, err
 }
 

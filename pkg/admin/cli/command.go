@@ -7,18 +7,22 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
 
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/admin"
 	"teahouse/pkg/operator"
 	"teahouse/pkg/process"
-	"teahouse/pkg/status"
 )
+
+// tokenFileVariable also sets a gateway's --admin-token-file, so one variable serves both in a container.
+const tokenFileVariable = "TEAHOUSE_ADMIN_TOKEN_FILE"
 
 // New returns the admin command. own opens the cluster to use without --server, and may be nil.
 func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
@@ -31,7 +35,7 @@ func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	}
 	flags := cmd.PersistentFlags()
 	flags.StringVar(&t.server, "server", "", "`HOST:PORT` of a gateway's admin listener (gateway --admin)")
-	flags.StringVar(&t.tokenFile, "token-file", "", "`FILE` with the admin token for --server (mode 0600)")
+	flags.StringVar(&t.tokenFile, "token-file", "", "`FILE` with the admin token for --server, mode 0600; of several, the first without a scope (default: $"+tokenFileVariable+")")
 	Group(cmd, "Inspect the cluster", healthCommand(t), membersCommand(t), shardsCommand(t), movesCommand(t), planCommand(t), checkCommand(t))
 	Group(cmd, "Nodes", drainCommand(t), undrainCommand(t), replaceCommand(t), weighCommand(t), zoneCommand(t),
 		joinsCommand(t), admissionCommand(t), admitCommand(t))
@@ -71,13 +75,13 @@ func (t *target) open(ctx context.Context) (admin.Cluster, error) {
 		return nil, fmt.Errorf("no cluster specified: set --server HOST:PORT to a gateway's admin listener (gateway --admin)")
 	}
 	c := admin.Client{Addr: t.server}
-	if t.tokenFile != "" {
-		var err error
-		if c.Token, err = status.LoadToken(t.tokenFile); err != nil {
-			return nil, err
-		}
+	file := cmp.Or(t.tokenFile, os.Getenv(tokenFileVariable))
+	if file == "" {
+		return c, nil // the gateway's refusal says where its tokens are
 	}
-	return c, nil
+	var err error
+	c.Token, err = admin.FirstToken(file)
+	return c, err
 }
 
 func jsonFlag(cmd *cobra.Command, asJSON *bool) {
