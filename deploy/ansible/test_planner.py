@@ -153,7 +153,7 @@ class WrongInventory(Case):
             ("settings", {"gateway": {"tls-only": True}}, "needs tls-cert or domain"),
             ("settings", {"gateway": {"acme-email": "a@example.org"}}, "needs domain"),
             ("settings", {"gateway": {"forwarded-header": "forwarded"}}, "needs trusted-proxy"),
-            ("settings", {"gateway": {"admin": "0.0.0.0:7710"}}, "needs admin-token-file"),
+            ("settings", {"gateway": {"status-token-file": ""}}, "needs status-token-file"),
             ("redis_password", "admin.dsn", "redis-password-file needs redis"),
             ("setings", {}, "did you mean teahouse_settings"),
             ("firewall", "no", "must be true or false"),
@@ -568,8 +568,11 @@ class Formats(Case):
             self.assertEqual(options[1:], [*want, 'ssl-ca="/c.pem"', "ssl-verify-server-cert=1"])
 
     def test_backup_verifies_only_if_the_dsn_does(self):
-        for query, want in [("", 0), ("ssl-mode=required", 0), ("tls=preferred", 0), ("tls=1", 1)]:
-            self.write("x.dsn", f"mysql://u:p@db/x?{query}".encode())
+        verified = ["db/x", "10.0.0.9/x?timeout=1s", "localhost/x?tls=1"]
+        others = ["localhost/x", "[::1]/x", "db/x?ssl-mode=required", "db/x?tls=false"]
+        for query in verified + others:
+            want = int(query in verified)
+            self.write("x.dsn", f"mysql://u:p@{query}".encode())
             options = credentials.client_options(self.home / "x.dsn").decode().split()
             self.assertIn(f"ssl-verify-server-cert={want}", options, query)
 
@@ -585,6 +588,7 @@ class Formats(Case):
         self.assertTrue(settings.may_hold_secret("https://u:p@example.org/"))
         self.assertTrue(settings.may_hold_secret("https://example.org/?key=1"))
         self.assertFalse(settings.may_hold_secret("redis-sentinel://master@10.0.0.9:1"))
+        self.assertFalse(settings.may_hold_secret('redis: "redis://10.0.0.9:1?tls=false"'))
 
     def test_game_leaves_local_files_behind(self):
         for name in ("main.py", "web/index.html", ".env", "data/words", "__pycache__/main.pyc"):

@@ -32,7 +32,9 @@ x-node: &node
 
 x-gateway: &gateway
   <<: *program
-  environment: {TEAHOUSE_KNOWN_NODES: /data/known-nodes.json} # lets it start while Consul is down
+  environment:
+    TEAHOUSE_KNOWN_NODES: /data/known-nodes.json # lets it start while Consul is down
+    TEAHOUSE_ADMIN_TOKEN_FILE: /keys/cluster/admin.token # admin commands in the container use it too
   stop_grace_period: 20s
 
 x-s3: &s3 {AWS_ACCESS_KEY_ID: teahouse, AWS_SECRET_ACCESS_KEY: teahouse}
@@ -45,8 +47,8 @@ x-settings: &settings
   TEAHOUSE_STATUS: 0.0.0.0:7780
   TEAHOUSE_STATUS_TOKEN_FILE: /keys/cluster/status.token
   TEAHOUSE_TOKEN_KEY_FILE: /keys/cluster/session.key
-  TEAHOUSE_DB: mysql:teahouse:teahouse@tcp(database:3306)/teahouse
-  TEAHOUSE_REDIS: redis://redis:6379
+  TEAHOUSE_DB: mysql:teahouse:teahouse@tcp(database:3306)/teahouse?ssl-mode=REQUIRED # MariaDB makes its own certificate, which no CA signs
+  TEAHOUSE_REDIS: redis://redis:6379?tls=false # Compose's network does not leave this machine
   TEAHOUSE_DATA: /data/node
   TEAHOUSE_LINK: 0.0.0.0:7701
   TEAHOUSE_EXPECT: 3
@@ -87,7 +89,7 @@ services:
     <<: *gateway
     command: [/bin/teahouse-gateway, --certs, /keys/cluster/certs/gateway-2, --listen, "0.0.0.0:7700", --status, "0.0.0.0:7780", --status-token-file, /keys/cluster/status.token,
       --token-public-file, /keys/cluster/session.pub, --registry, "consul:8500",
-      --admin-cert, /keys/cluster/certs/operator, --admin, "0.0.0.0:7710", --admin-token-file, /keys/cluster/admin.token] # for the dashboard
+      --admin-cert, /keys/cluster/certs/operator, --admin, "0.0.0.0:7710"] # for the dashboard
     ports: ["127.0.0.1:7701:7700", "127.0.0.1:7710:7710"]
     volumes: ["keys:/keys:ro", "gateway-2:/data"]
 

@@ -19,4 +19,4 @@ spec:
           resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 256Mi}}
           volumeMounts: [{name: credentials, mountPath: /credentials, readOnly: true}]
       volumes:
-        - {name: credentials, secret: {secretName: teahouse-keys, defaultMode: 0440, items: [{key: db.dsn, path: db.dsn}]}}
+        - {name: credentials, secret: {secretName: teahouse-keys, defaultMode: 0440, optional: true, items: [{key: db.dsn, path: db.dsn}, {key: db.ca, path: db.ca}]}}

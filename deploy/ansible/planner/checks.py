@@ -284,10 +284,9 @@ def combinations(cluster: Cluster) -> Problems:
                     yield f"the setting {role}.{name} needs {' or '.join(NEEDS[pattern])}"
             if len(as_list(section.get("tls-cert"))) > len(as_list(section.get("tls-key"))) > 0:
                 yield "each tls-cert needs its own tls-key"
-            for listener in ("status", "admin"):
-                is_remote = listener in on and not is_private_listener(section[listener])
-                if is_remote and f"{listener}-token-file" not in on:
-                    yield f"{role}.{listener} is not on loopback, so it needs {listener}-token-file"
+            is_remote = "status" in on and not is_private_listener(section["status"])
+            if is_remote and "status-token-file" not in on:
+                yield f"{role}.status is not on loopback, so it needs status-token-file"
 
 
 def is_private_listener(address: object) -> bool:

@@ -1,5 +1,6 @@
 """Certificates and database credentials."""
 
+import ipaddress
 import re
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
@@ -11,6 +12,13 @@ from .inventory import Cluster, Machine
 
 RENEW_WITHIN = timedelta(days=90)
 TICKET_KEY_LIFE = timedelta(days=1)
+# The values of the driver's parameter tls that do not verify the server.
+DRIVER_MODES = {
+    "false": "DISABLED",
+    "0": "DISABLED",
+    "preferred": "PREFERRED",
+    "skip-verify": "REQUIRED",
+}
 
 
 def certificates(text: str) -> list[str]:
@@ -99,10 +107,15 @@ def parse_dsn(file: Path) -> dict[str, str]:
 
 
 def tls_mode(parts: dict[str, str]) -> str:
-    """Return the ssl-mode that a DSN names or implies."""
-    verified = parts.get("tls", "").lower() in ("true", "1")
-    verified |= any(name.startswith("ssl-") for name in parts)
-    return parts.get("ssl-mode", "VERIFY_IDENTITY" if verified else "PREFERRED").upper()
+    """Return the ssl-mode that a DSN names or implies, as a node reads it."""
+    try:
+        is_local = ipaddress.ip_address(parts["host"]).is_loopback
+    except ValueError:
+        is_local = parts["host"] == "localhost"
+    names_tls = parts.get("tls") or any(name.startswith("ssl-") for name in parts)
+    implied = "PREFERRED" if is_local and not names_tls else "VERIFY_IDENTITY"
+    implied = DRIVER_MODES.get(parts.get("tls", "").lower(), implied)
+    return (parts.get("ssl-mode") or implied).upper()
 
 
 def verifier(dsn_file: Path, script: Path | str) -> list[str]:

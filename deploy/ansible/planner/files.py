@@ -16,6 +16,7 @@ REGISTRY, CONSUL = "teahouse-registry.service", "consul.service"
 SOCKET, TIMER = "teahouse-gateway.socket", "teahouse-backup.timer"
 RELOAD = "reload"  # stands for the gateway's hot restart in a list of units to restart
 PROGRAMS = {"node": NODE, "gateway": RELOAD, "local": REGISTRY, "bench": ""}
+ROOT_TOKEN = "/etc/teahouse/admin.token"  # for the admin commands that an operator types
 TEMPLATES = DEPLOY / "ansible/templates"
 VERIFY_CA = TEMPLATES / "verify-ca.sh"
 # By default a Consul server refuses its own data after a week offline. Older ones refuse this key.
@@ -79,6 +80,7 @@ def secrets(cluster: Cluster, machine: Machine) -> list[File]:
     keys = {
         "node": ["session.key", "status.token"],
         "gateway": ["session.pub", "status.token", "tls.tickets"],
+        "admin": ["admin.token"],
     }
     files = []
     for role, name in credentials.identities(cluster, machine).items():
@@ -87,6 +89,8 @@ def secrets(cluster: Cluster, machine: Machine) -> list[File]:
         files += [secret(f"{own[role]}/{source.name}", source) for source in sources]
         if role != "admin":
             files.append(secret(f"{own[role]}/registry.token", registry_token(cluster)))
+    if (cluster.keys / "admin.token").exists():  # a program reads only its own user's secrets
+        files.append(replace(secret(ROOT_TOKEN, cluster.keys / "admin.token"), owner="root"))
     if cluster.shared("database"):
         files.append(secret(f"{own['node']}/db.dsn", cluster.home / "accounts/service.dsn"))
     if password := cluster.shared("redis_password"):

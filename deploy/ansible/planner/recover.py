@@ -30,6 +30,7 @@ def origins(cluster: Cluster, machine: Machine) -> dict[str, Path]:
         f"{node}/status.token": cluster.keys / "status.token",
         f"{gateway}/session.pub": cluster.keys / "session.pub",
         f"{gateway}/tls.tickets": cluster.keys / "tls.tickets",
+        files.ROOT_TOKEN: cluster.keys / "admin.token",
         f"{node}/registry.token": files.registry_token(cluster),
         f"{node}/db.dsn": cluster.home / "accounts/service.dsn",
         "/etc/consul.d/secrets.json": cluster.home / "consul-keys/secrets.json",

@@ -150,8 +150,8 @@ def render(settings: Settings) -> str:
 
 
 def may_hold_secret(text: str) -> bool:
-    """Report whether settings contain a URL with a password or a query."""
-    return re.search(r"://[^/\s]*:[^/\s]*@|://\S*\?", text) is not None
+    """Report whether settings contain a URL with a password, or a query other than tls=false."""
+    return re.search(r"://[^/\s]*:[^/\s]*@|://\S*\?(?!tls=false(?![\w&]))", text) is not None
 
 
 def local(address: Any) -> str:
@@ -161,7 +161,9 @@ def local(address: Any) -> str:
 
 def admin_command(gateway: dict[str, Any]) -> list[str]:
     """Return the start of an admin command on the machine of a gateway with these settings."""
-    command = ["runuser", "-u", "teahouse", "--", "teahouse-local", "admin"]
+    # A release that needs no token ignores the variable, and so does not miss the file.
+    token = f"TEAHOUSE_ADMIN_TOKEN_FILE={gateway.get('admin-cert')}/admin.token"
+    command = ["runuser", "-u", "teahouse", "--", "env", token, "teahouse-local", "admin"]
     command += ["--server", local(gateway.get("admin", ""))]
     if gateway.get("admin-token-file"):
         command += ["--token-file", gateway["admin-token-file"]]

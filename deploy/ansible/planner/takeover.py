@@ -10,7 +10,14 @@ from .inventory import HEADER, PREFIX, ROLES, Cluster, Machine, as_list, parse_s
 Problems = Iterator[str]
 
 GUIDE_KEYS = "/root/teahouse"  # where the one-server guide keeps the keys
-KEY_FILES = ("session.key", "session.pub", "registry.token", "status.token", "tls.tickets")
+KEY_FILES = (
+    "session.key",
+    "session.pub",
+    "registry.token",
+    "status.token",
+    "admin.token",
+    "tls.tickets",
+)
 FIREWALL_FILE = "/etc/nftables.conf"
 # Matches the lines of the firewalls that Debian, the guides and the playbook install.
 KNOWN_RULE = re.compile(
@@ -156,7 +163,9 @@ def lost_game(cluster: Cluster, machine: Machine) -> Problems:
 
 def lost_settings(cluster: Cluster, machine: Machine) -> Problems:
     wanted = parse_settings(settings.render(settings.wanted(cluster, machine)))
-    replaced = ("game", "queues", "web") if cluster.shared("game") is not None else ()
+    replaced = ["game", "queues", "web"] if cluster.shared("game") is not None else []
+    if cluster.shared("redis"):  # it holds nothing that the nodes cannot rebuild
+        replaced.append("redis")
     for role in ROLES:
         for name, value in machine.current[role].items():
             if name not in replaced and as_list(value) != as_list(wanted[role].get(name)):

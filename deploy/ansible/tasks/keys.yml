@@ -17,6 +17,12 @@
     creates: "{{ keys }}/authority.pem"
   when: not preparation.fetch and (keys ~ '/authority.pem') is not exists
 
+- name: Create the admin token
+  ansible.builtin.command:
+    argv: ["{{ preparation.tools }}/teahouse-local", keygen, --dir, "{{ keys }}", --if-missing, --admin-token]
+    creates: "{{ keys }}/admin.token"
+  when: (keys ~ '/admin.token') is not exists
+
 - name: Issue the certificates that are missing or near their end
   ansible.builtin.command:
     argv: ["{{ preparation.tools }}/teahouse-local", certificate, --dir, "{{ keys }}", "{{ item }}"]

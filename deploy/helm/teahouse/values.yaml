@@ -29,7 +29,7 @@ nodes:
   serviceAnnotations: {}
   # gateways and registry take the following keys too.
   resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
-  flags: [] # such as ["--redis=redis://redis:6379"]
+  flags: [] # such as ["--redis=rediss://redis:6379"]
   extraEnv: [] # such as [{name: TEAHOUSE_TIME_ZONE, value: Asia/Shanghai}]
   extraEnvFrom: [] # such as [{secretRef: {name: s3-credentials}}]
   extraVolumes: [] # such as [{name: redis, secret: {secretName: redis, defaultMode: 0440}}]
@@ -53,7 +53,8 @@ registry:
 
 # The Service to which clients connect.
 service:
-  type: LoadBalancer
+  type: "" # LoadBalancer with tls.secret or plaintext, otherwise ClusterIP
+  plaintext: false # expose the gateways without tls.secret, such as behind a load balancer that ends TLS
   port: 7700
   annotations: {}
   nodePort: null

@@ -3,8 +3,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: teahouse}
 spec:
-  type: LoadBalancer
-  externalTrafficPolicy: Local # preserves client addresses, which the per-address limits need
+  type: ClusterIP # logins are in plaintext; the overlay ../tls encrypts and exposes them
   selector: {app: teahouse-gateway}
   ports: [{name: game, port: 7700, targetPort: 7700}]
 ---

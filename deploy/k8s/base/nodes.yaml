@@ -76,7 +76,7 @@ spec:
       volumes:
         - {name: secrets, secret: {secretName: teahouse-keys, defaultMode: 0440}}
         - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: teahouse-keys, defaultMode: 0440, items: [{key: db.dsn, path: db.dsn}, {key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
+          secret: {secretName: teahouse-keys, defaultMode: 0440, optional: true, items: [{key: db.dsn, path: db.dsn}, {key: db.ca, path: db.ca}, {key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
         - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
         - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
   volumeClaimTemplates:

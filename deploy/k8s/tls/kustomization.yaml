@@ -1,4 +1,4 @@
-# The base with TLS for clients on port 443. Needs the certificate in the Secret play-tls, and tls.tickets in teahouse-keys.
+# The base behind a load balancer, with TLS for clients on port 443. Needs the certificate in the Secret play-tls, and tls.tickets in teahouse-keys.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../base]
@@ -6,6 +6,8 @@ patches:
   - target: {kind: Service, name: teahouse}
     patch: |
       - {op: replace, path: /spec/ports/0/port, value: 443}
+      - {op: replace, path: /spec/type, value: LoadBalancer}
+      - {op: add, path: /spec/externalTrafficPolicy, value: Local} # preserves client addresses, which the per-address limits need
   - target: {kind: Deployment, name: teahouse-gateway}
     patch: |
       - {op: add, path: /spec/template/spec/containers/0/command/-, value: --tls-cert=/tls/tls.crt}

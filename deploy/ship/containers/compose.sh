@@ -8,7 +8,7 @@ container_address() { docker inspect --format '{{range .NetworkSettings.Networks
 
 # aim_at_compose [SCHEME] points the swarm at both gateways.
 aim_at_compose() {
-  target=(--addr "${1-}127.0.0.1:7700,${1-}127.0.0.1:7701" --db "mysql:teahouse:teahouse@tcp($(container_address database):3306)/teahouse")
+  target=(--addr "${1-}127.0.0.1:7700,${1-}127.0.0.1:7701" --db "mysql:teahouse:teahouse@tcp($(container_address database):3306)/teahouse?ssl-mode=REQUIRED")
 }
 
 scenario_compose() { # the guide, a killed node, and a new gateway container while Consul is down

@@ -71,6 +71,7 @@ image_mariadb() {
   cp -r --parents /usr/share/mysql "$root"
   mkdir -p "$root/run/mysqld" "$root/var/lib/mysql"
   mariadb-install-db --no-defaults --datadir="$root/empty" --user=root --skip-test-db --innodb-log-file-size=8M --auth-root-authentication-method=normal >/dev/null
+  make_certificate "$root/tls" 127.0.0.1 # from 11.4 on, the real server makes one itself
   add_script start <<'END'
 [ -d /var/lib/mysql/mysql ] || cp -r /empty/. /var/lib/mysql
 cat >/tmp/init.sql <<SQL
@@ -78,9 +79,10 @@ CREATE DATABASE IF NOT EXISTS $MARIADB_DATABASE;
 CREATE USER IF NOT EXISTS $MARIADB_USER IDENTIFIED BY '$MARIADB_PASSWORD';
 GRANT ALL ON $MARIADB_DATABASE.* TO $MARIADB_USER;
 SQL
-exec mariadbd --no-defaults --user=root --datadir=/var/lib/mysql --init-file=/tmp/init.sql --skip-name-resolve --innodb-log-file-size=8M --character-set-server=utf8mb4
+exec mariadbd --no-defaults --user=root --datadir=/var/lib/mysql --init-file=/tmp/init.sql --skip-name-resolve --innodb-log-file-size=8M --character-set-server=utf8mb4 \
+  --ssl-cert=/tls/tls.crt --ssl-key=/tls/tls.key
 END
-  add_script healthcheck.sh <<<'exec mariadb --no-defaults -h127.0.0.1 -e "SELECT 1"'
+  add_script healthcheck.sh <<<'exec mariadb --no-defaults -h127.0.0.1 --skip-ssl -e "SELECT 1"'
   import_root mariadb:11.4 'ENTRYPOINT ["start"]'
 }
 

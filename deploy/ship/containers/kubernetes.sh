@@ -16,7 +16,7 @@ settle() {
   local workload
   for workload in statefulset/teahouse-node deploy/teahouse-{registry,gateway}; do kubectl rollout status "$workload"; done
   await prints '^2$' count_pods app=teahouse-gateway
-  target=(--addr "$(service_address teahouse):7700" --db "mysql:teahouse:$(cat "$keys/db.password")@tcp($(service_address teahouse-database):3306)/teahouse")
+  target=(--addr "$(service_address teahouse):7700" --db "mysql:teahouse:$(cat "$keys/db.password")@tcp($(service_address teahouse-database):3306)/teahouse?ssl-mode=REQUIRED")
   await curl -fsS -m 5 "http://$(service_address teahouse):7700/livez"
 }
 
@@ -89,6 +89,13 @@ scenario_manifests() { # the chart equals the manifests, follows its values, and
     refused schema helm template teahouse $chart --set "$value"
   done
 
+  # Logins leave the cluster in plaintext only by choice.
+  prints 'type: ClusterIP' helm template teahouse $chart -s templates/gateways.yaml
+  for value in LoadBalancer NodePort; do
+    refused 'in plaintext' helm template teahouse $chart --set service.type=$value
+    prints "type: $value" helm template teahouse $chart --set service.type=$value,service.plaintext=true
+  done
+
   # A Secret of an earlier release has no ticket keys, and must not block an upgrade.
   kubectl create secret generic teahouse-keys --namespace restricted --from-literal=status.token=x
   helm template teahouse $chart --namespace restricted --dry-run=server --set tls.secret=play-tls >"$box/chart.yaml"
@@ -124,8 +131,12 @@ scenario_upgrade() { # from the chart and image of the last release
     --set nodes.resources.requests.cpu=200m,gateways.resources.requests.cpu=100m
   installed=yes
   settle
-  helm upgrade teahouse $chart --reuse-values --dry-run=server >/dev/null
   helm get values teahouse -o yaml >~/teahouse-values.yaml
+  if prints LoadBalancer kubectl get service teahouse; then # a chart up to 0.9.0 exposes plaintext
+    refused 'in plaintext' upgrade --dry-run=server
+    echo 'service: {plaintext: true}' >>~/teahouse-values.yaml
+  fi
+  helm upgrade teahouse $chart --reuse-values --set service.plaintext=true --dry-run=server >/dev/null
   kubernetes_guide Update 1
   create_quota
 

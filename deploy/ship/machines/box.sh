@@ -57,11 +57,14 @@ start_ca() {
   export SSL_CERT_FILE=$box/trusted.crt CURL_CA_BUNDLE=$box/trusted.crt
 }
 
-# start_stores starts MariaDB and Redis, and writes their credentials to ~/teahouse.
+# start_stores starts MariaDB and Redis, and writes their credentials to ~/teahouse. They serve TLS with the certificate of
+# start_ca, which all machines trust, and plaintext for earlier releases.
 start_stores() {
   mariadb-install-db --no-defaults --datadir="$box/db" --skip-test-db >"$log/mariadb" 2>&1
-  mariadbd --no-defaults --user=root --datadir="$box/db" --socket=/run/db.socket --bind-address=10.0.0.254 --skip-name-resolve >>"$log/mariadb" 2>&1 &
-  redis-server --bind 10.0.0.254 --requirepass secret-oolong --save '' >"$log/redis" 2>&1 &
+  mariadbd --no-defaults --user=root --datadir="$box/db" --socket=/run/db.socket --bind-address=10.0.0.254 --skip-name-resolve \
+    --ssl-cert="$box/pebble.crt" --ssl-key="$box/pebble.key" >>"$log/mariadb" 2>&1 &
+  redis-server --bind 10.0.0.254 --requirepass secret-oolong --save '' --port 6380 --tls-port 6379 --tls-auth-clients no \
+    --tls-cert-file "$box/pebble.crt" --tls-key-file "$box/pebble.key" >"$log/redis" 2>&1 &
   eventually sql -e "CREATE DATABASE teahouse; GRANT ALL ON *.* TO boss IDENTIFIED BY 'secret-sencha' WITH GRANT OPTION"
   mkdir -p ~/teahouse
   install -m 0600 /dev/stdin ~/teahouse/admin.dsn <<<'mysql:boss:secret-sencha@tcp(10.0.0.254:3306)/teahouse'

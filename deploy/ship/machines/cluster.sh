@@ -31,7 +31,7 @@ set_machines() {
   while IFS= read -r line; do sed -i -e "/^${line%%:*}:/d" -e "/^  vars:/i\\$line" "$inventory_file"; done
 }
 
-admin() { on "$1" teahouse-node admin "${@:2}" --server 127.0.0.1:7710; }
+admin() { on "$1" teahouse-node admin "${@:2}" --server 127.0.0.1:7710 --token-file /etc/teahouse/admin.token; }
 
 has_members() { [ "$(admin "$1" members --json | jq -r 'map(.name | ltrimstr("node-")) | join(" ")')" = "$*" ]; }
 
@@ -182,7 +182,7 @@ check_restore() {
 type_previous() {
   local commands
   commands=$(awk -v first="$2" -v last="$3" '/^```/ { on = $0 == "```bash" && ++n >= first && n <= last; next } on' "$previous/$1")
-  (cd "$previous" && quietly timeout "$patience" bash -ec "${commands/10.0.0.4:6379/10.0.0.254:6379}")
+  (cd "$previous" && quietly timeout "$patience" bash -ec "${commands/10.0.0.4:6379/10.0.0.254:6380}")
 }
 
 scenario_takeover() { # three machines that release 0.5.0's guides have grown: a rolling upgrade under a swarm, and a lost machine's replacement

@@ -17,7 +17,7 @@ scenario_server() { # the one-server guide; a reload, a typo and a reboot under 
   step "a game in Python"
   cp -r "$input/python" "$box/m1/root/root/mygame"
   block deploy/docs/en/guides/deployment.md systemd | sed 's#"node \(.*\)main.js#"python3 \1main.py#' | quietly on 1 'cd source && bash -e'
-  eventually on 1 teahouse-node admin queues set mygame/queues.json --server 127.0.0.1:7710
+  eventually on 1 teahouse-node admin queues set mygame/queues.json --server 127.0.0.1:7710 --token-file /root/teahouse/admin.token
 
   start_swarm wss://play.example.org --mode quiz
   step "upgrade, and renew the certificates"

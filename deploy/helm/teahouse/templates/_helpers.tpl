@@ -11,6 +11,21 @@
 lacks may be missing, and its default belongs in a template.
 */}}
 
+{{/* The type of the clients' Service. Logins leave the cluster only over TLS, unless the operator has chosen plaintext. */}}
+{{- define "teahouse.serviceType" -}}
+{{- if or (.Values.tls).secret .Values.service.plaintext -}}
+{{ .Values.service.type | default "LoadBalancer" }}
+{{- else -}}
+{{- /* An upgrade must not silently take the address of an exposed Service away. */ -}}
+{{- $installed := dig "spec" "type" "ClusterIP" (lookup "v1" "Service" .Release.Namespace "teahouse") -}}
+{{- $type := .Values.service.type | default $installed -}}
+{{- if ne $type "ClusterIP" -}}
+{{- fail (printf "a Service of type %s would expose passwords and session tokens in plaintext: set tls.secret, or service.type=ClusterIP, or service.plaintext=true if TLS ends in front of the gateways or you accept that" $type) -}}
+{{- end -}}
+ClusterIP
+{{- end -}}
+{{- end -}}
+
 {{- define "teahouse.image" -}}
 {{ .Values.image | default "teahouse:latest" }}
 {{- end -}}

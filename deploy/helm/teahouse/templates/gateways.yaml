@@ -8,8 +8,9 @@ metadata:
   annotations: {{ toJson . }}
   {{- end }}
 spec:
-  type: {{ .Values.service.type }}
-  {{- if ne .Values.service.type "ClusterIP" }}
+  {{- $type := include "teahouse.serviceType" . }}
+  type: {{ $type }}
+  {{- if ne $type "ClusterIP" }}
   externalTrafficPolicy: Local # preserves client addresses, which the per-address limits need
   {{- end }}
   {{- range $field := list "loadBalancerClass" "loadBalancerSourceRanges" }}
