@@ -29,7 +29,8 @@ func databaseCommand(p *process.Process) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return errors.Join(f(cmd.Context(), store), store.Close())
+		err = store.UntilUnlocked(cmd.Context(), func() error { return f(cmd.Context(), store) })
+		return errors.Join(err, store.Close())
 	}
 
 	var to int64
@@ -39,7 +40,7 @@ func databaseCommand(p *process.Process) *cobra.Command {
 an upgrade. It has no time limit, and waits for a migration in another process.
 
 --to migrates up or down to any version. Migrating down deletes the tables and columns of later versions with their data, so stop
-the nodes that need them first.`,
+the nodes that need them first. After an interruption, migrate in either direction.`,
 		Example: "  node database migrate --db file:accounts/migration.dsn",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, false, func(ctx context.Context, store *gormstore.Store) error {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"os"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -34,11 +35,14 @@ func TestContendedMySQL(t *testing.T) {
 		return server.DSN(name)
 	}
 	migrated, locked, limited, talks := fresh("migrated"), fresh("locked"), fresh("limited"), fresh("talks")
+	interrupted, deadlocked := fresh("interrupted"), fresh("deadlocked")
 	var all sync.WaitGroup // these mostly wait, so they need no slots of t.Parallel
 	all.Go(func() { t.Run("WaitingMigration", func(t *testing.T) { testWaitingMigration(t, migrated) }) })
 	all.Go(func() { t.Run("TableLock", func(t *testing.T) { testTableLock(t, locked) }) })
 	all.Go(func() { t.Run("ConnectionLimit", func(t *testing.T) { testConnectionLimit(t, limited) }) })
 	all.Go(func() { t.Run("RevivedConversation", func(t *testing.T) { testRevivedConversation(t, talks) }) })
+	all.Go(func() { t.Run("Interrupted", func(t *testing.T) { testInterrupted(t, interrupted) }) })
+	all.Go(func() { t.Run("Deadlock", func(t *testing.T) { testDeadlock(t, deadlocked) }) })
 	all.Wait()
 }
 
@@ -104,6 +108,32 @@ func testWaitingMigration(t *testing.T, dsn string) {
 		end()
 		must(t, <-done)
 		must(t, s.Settle(ctx, handOf(1)))
+	}
+}
+
+// testDeadlock makes a registration the victim of a deadlock with a session that takes the same name.
+func testDeadlock(t *testing.T, dsn string) {
+	ctx, s, db := t.Context(), open(t, dsn), look(t, dsn)
+	must(t, s.Settle(ctx, handOf(1)))
+	must(t, s.SaveVisits(ctx, map[game.PlayerID]string{1: "Gus"}, time.Now()))
+	other, err := db.BeginTx(ctx, nil)
+	must(t, err)
+	defer other.Rollback()
+	_, err = other.Exec("INSERT INTO names SELECT CONCAT('name', seq), 9, 1 << 62 FROM seq_1_to_1000") // the larger transaction survives
+	must(t, err)
+	before, done := db.rows(t), make(chan error, 1)
+	go func() { done <- s.Register(ctx, game.Account{Player: 1, Name: "Name1", Key: "name1"}) }()
+	eventually(t, "the registration waits for the name", func() bool {
+		return len(db.strings(t, "SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND info LIKE 'INSERT INTO `names`%'")) > 0
+	})
+	_, err = other.Exec("DELETE FROM accounts WHERE player = 1")
+	must(t, errors.Join(err, other.Commit()))
+	if err := <-done; !errors.Is(err, game.ErrNameTaken) {
+		t.Errorf("the registration ends with %v", err)
+	}
+	db.strings(t, "DELETE FROM names WHERE player = 9")
+	if after := db.rows(t); !reflect.DeepEqual(after, before) {
+		t.Errorf("the refused registration leaves\n%q\nwant\n%q", after, before)
 	}
 }
 

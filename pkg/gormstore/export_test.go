@@ -3,9 +3,12 @@ package gormstore
 import (
 	"context"
 	"errors"
+	"fmt"
+	"io/fs"
 	"sync"
 	"testing"
 
+	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
@@ -41,8 +44,19 @@ func (s *Store) AfterStatement(f func(query string, args []any)) error {
 	)
 }
 
-// LaterTables lists the tables that each migration after the first release creates.
-var LaterTables = laterTables
+// MySQLParts returns what the MySQL migration of a version is known to make.
+func MySQLParts(t *testing.T, version int64) (names []string) {
+	files := newMySQL("").migrations
+	paths, _ := fs.Glob(files, fmt.Sprintf("%05d_*", version))
+	parts, err := partsOf(files, &goose.Source{Path: paths[0]})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range parts {
+		names = append(names, p.String())
+	}
+	return names
+}
 
 // Overload occupies all connection slots for clients' queries until the test ends.
 func (s *Store) Overload(t *testing.T) {

@@ -64,7 +64,7 @@ func transient(err error) bool {
 
 // unavailable wraps ErrUnreachable around an error if waiting may help.
 func (s *Store) unavailable(err error) error {
-	if err != nil && s.dialect.shared && transient(err) { // only for MySQL: a file error of SQLite can look like a net.Error too
+	if err != nil && s.dialect.transient(err) {
 		return &unavailableError{err}
 	}
 	return err

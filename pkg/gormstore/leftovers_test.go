@@ -2,27 +2,8 @@ package gormstore_test
 
 import (
 	"reflect"
-	"slices"
 	"testing"
-
-	"teahouse/pkg/gormstore"
 )
-
-func TestLaterTablesAreListed(t *testing.T) {
-	dsn := sqliteDSN(t)
-	s, db := open(t, dsn), look(t, dsn)
-	must(t, s.MigrateTo(t.Context(), 18))
-	_, last, err := s.Version(t.Context())
-	must(t, err)
-	for version := int64(19); version <= last; version++ {
-		before := db.tables(t)
-		must(t, s.MigrateTo(t.Context(), version))
-		added := slices.DeleteFunc(db.tables(t), func(name string) bool { return slices.Contains(before, name) })
-		if listed := gormstore.LaterTables()[version]; !slices.Equal(added, listed) {
-			t.Errorf("migration %d creates %q, but laterTables has %q", version, added, listed)
-		}
-	}
-}
 
 // testEarlierDumps simulates loading each earlier release's dump by cutting back the list of applied migrations. Migrate must then
 // empty the tables that the dump lacks.

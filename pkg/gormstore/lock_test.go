@@ -3,6 +3,8 @@ package gormstore
 import (
 	"context"
 	"errors"
+	"fmt"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
@@ -114,4 +116,65 @@ func TestSQLiteCopyBecomesPrivate(t *testing.T) {
 			t.Errorf("%+v: mode %v, %v", c, info.Mode(), err)
 		}
 	}
+}
+
+// Each step of a start outlasts another process's lock on the file, or says that waiting will help.
+func TestStartOnLockedSQLite(t *testing.T) {
+	t.Parallel()
+	ctx, path := t.Context(), filepath.Join(t.TempDir(), "t.db")
+	holder, err := openSQLite(path, time.Minute)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer holder.Close()
+	// locked runs step under the lock, which it frees when step first says that it waits.
+	waits := make(signalWriter, 1)
+	locked := func(step func() error) error {
+		tx, err := holder.BeginTx(ctx, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer tx.Rollback()
+		done := make(chan error, 1)
+		go func() { done <- step() }()
+		select {
+		case <-waits:
+			return errors.Join(tx.Rollback(), <-done)
+		case err := <-done:
+			return fmt.Errorf("did not wait: %w", err)
+		}
+	}
+	var s *Store
+	err = locked(func() (err error) {
+		log := slog.New(slog.NewTextHandler(waits, &slog.HandlerOptions{Level: slog.LevelWarn}))
+		s, err = Open(ctx, Config{DSN: "sqlite:" + path, Pool: Pool{LockTimeout: time.Millisecond}, Logger: log})
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	bear := func() error {
+		_, err := s.Bear(ctx, game.Birth{Cluster: "c"})
+		return err
+	}
+	if err := locked(func() error { return s.MigrateTo(ctx, 1) }); err != nil {
+		t.Fatalf("the first migration: %v", err)
+	}
+	if err := locked(func() error { return s.Migrate(ctx) }); err != nil {
+		t.Fatalf("the later migrations: %v", err)
+	}
+	if err := locked(bear); !errors.Is(err, ErrUnreachable) {
+		t.Errorf("a node's bootstrap: %v", err)
+	}
+	if err := locked(func() error { return s.UntilUnlocked(ctx, bear) }); err != nil {
+		t.Errorf("a command: %v", err)
+	}
+}
+
+type signalWriter chan struct{}
+
+func (w signalWriter) Write(line []byte) (int, error) {
+	w <- struct{}{}
+	return len(line), nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -11,11 +12,11 @@ import (
 	"github.com/pressly/goose/v3"
 )
 
-// Migrate brings the schema to this program's version. Several processes may
-// call it at once. A schema that is newer is left alone. Only ctx limits how long it runs or waits for another
-// process. In MySQL it also repairs the tables' collations. The error wraps ErrUnreachable if a later call may succeed.
+// Migrate brings the schema to this program's version. Several processes may call it at once. A schema that is newer is left alone.
+// Only ctx limits how long it runs or waits for another process. In MySQL it also completes an interrupted migration or rollback, and
+// repairs the tables' collations. The error wraps ErrUnreachable if a later call may succeed.
 func (s *Store) Migrate(ctx context.Context) error {
-	err := s.migrate(ctx, func(ctx context.Context, p *goose.Provider) ([]*goose.MigrationResult, error) { return p.Up(ctx) })
+	err := s.migrate(ctx, math.MaxInt64)
 	if err != nil || !s.Shared() {
 		return err
 	}
@@ -25,20 +26,15 @@ func (s *Store) Migrate(ctx context.Context) error {
 // MigrateTo brings the schema up or down to a version; 0 is an empty database. What a migration has made is gone when
 // it is taken back, with all rows: no program that needs it may run.
 func (s *Store) MigrateTo(ctx context.Context, version int64) error {
-	return s.migrate(ctx, func(ctx context.Context, p *goose.Provider) ([]*goose.MigrationResult, error) {
-		known := p.ListSources()
-		if version != 0 && !slices.ContainsFunc(known, func(m *goose.Source) bool { return m.Version == version }) {
-			return nil, fmt.Errorf("unknown schema version %d: the latest that this program knows is %d", version, known[len(known)-1].Version)
-		}
-		now, err := p.GetDBVersion(ctx)
-		if err != nil {
-			return nil, err
-		}
-		if now > version {
-			return p.DownTo(ctx, version)
-		}
-		return p.UpTo(ctx, version)
-	})
+	provider, err := s.provider()
+	if err != nil {
+		return err
+	}
+	known := provider.ListSources()
+	if version != 0 && !slices.ContainsFunc(known, func(m *goose.Source) bool { return m.Version == version }) {
+		return fmt.Errorf("gormstore: migrate: unknown schema version %d: the latest that this program knows is %d", version, known[len(known)-1].Version)
+	}
+	return s.migrate(ctx, version)
 }
 
 // Version returns the schema's version, and the one that this program needs.
@@ -53,9 +49,9 @@ func (s *Store) Version(ctx context.Context) (now, needed int64, err error) {
 	return now, needed, err
 }
 
-func (s *Store) provider() (*goose.Provider, error) {
+func (s *Store) provider(options ...goose.ProviderOption) (*goose.Provider, error) {
 	// Out of order, because builds of two branches may have used one database.
-	options := []goose.ProviderOption{goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true)}
+	options = append(options, goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true))
 	if s.dialect.primary != nil {
 		options = append(options, goose.WithSessionLocker(statementLock{s.dialect.primary.session}))
 	}
@@ -66,38 +62,22 @@ func (s *Store) provider() (*goose.Provider, error) {
 	return provider, nil
 }
 
-func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Provider) ([]*goose.MigrationResult, error)) error {
+func (s *Store) migrate(ctx context.Context, version int64) error {
 	s.health.migrating.Add(1)
 	defer s.health.migrating.Add(-1)
 	defer s.reportProgress(ctx)()
-	provider, err := s.provider()
-	if err != nil {
-		return err
-	}
 	attempt := func(ctx context.Context) error {
-		if s.Shared() {
-			if err := s.completeVersionTable(ctx); err != nil {
-				return err
-			}
-			if err := s.dropLeftovers(ctx, provider); err != nil {
-				return err
-			}
-		}
-		done, err := f(ctx, provider)
-		if partial, is := errors.AsType[*goose.PartialError](err); is {
-			done = partial.Applied
-			err = fmt.Errorf("%s: %w", partial.Failed.Source.Path, err)
-		}
-		for _, m := range done {
-			s.cfg.Logger.InfoContext(ctx, "schema migrated", "version", m.Source.Version, "direction", m.Direction, "took", m.Duration)
-		}
-		if err != nil || s.dialect.grant == nil {
+		provider, err := s.provider() // a new one, because a provider tries only once to create the list of migrations
+		if err != nil {
 			return err
 		}
-		return s.finishMigration(ctx)
+		if s.Shared() {
+			return s.untilUnblocked(ctx, func() error { return s.migrateMySQL(ctx, provider, version) })
+		}
+		return s.move(ctx, provider, version)
 	}
-	err = s.dialect.locked(ctx, s.sql, func(ctx context.Context) error {
-		return s.untilUnblocked(ctx, func() error { return attempt(ctx) })
+	err := s.dialect.locked(ctx, s.sql, func(ctx context.Context) error {
+		return s.UntilUnlocked(ctx, func() error { return attempt(ctx) })
 	})
 	if forbidden(err) {
 		err = fmt.Errorf("the schema needs a migration that this account may not run; run `node database migrate` with the migration account first: %w", err)
@@ -106,6 +86,66 @@ func (s *Store) migrate(ctx context.Context, f func(context.Context, *goose.Prov
 		return fmt.Errorf("gormstore: migrate: %w", s.unavailable(err))
 	}
 	return nil
+}
+
+// move runs the migrations between the schema's version and another, up or down.
+func (s *Store) move(ctx context.Context, provider *goose.Provider, version int64) error {
+	now, err := provider.GetDBVersion(ctx)
+	if err != nil {
+		return err
+	}
+	run := provider.UpTo
+	if now > version || version == 0 {
+		run = provider.DownTo
+	}
+	done, err := run(ctx, version)
+	if partial, is := errors.AsType[*goose.PartialError](err); is {
+		done = partial.Applied
+		err = fmt.Errorf("%s: %w", partial.Failed.Source.Path, err)
+	}
+	for _, m := range done {
+		s.cfg.Logger.InfoContext(ctx, "schema migrated", "version", m.Source.Version, "direction", m.Direction, "took", m.Duration)
+	}
+	return err
+}
+
+// migrateMySQL is move for a database whose schema changes are not transactions. The caller holds the migration lock.
+func (s *Store) migrateMySQL(ctx context.Context, provider *goose.Provider, version int64) error {
+	if err := s.completeVersionTable(ctx); err != nil {
+		return err
+	}
+	steps, err := s.steps(ctx, provider)
+	if err != nil {
+		return err
+	}
+	now, err := provider.GetDBVersion(ctx)
+	if err != nil {
+		return err
+	}
+	if err := s.dropLeftovers(ctx, steps); err != nil {
+		return err
+	}
+	if version <= now {
+		if err := s.undoBegun(ctx, steps, now); err != nil {
+			return err
+		}
+	}
+	staying := slices.DeleteFunc(steps, func(m step) bool { return m.Version > version })
+	if err := s.completeApplied(ctx, staying, now); err != nil {
+		return err
+	}
+	if err := s.move(ctx, provider, version); err != nil {
+		return err
+	}
+	return s.finishMigration(ctx)
+}
+
+// finishMigration follows the migrations of a MySQL database, under the migration lock.
+func (s *Store) finishMigration(ctx context.Context) error {
+	if err := s.dialect.grant(ctx, s.sql); err != nil {
+		return err
+	}
+	return s.repairCollations(ctx)
 }
 
 // completeVersionTable repairs a new MySQL database whose first migration was killed between creating the list of migrations and
@@ -121,14 +161,6 @@ func (s *Store) completeVersionTable(ctx context.Context) error {
 	}
 	_, err = s.sql.ExecContext(ctx, "INSERT INTO "+goose.DefaultTablename+" (version_id, is_applied) VALUES (0, true)")
 	return err
-}
-
-// finishMigration follows the migrations of a MySQL database, under the migration lock.
-func (s *Store) finishMigration(ctx context.Context) error {
-	if err := s.dialect.grant(ctx, s.sql); err != nil {
-		return err
-	}
-	return s.repairCollations(ctx)
 }
 
 // forbidden reports whether the server has refused something to this account.

@@ -31,6 +31,7 @@ func newMySQL(dsn string) *dialect {
 		tx:        &sql.TxOptions{Isolation: sql.LevelReadCommitted},
 		rowLocks:  true,
 		retryable: mysqlRetryable,
+		transient: transient,
 		connect:   func(cfg Config) (*sql.DB, error) { return openMySQL(dsn, cfg, connector) },
 		gorm: func(db *sql.DB) gorm.Dialector {
 			// MariaDB's RETURNING returns the old row when an insert did nothing, which gorm counts

@@ -22,7 +22,10 @@ import (
 	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/retry"
+	"teahouse/pkg/wire/wirepb"
 )
 
 //go:embed migrations
@@ -36,6 +39,7 @@ func newSQLite(path string) *dialect {
 		migrations: files,
 		writers:    make(chan struct{}, 1),
 		retryable:  func(error) bool { return false }, // the busy timeout has already waited
+		transient:  sqliteTransient,
 		connect: func(cfg Config) (*sql.DB, error) {
 			restrictSQLite(path, cfg.Logger)
 			connector, err := sqliteConnector(path, cfg.Pool.LockTimeout, "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)")
@@ -51,6 +55,30 @@ func newSQLite(path string) *dialect {
 		locked: func(ctx context.Context, _ *sql.DB, f func(context.Context) error) error {
 			return sqliteLocked(ctx, path+".lock", f)
 		},
+	}
+}
+
+// sqliteTransient reports whether a call has waited in vain for the file's lock, or behind another call that waits for it.
+func sqliteTransient(err error) bool {
+	return errors.Is(err, sqlite3.BUSY) || errors.Is(err, context.DeadlineExceeded) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_BUSY
+}
+
+// unlockedPause spaces the attempts of UntilUnlocked: SQLite refuses some locks without waiting for them.
+const unlockedPause = 100 * time.Millisecond
+
+// UntilUnlocked repeats f while another process holds the lock of a SQLite file, until ctx ends. f must be safe to repeat.
+func (s *Store) UntilUnlocked(ctx context.Context, f func() error) error {
+	for warned := false; ; warned = true {
+		err := f()
+		if !errors.Is(err, sqlite3.BUSY) {
+			return err
+		}
+		if !warned {
+			s.cfg.Logger.Warn("waiting for the database; another process has locked its file", "database", s.Location())
+		}
+		if !retry.Sleep(ctx, unlockedPause) {
+			return fmt.Errorf("%w: %w", context.Cause(ctx), err)
+		}
 	}
 }
 

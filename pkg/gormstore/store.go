@@ -41,7 +41,7 @@ var (
 	_ game.Accounts = (*Store)(nil)
 )
 
-// ErrUnreachable means that the database is down, overloaded or read-only, so that a later call may succeed. Open, Migrate, Born and Bear wrap it.
+// ErrUnreachable means that the database is down, overloaded, locked or read-only, so that a later call may succeed. Open, Migrate, Born and Bear wrap it.
 var ErrUnreachable = errors.New("database unreachable")
 
 // Config says where the database is and sets bounds on its use.
@@ -95,6 +95,8 @@ type dialect struct {
 	// retryable reports whether the database rolled the transaction back and it may succeed when
 	// run again.
 	retryable func(error) bool
+	// transient reports whether an error may go away without a change of configuration or data.
+	transient func(error) bool
 	connect   func(Config) (*sql.DB, error)
 	gorm      func(*sql.DB) gorm.Dialector
 	// locked runs f while no other process does so. It may use a connection of db besides those
@@ -187,7 +189,9 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 		err = connect(ctx)
 	} else { // the first connection may change SQLite's journal mode, so processes that start together take turns
 		stop := s.reportProgress(ctx)
-		err = d.locked(ctx, db, connect)
+		err = d.locked(ctx, db, func(ctx context.Context) error {
+			return s.UntilUnlocked(ctx, func() error { return connect(ctx) })
+		})
 		stop()
 	}
 	if err != nil {
