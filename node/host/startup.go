@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"teahouse/node/internal/address"
+	"teahouse/node/internal/adopt"
 	"teahouse/node/internal/diskspace"
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/workers"
@@ -73,7 +74,10 @@ func (s *startup) loadIdentity(context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	s.disk, err = store.Open(cfg.Data, store.Config{Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger})
+	s.disk, err = store.Open(cfg.Data, store.Config{
+		Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger,
+		Others: append(membership.Notes(), "*.json", "*.pb", adopt.RingDir),
+	})
 	if err != nil {
 		return err
 	}

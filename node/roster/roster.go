@@ -88,12 +88,12 @@ func Open(cfg Config) (*Roster, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return r, nil
 	}
-	kept := new(coordpb.KeptView)
-	if err == nil {
-		err = proto.Unmarshal(data, kept)
-	}
 	if err != nil {
-		return nil, fmt.Errorf("roster: cannot read %s; if it is damaged, start the node with an empty data directory and it recovers from the other nodes: %w", cfg.File, err)
+		return nil, fmt.Errorf("roster: %w", err)
+	}
+	kept := new(coordpb.KeptView)
+	if err := proto.Unmarshal(data, kept); err != nil {
+		return nil, fmt.Errorf("roster: %s is damaged; start the node with an empty data directory and it recovers from the other nodes: %w", cfg.File, err)
 	}
 	if kept.GetServer() == cfg.Server {
 		r.take(kept.GetView())

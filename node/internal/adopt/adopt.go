@@ -110,14 +110,17 @@ func resolve(dir string) string {
 func readRecord(data string) (map[string]bool, error) {
 	name := filepath.Join(data, recordFile)
 	text, err := os.ReadFile(name)
-	var stored map[string]bool
-	if err == nil {
-		err = json.Unmarshal(text, &stored)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("adopt: %s is unreadable, and safe to delete: %w", name, err)
-	}
 	record := make(map[string]bool)
+	if errors.Is(err, fs.ErrNotExist) {
+		return record, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("adopt: %w", err)
+	}
+	var stored map[string]bool
+	if err := json.Unmarshal(text, &stored); err != nil {
+		return nil, fmt.Errorf("adopt: %s is damaged, and safe to delete: %w", name, err)
+	}
 	maps.Copy(record, stored)
 	return record, nil
 }

@@ -208,6 +208,9 @@ func (n *Node) park(ctx context.Context, original string) error {
 	return ctx.Err()
 }
 
+// Notes returns the names of the one-line files that a node keeps in its data directory.
+func Notes() []string { return []string{addressFile, copyFile, evictedFile} }
+
 // readNote reads a one-line file of the data directory.
 func (n *Node) readNote(name string) (line string, exists bool, err error) {
 	text, err := keyfile.ReadPublic(filepath.Join(n.cfg.Data, name), 2*registry.MaxAddrLen)

@@ -40,6 +40,10 @@ type Config struct {
 	// lost. The coordinator's log is always synced.
 	Sync bool
 
+	// Others has patterns for the names that other packages keep in the directory. Open fails, before it changes anything, unless
+	// this process can use those files and directories too.
+	Others []string
+
 	// Fatal is called, at least once, when the log store fails to write. The process must end,
 	// because the contents of the store are no longer known. It should not return. Default: log the
 	// error once and call Exit with StatusDisk.

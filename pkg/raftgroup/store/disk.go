@@ -78,9 +78,10 @@ type Disk struct {
 // unclean reboot without syncing), the disk gets a new id and starts empty, and the old data is set aside. A server that lost
 // data and kept its id could vote twice.
 //
-// Errors: ErrDiskPolicy, ErrOtherCluster. Others are for the operator (permissions, a second process on the directory, a full
-// disk) and change nothing. Open may already call Config.Fatal, if the log store cannot be written.
+// Errors: ErrDiskPolicy, ErrOtherCluster. Others are for the operator (permissions, an I/O error, a second process on the directory,
+// a full disk) and lose nothing. Open may already call Config.Fatal, if the log store cannot be written.
 func Open(dir string, cfg Config) (_ *Disk, err error) {
+	defer func() { err = withUser(err, dir) }()
 	cfg = cfg.withDefaults()
 	// The log holds the games' hidden state, so the directory must be closed to other users.
 	if err := keyfile.Folder(dir); err != nil {
@@ -88,8 +89,8 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 	}
 	d := &Disk{dir: dir, fs: cfg.FS, logger: cfg.Logger, fatal: cfg.Fatal}
 	d.counters.slow, _ = cfg.FS.(slowFS)
-	if d.lock, err = vfs.Default.Lock(filepath.Join(dir, lockFile)); err != nil {
-		return nil, fmt.Errorf("raftgroup: data directory %s is in use by another process: %w", dir, err)
+	if d.lock, err = lock(dir); err != nil {
+		return nil, err
 	}
 	defer func() {
 		if err != nil {
@@ -97,6 +98,9 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 		}
 	}()
 
+	if err := checkAccess(dir, append([]string{identityFile, logDir, coordinatorDir, snapDir}, cfg.Others...)...); err != nil {
+		return nil, err
+	}
 	// This precedes the first write, because the leftovers may have filled the disk.
 	durable.Sweep(dir, "")
 	if err := removeUnfinished(dir, snapDir+"/*/"+storeDir+"/*"); err != nil {
@@ -107,10 +111,10 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 	switch err := d.readIdentity(); {
 	case errors.Is(err, fs.ErrNotExist):
 		d.fresh, d.reason = true, "new directory"
-	case errors.Is(err, keyfile.ErrUnsafe), errors.Is(err, fs.ErrPermission): // the data may be intact
+	case errors.Is(err, keyfile.ErrUnsafe), inaccessible(err): // the data may be intact
 		return nil, fmt.Errorf("raftgroup: data directory: %w", err)
 	case err != nil:
-		d.fresh, d.reason = true, fmt.Sprintf("unreadable identity: %v", err)
+		d.fresh, d.reason = true, fmt.Sprintf("damaged identity: %v", err)
 	case d.id.Cluster != "" && cfg.Cluster != "" && d.id.Cluster != cfg.Cluster:
 		return nil, fmt.Errorf("%w: %s belongs to cluster %s, this process to cluster %s", ErrOtherCluster, dir, d.id.Cluster, cfg.Cluster)
 	case d.id.Lost != "":

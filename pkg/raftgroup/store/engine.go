@@ -101,7 +101,7 @@ func openStore(fs vfs.FS, dir string, create bool, fatal func(error), logger *sl
 	opts.Experimental.DisableIngestAsFlushable = func() bool { return true }
 	db, err := pebble.Open(dir, opts)
 	if err != nil {
-		if !create && lost(err) {
+		if !create && !inaccessible(err) && lost(err) {
 			err = fmt.Errorf("%w: %v", errDamaged, err)
 		}
 		return nil, err
@@ -256,7 +256,7 @@ func (s *engine) scan() (map[GroupID]extent, error) {
 		extents[id] = e
 	}
 	if err := it.Error(); err != nil {
-		if pebble.IsCorruptionError(err) {
+		if pebble.IsCorruptionError(err) && !inaccessible(err) {
 			err = fmt.Errorf("%w: %v", errDamaged, err)
 		}
 		return nil, err

@@ -42,8 +42,11 @@ type logReader struct {
 // OpenLogs opens the data directory of a stopped server. It fails if the server is running, or if the log has damage that shows
 // before the entries are read.
 func OpenLogs(dir string) (_ *Logs, err error) {
+	defer func() { err = withUser(err, dir) }()
 	d := &Disk{dir: dir, logger: slog.New(slog.DiscardHandler)}
-	if err := d.readIdentity(); err != nil {
+	if err := d.readIdentity(); inaccessible(err) {
+		return nil, err
+	} else if err != nil {
 		return nil, fmt.Errorf("raftgroup: %s is not a data directory: %w", dir, err)
 	}
 	l := &Logs{id: d.id.ID, snaps: make(map[GroupID]uint64)}
@@ -52,8 +55,8 @@ func OpenLogs(dir string) (_ *Logs, err error) {
 			err = errors.Join(err, l.Close())
 		}
 	}()
-	if l.lock, err = vfs.Default.Lock(filepath.Join(dir, lockFile)); err != nil {
-		return nil, fmt.Errorf("raftgroup: data directory %s is in use by another process: %w", dir, err)
+	if l.lock, err = lock(dir); err != nil {
+		return nil, err
 	}
 	groups := logReader{last: ^GroupID(0)}
 	if d.id.Split {

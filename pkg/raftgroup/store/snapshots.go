@@ -1,11 +1,14 @@
 package store
 
 import (
+	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,13 +25,15 @@ const (
 	unfinished = ".tmp" // the suffix of a snapshot's directory until it is complete
 )
 
+const keptSnapshots = 2
+
 // snapshots is raft's file store, but its files are readable by their owner only.
 type snapshots struct {
 	*raft.FileSnapshotStore
 	dir string
 }
 
-// snapshots returns the snapshot store of a group. Two snapshots are kept.
+// snapshots returns the snapshot store of a group.
 func (d *Disk) snapshots(id GroupID) (snapshots, error) {
 	base := filepath.Join(d.dir, snapDir, strconv.FormatUint(uint64(id), 10))
 	s := snapshots{dir: filepath.Join(base, storeDir)}
@@ -36,7 +41,7 @@ func (d *Disk) snapshots(id GroupID) (snapshots, error) {
 		return s, err
 	}
 	var err error
-	s.FileSnapshotStore, err = raft.NewFileSnapshotStoreWithLogger(base, 2, hashicorp.Logger(d.logger))
+	s.FileSnapshotStore, err = raft.NewFileSnapshotStoreWithLogger(base, keptSnapshots, hashicorp.Logger(d.logger))
 	return s, err
 }
 
@@ -128,16 +133,37 @@ func (s snapshots) Remove(id string) error {
 	return os.RemoveAll(filepath.Join(s.dir, id))
 }
 
-// newestReadable returns the index of the newest snapshot with a correct checksum, or 0.
+// newestReadable returns the index of the newest snapshot with a correct checksum, or 0. A file that the system does not let it read
+// is an error. It cannot use List, which omits a snapshot whatever is wrong with its metadata.
 func (s snapshots) newestReadable() (uint64, error) {
-	metas, err := s.List()
+	entries, err := os.ReadDir(s.dir)
 	if err != nil {
 		return 0, err
 	}
-	for _, m := range metas {
-		if _, r, err := s.Open(m.ID); err == nil {
-			r.Close()
-			return m.Index, nil
+	var metas []raft.SnapshotMeta
+	for _, e := range entries {
+		if !e.IsDir() || strings.HasSuffix(e.Name(), unfinished) {
+			continue
+		}
+		text, err := os.ReadFile(filepath.Join(s.dir, e.Name(), metaFile))
+		if inaccessible(err) {
+			return 0, err
+		}
+		var m raft.SnapshotMeta
+		if json.Unmarshal(text, &m) == nil && m.Version >= raft.SnapshotVersionMin && m.Version <= raft.SnapshotVersionMax {
+			metas = append(metas, m)
+		}
+	}
+	slices.SortFunc(metas, func(a, b raft.SnapshotMeta) int {
+		return cmp.Or(cmp.Compare(b.Term, a.Term), cmp.Compare(b.Index, a.Index))
+	})
+	for _, m := range metas[:min(len(metas), keptSnapshots)] { // raft restores no older one
+		_, r, err := s.Open(m.ID)
+		if inaccessible(err) {
+			return 0, err
+		}
+		if err == nil {
+			return m.Index, r.Close()
 		}
 	}
 	return 0, nil
