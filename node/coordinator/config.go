@@ -123,6 +123,8 @@ type Config struct {
 	// IsGuest tells from the database whether a player has never had an account and is not banned. It must call done exactly once,
 	// from any goroutine. Default: a lapsed guest cannot return to a match after a renewal.
 	IsGuest func(player game.PlayerID, done func(bool, error))
+	// IsCreditedGuest is like IsGuest, but also requires an inventory that a backend has written. Default: nobody is.
+	IsCreditedGuest func(player game.PlayerID, done func(bool, error))
 	// Broadcast sends a push to every gateway, and must not block. Optional.
 	Broadcast func(*linkpb.Push)
 	// Unrestored is told why a shard has refused to restore a match. Optional.

@@ -163,13 +163,13 @@ func (n *node) connect(cfg link.Config) (err error) {
 		Broadcast:   func(p *linkpb.Push) { n.in.Broadcast(p) },
 		Challenges:  directory.Challenges{Store: n.store, Cluster: n.birth.Cluster, Pool: n.talks, Remembered: players.Remembered, Find: n.accounts.Find},
 		Renewed:     n.birth.Log > 0,
-		IsGuest:     players.IsGuest,
-		Unrestored:  func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // n.restorer is set below
-		NoRoomList:  n.off("room-list"),
-		Line:        n.line,
-		ReportLine:  n.chat.ReportNearby,
-		LookupIn:    accounts.LookupIn,
-		Mode:        n.catalog.Mode,
+		IsGuest:     players.IsGuest, IsCreditedGuest: players.IsCreditedGuest,
+		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // n.restorer is set below
+		NoRoomList: n.off("room-list"),
+		Line:       n.line,
+		ReportLine: n.chat.ReportNearby,
+		LookupIn:   accounts.LookupIn,
+		Mode:       n.catalog.Mode,
 		Validate: func(name string, s game.Setup, done func(error)) {
 			n.catalog.Validate(n.pools["setups"], name, s, done)
 		},

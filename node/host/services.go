@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"path/filepath"
 
 	"teahouse/node/account"
 	"teahouse/node/coordinator"
@@ -23,6 +24,7 @@ import (
 func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g guards) (err error) {
 	operators := admin.Config{
 		Cluster: n.birth.Cluster, Node: n.name, Leads: n.member.ServesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store,
+		Spool:      filepath.Join(n.cfg.Data, "audit"),
 		Moderation: admin.Moderation{Store: n.store, Names: n.names().Of, NameKey: login.SearchKey, Seated: n.coord.Seated, MatchOf: n.coord.MatchOf, Named: n.coord.Named},
 		Accounts:   n.accounts, DeleteAccount: n.accounts.Delete, Mute: n.chat.Mute, EndLogins: n.coord.Ban, RevokeIDTokens: n.accounts.RevokeIDTokens, Announce: n.people.Announce, Retention: n.old,
 		Enforcement: n.enforcement(), Replay: n.archives.Events,

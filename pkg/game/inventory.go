@@ -90,6 +90,8 @@ type StoredInventory struct {
 	JSON     []byte   // nil = none is stored
 	Version  string   // changes with every write and every restore
 	Requests []uint64 // identifies the player's last accepted requests, oldest first
+	// Credit marks a write as a backend's. A guest with such an inventory never expires.
+	Credit bool
 }
 
 // Inventories is a store of Results that also applies HandResult.InventoryChanges.

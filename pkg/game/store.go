@@ -133,7 +133,8 @@ type Reports interface {
 
 // Deed is something that an operator has asked a cluster for.
 type Deed struct {
-	ID      uint64 // rises with time; the store gives it
+	ID      uint64 // rises in the order of storing; the store gives it
+	Nonce   int64  // random, so that a repeated Note stores no second entry; 0 = none. Noted omits it
 	Cluster string
 	At      time.Time
 	Who     string // the name in the operator's certificate
@@ -145,8 +146,8 @@ type Deed struct {
 
 // Deeds stores what operators have asked for.
 type Deeds interface {
-	// Note stores d, and keeps of its cluster's only the newest keep. Long texts are cut.
-	Note(ctx context.Context, d Deed, keep int) error
+	// Note stores deeds in one transaction, except those whose nonce is stored already. Long texts are cut.
+	Note(ctx context.Context, deeds ...Deed) error
 	// Noted lists at most limit deeds of a cluster with ids below before, newest first; before 0 = from the newest on.
 	Noted(ctx context.Context, cluster string, before uint64, limit int) ([]Deed, error)
 }

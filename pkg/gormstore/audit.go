@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"math"
 	"strings"
-	"sync/atomic"
 	"time"
 
+	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
@@ -23,6 +23,7 @@ type auditEntry struct {
 	What    string
 	Outcome string
 	Detail  string
+	Nonce   *int64
 }
 
 func (auditEntry) TableName() string { return "deeds" }
@@ -30,56 +31,26 @@ func (auditEntry) TableName() string { return "deeds" }
 // maxAuditText limits each text of an entry, in characters, to match the table's columns.
 const maxAuditText = 250
 
-// A process trims an audit log after every keep/trimShare entries rather than on every write,
-// because finding the oldest entry to keep reads all newer ones.
-const trimShare = 100
-
-// trimDue counts new entries of a log and reports whether to trim it now. A process's first write always trims.
-func (s *Store) trimDue(log string, entries, keep int) bool {
-	count, _ := s.noted.LoadOrStore(log, new(atomic.Int64))
-	after, every := count.(*atomic.Int64).Add(int64(entries)), int64(max(1, keep/trimShare))
-	before := after - int64(entries)
-	return before == 0 || before/every != after/every
-}
-
-// Note implements game.Deeds. The log may exceed keep by 1% for each process that writes it.
-func (s *Store) Note(ctx context.Context, d game.Deed, keep int) error {
-	return s.NoteAll(ctx, []game.Deed{d}, keep)
-}
-
-// NoteAll is Note for several entries of one cluster, in one transaction.
-func (s *Store) NoteAll(ctx context.Context, deeds []game.Deed, keep int) error {
+// Note implements game.Deeds. It uses raw SQL: gorm's insert would return the new ids, which costs SQLite as much as the insert,
+// and its way to skip duplicates needs the privilege to change entries.
+func (s *Store) Note(ctx context.Context, deeds ...game.Deed) error {
 	if len(deeds) == 0 {
 		return nil
 	}
-	first := deeds[0]
-	trim := s.trimDue(first.Cluster, len(deeds), keep)
-	err := s.write(ctx, func(tx *gorm.DB) error {
-		if err := insertAuditEntries(tx, deeds); err != nil || !trim {
-			return err
-		}
-		var old []int64
-		err := tx.Model(&auditEntry{}).Where("cluster = ?", first.Cluster).Order("id DESC").Offset(keep).Limit(1).Pluck("id", &old).Error
-		if err != nil || len(old) == 0 {
-			return err
-		}
-		return tx.Where("cluster = ? AND id <= ?", first.Cluster, old[0]).Delete(&auditEntry{}).Error
-	})
-	if err != nil {
-		return fmt.Errorf("gormstore: audit log entry of %s: %w", first.Who, err)
+	insert := "INSERT IGNORE"
+	if s.dialect.goose == goose.DialectSQLite3 {
+		insert = "INSERT OR IGNORE"
 	}
-	return nil
-}
-
-// insertAuditEntries uses raw SQL, because gorm's statement would return the new ids, which costs SQLite as much as the insert.
-func insertAuditEntries(tx *gorm.DB, deeds []game.Deed) error {
-	const row = "(?, ?, ?, ?, ?, ?, ?)"
+	const row = "(?, ?, ?, ?, ?, ?, ?, NULLIF(?, 0))"
+	insert += " INTO deeds (cluster, at_ms, who, origin, what, outcome, detail, nonce) VALUES " + row + strings.Repeat(", "+row, len(deeds)-1)
 	var values []any
 	for _, d := range deeds {
-		values = append(values, d.Cluster, d.At.UnixMilli(), cut(d.Who), cut(d.From), cut(d.What), d.Outcome, cut(d.Detail))
+		values = append(values, d.Cluster, d.At.UnixMilli(), cut(d.Who), cut(d.From), cut(d.What), d.Outcome, cut(d.Detail), d.Nonce)
 	}
-	rows := row + strings.Repeat(", "+row, len(deeds)-1)
-	return tx.Exec("INSERT INTO deeds (cluster, at_ms, who, origin, what, outcome, detail) VALUES "+rows, values...).Error
+	if err := s.write(ctx, func(tx *gorm.DB) error { return tx.Exec(insert, values...).Error }); err != nil {
+		return fmt.Errorf("gormstore: audit log entry of %s: %w", deeds[0].Who, err)
+	}
+	return nil
 }
 
 func cut(text string) string {

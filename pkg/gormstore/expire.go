@@ -70,8 +70,8 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		game.OldAccounts:      s.expireErasures,
 		game.OldComplaints:    byTime(&chatReport{}, "at_ms"),
 		game.OldMatches:       expireMatches,
-		game.OldRevocations:   byTime(&revocation{}, "until_ms"),
-		game.OldVisits:        byTime(&guest{}, "seen_ms"),
+		game.OldRevocations:   byTime(&revocation{}, "until_ms", exceptCreditedGuests("revocations")),
+		game.OldVisits:        byTime(&guest{}, "seen_ms", exceptCreditedGuests("guests")),
 		game.OldMutes:         byTime(&mute{}, "until_ms"),
 		game.OldAnnouncements: byTime(&announcement{}, "until_ms"),
 	}[e.What]
@@ -98,8 +98,8 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 	return out, nil
 }
 
-// byTime expires the rows of a table by an indexed time column.
-func byTime(row any, column string) func(*gorm.DB, game.Expiry) (game.Expired, error) {
+// byTime expires the rows of a table by an indexed time column. Rows that fail a condition stay, and are examined again each day.
+func byTime(row any, column string, conditions ...string) func(*gorm.DB, game.Expiry) (game.Expired, error) {
 	return func(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
 		var times []int64
 		err = db.Model(row).Where(column+" > ? AND "+column+" < ?", e.After, e.Before.UnixMilli()).Order(column).Limit(e.Limit).Pluck(column, &times).Error
@@ -108,6 +108,9 @@ func byTime(row any, column string) func(*gorm.DB, game.Expiry) (game.Expired, e
 		}
 		out.After, out.More = times[len(times)-1], len(times) == e.Limit
 		old := db.Where(column+" > ? AND "+column+" <= ?", e.After, out.After) // include all rows of the last millisecond, so that the next batch can start after it
+		for _, condition := range conditions {
+			old = old.Where(condition)
+		}
 		if e.DryRun {
 			return out, old.Model(row).Count(&out.Gone).Error
 		}
@@ -115,6 +118,13 @@ func byTime(row any, column string) func(*gorm.DB, game.Expiry) (game.Expired, e
 		out.Gone = deleted.RowsAffected
 		return out, deleted.Error
 	}
+}
+
+// exceptCreditedGuests is a condition on a table with players. A guest whom a backend has credited may return after any absence, so
+// the name and the revoked logins stay too.
+func exceptCreditedGuests(table string) string {
+	return "NOT EXISTS (SELECT 1 FROM inventories i WHERE i.player = " + table + ".player AND i.uncredited <> i.revision" +
+		" AND NOT EXISTS (SELECT 1 FROM accounts a WHERE a.player = i.player))"
 }
 
 // numbered names a table and the column that holds its sequence numbers.
@@ -186,18 +196,20 @@ func pageOfGuests(db *gorm.DB, e game.Expiry) (ids []int64, out game.Expired, er
 }
 
 // expireGuests deletes the data of guests who cannot return because their tokens expired long ago, and marks their
-// leaderboard entries as changed.
+// leaderboard entries as changed. It keeps those whom a backend has credited.
 func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	ids, out, err := pageOfGuests(db, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
 	}
-	query := db.Model(&player{})
-	if s.dialect.rowLocks && !e.DryRun { // a concurrent settlement either commits first or recreates the player
-		query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
+	locking := func() *gorm.DB { // a concurrent settlement or credit either commits first or recreates its row
+		if e.DryRun {
+			return db
+		}
+		return s.held(db)
 	}
 	var gone []int64
-	err = query.Where("player IN ?", ids).
+	err = locking().Model(&player{}).Where("player IN ?", ids).
 		Where("NOT EXISTS (SELECT 1 FROM accounts WHERE accounts.player = players.player)").
 		Where("NOT EXISTS (SELECT 1 FROM guests WHERE guests.player = players.player)").
 		Where("NOT EXISTS (SELECT 1 FROM gains WHERE gains.player = players.player AND gains.day >= ?)", dayOf(e.Before)).
@@ -215,11 +227,23 @@ func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 		return out, err
 	}
 	gone = slices.DeleteFunc(slices.Concat(gone, unranked), func(id int64) bool { return e.Known != nil && e.Known(game.PlayerID(id)) })
+	if len(gone) == 0 {
+		return out, nil
+	}
+	credited, err := creditedAmong(locking(), gone)
+	if err != nil {
+		return out, err
+	}
+	gone = slices.DeleteFunc(gone, func(id int64) bool { return slices.Contains(credited, id) })
 	out.Gone = int64(len(gone))
 	if e.DryRun || len(gone) == 0 {
 		return out, nil
 	}
-	for _, row := range []any{&gain{}, &skill{}, &refill{}, &friend{}, &block{}, &link{}, &attempt{}, &replacedName{}, &externalLogin{}, &inventory{}, &player{}} {
+	// The condition spares a first credit that has arrived meanwhile, because a missing row cannot be locked.
+	if err := db.Where("player IN ? AND uncredited = revision", gone).Delete(&inventory{}).Error; err != nil {
+		return out, err
+	}
+	for _, row := range []any{&gain{}, &skill{}, &refill{}, &friend{}, &block{}, &link{}, &attempt{}, &replacedName{}, &externalLogin{}, &player{}} {
 		if err := db.Where("player IN ?", gone).Delete(row).Error; err != nil {
 			return out, err
 		}

@@ -117,7 +117,7 @@ func testExplain(t *testing.T, db database, asked []string) {
 // testRights finds database privileges that nodes have and do not use.
 func testRights(t *testing.T, asked []string) {
 	used := make(map[string]bool)
-	form := regexp.MustCompile("^(INSERT|UPDATE|DELETE)(?: INTO| FROM)? `?([a-z_]+)")
+	form := regexp.MustCompile("^(INSERT|UPDATE|DELETE)(?: IGNORE)?(?: INTO| FROM)? `?([a-z_]+)")
 	for _, query := range asked {
 		if found := form.FindStringSubmatch(query); found != nil {
 			used[found[2]+" "+found[1]] = true

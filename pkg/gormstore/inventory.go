@@ -29,11 +29,20 @@ type inventory struct {
 	Revision  int64
 	Requests  []uint64 `gorm:"serializer:json"`
 	ChangedMs int64
+	// Uncredited equals Revision until a backend writes the row. Release 0.9.0 changes only Revision and does not tell a backend's
+	// writes from others, so all of its writes count as credits.
+	Uncredited int64
 }
+
+func (i *inventory) credited() bool { return i.Uncredited != i.Revision }
 
 // set gives the row a new value and a new revision.
 func (i *inventory) set(data []byte) {
+	credited := i.credited()
 	i.Data, i.Revision, i.ChangedMs = data, 1+rand.Int64N(math.MaxInt64), time.Now().UnixMilli()
+	if !credited {
+		i.Uncredited = i.Revision
+	}
 	if i.Requests == nil {
 		i.Requests = []uint64{} // nil would be stored as NULL
 	}
@@ -76,13 +85,38 @@ func (s *Store) InventoriesOf(ctx context.Context, player game.PlayerID) (map[st
 	return all, nil
 }
 
+// Credited reports whether a backend has written one of a player's inventories.
+func (s *Store) Credited(ctx context.Context, player game.PlayerID) (bool, error) {
+	var credited []int64
+	err := s.read(ctx, func(db *gorm.DB) (err error) {
+		credited, err = creditedAmong(db, []int64{int64(player)})
+		return err
+	})
+	if err != nil {
+		return false, fmt.Errorf("gormstore: look for the credits of player %d: %w", player, err)
+	}
+	return len(credited) > 0, nil
+}
+
+// creditedAmong returns the players that have a credited inventory. It reads all their rows, so that a locking query holds off a
+// backend's write to any of them.
+func creditedAmong(query *gorm.DB, players []int64) (credited []int64, err error) {
+	var rows []inventory
+	err = query.Select("player, revision, uncredited").Where("player IN ?", players).Order("player, game").Find(&rows).Error
+	for _, row := range rows {
+		if row.credited() {
+			credited = append(credited, row.Player)
+		}
+	}
+	return credited, err
+}
+
 var errInventoryChanged = game.Errorf(wirepb.Code_INVENTORY_CHANGED, "the inventory no longer has this version; read it again")
 
 // WriteInventory stores v if the inventory still has v.Version, and returns the new version. Otherwise the error has the code
 // INVENTORY_CHANGED, or NOT_FOUND for a deleted account.
 func (s *Store) WriteInventory(ctx context.Context, v game.StoredInventory) (version string, err error) {
-	row := inventory{Player: int64(v.Player), Game: v.Game, Requests: v.Requests}
-	row.set(v.JSON)
+	var row inventory
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		deleted, err := s.anyDeleted(tx, v.Player)
 		if err != nil {
@@ -97,6 +131,12 @@ func (s *Store) WriteInventory(ctx context.Context, v game.StoredInventory) (ver
 		}
 		if s.versionOf(old) != v.Version {
 			return errInventoryChanged
+		}
+		row = old
+		row.Player, row.Game, row.Requests = int64(v.Player), v.Game, v.Requests
+		row.set(v.JSON)
+		if v.Credit {
+			row.Uncredited = 0
 		}
 		if old.Revision != 0 {
 			return tx.Save(&row).Error
@@ -180,7 +220,7 @@ func keepCompleted(tx *gorm.DB, row inventory, data []byte) error {
 	read := row.Revision
 	row.set(data)
 	return inventoryOf(tx.Model(&inventory{}), game.PlayerID(row.Player), row.Game).Where("revision = ?", read).
-		Updates(map[string]any{"data": row.Data, "revision": row.Revision, "changed_ms": row.ChangedMs}).Error
+		Updates(map[string]any{"data": row.Data, "revision": row.Revision, "uncredited": row.Uncredited, "changed_ms": row.ChangedMs}).Error
 }
 
 // skippedChange is a hand's change that did not fit its inventory.

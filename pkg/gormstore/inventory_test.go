@@ -11,6 +11,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
+	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -201,6 +202,44 @@ func testInventories(t *testing.T, dsn string) {
 		expire(time.Now().Add(time.Hour))
 		for player, want := range map[game.PlayerID]string{absent: "", registered: noCoins, visiting: noCoins, known: noCoins, recentlyRanked: noCoins} {
 			s.want(player, want)
+		}
+	})
+	t.Run("CreditedGuests", func(t *testing.T) {
+		s := inventories{t, store}
+		const unranked, ranked, byEarlierRelease, shopper = 51, 52, 53, 54
+		all := []game.PlayerID{unranked, ranked, byEarlierRelease, shopper}
+		s.seat(all[1:]...)
+		for _, player := range all[:2] {
+			credit := s.read(player)
+			credit.Credit = true
+			s.write(credit, noCoins, wirepb.Code_OK)
+		}
+		_, err := look(t, dsn).Exec("UPDATE inventories SET revision = 5 WHERE player = ?", byEarlierRelease)
+		must(t, err)
+		for _, player := range all { // later changes by the player and by hands
+			s.write(s.read(player), noCoins, wirepb.Code_OK)
+			hand := changing(uint64(player), 0, coin)
+			hand.Players, hand.Practice, hand.Finished = []game.PlayerID{player, 0, 0, 0}, player == unranked, time.Unix(1e9, 0)
+			hand.Names = []string{"Di", "", "", ""}
+			must(t, s.Settle(ctx, hand))
+			must(t, s.SaveVisits(ctx, map[game.PlayerID]string{player: "Di"}, hand.Finished))
+			must(t, s.LinkGuest(ctx, player, game.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)}))
+			must(t, s.SaveRevocations(ctx, "revoked", []token.Revocation{{Number: 1, Player: uint64(player), Family: 8, Until: 1e12}}))
+		}
+		for _, what := range []string{game.OldVisits, game.OldRevocations, game.OldGuests} {
+			_, err := s.Expire(ctx, game.Expiry{What: what, Before: time.Now().Add(time.Hour), After: 50, Limit: 100})
+			must(t, err)
+		}
+		for _, player := range all {
+			guest, _ := s.ExternalGuest(ctx, game.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)})
+			revoked, err := s.RevokedFamilies(ctx, player, []uint64{8})
+			must(t, err)
+			credited, err := s.Credited(ctx, player)
+			must(t, err)
+			got := []bool{credited, string(s.read(player).JSON) == `{"coins":1}`, guest.Player == player, guest.Name != "", len(revoked) == 1}
+			if slices.Contains(got, player == shopper) {
+				t.Errorf("player %d: credited, and has the inventory, login, name and revocation: %v", player, got)
+			}
 		}
 	})
 	t.Run("Restore", func(t *testing.T) {

@@ -53,7 +53,7 @@ func testModeration(t *testing.T, dsn string) {
 
 	t.Run("Sanctions", func(t *testing.T) {
 		for _, d := range [][2]string{{"mute 1 --for 1h0m0s", "OK"}, {"ban 12", "OK"}, {"ban 1", "UNAVAILABLE"}, {"unmute 1", "OK"}} {
-			must(t, s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: d[0], Outcome: d[1]}, 10))
+			must(t, s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: d[0], Outcome: d[1]}))
 		}
 		if all, err := s.Sanctions(ctx, "c", 1, 10); err != nil || len(all) != 2 || all[0].What != "unmute 1" || all[1].What != "mute 1 --for 1h0m0s" {
 			t.Errorf("%+v, %v", all, err)
@@ -125,21 +125,14 @@ func testEnforcement(t *testing.T, dsn string) {
 	_, err := s.Say(ctx, []game.Line{{Player: 2, Text: "spam", At: now, Key: 1}})
 	must(t, errors.Join(err, s.Report(ctx, game.Report{Cluster: "c", Table: hand.Key.Table, By: 3, About: 4, At: now})))
 
-	t.Run("AuditBatches", func(t *testing.T) {
-		const keep, batches, each = 2000, 300, 7
-		before := s.Stats().Queries
-		for i := range batches {
-			deeds := slices.Repeat([]game.Deed{{Cluster: "batches", At: now}}, each)
-			deeds[each-1].At = now.Add(time.Duration(i) * time.Second)
-			must(t, s.NoteAll(ctx, deeds, keep))
+	t.Run("AuditKeepsItsPast", func(t *testing.T) {
+		const batches, each = 11, 1000
+		for range batches {
+			must(t, s.Note(ctx, slices.Repeat([]game.Deed{{Cluster: "batches", At: now}}, each)...))
 		}
-		if queries, trims := s.Stats().Queries-before, int64(batches*each/(keep/100)+1); queries > batches+trims+10 {
-			t.Errorf("%d queries for %d batches", queries, batches)
-		}
-		kept, err := s.Noted(ctx, "batches", 0, 2*keep)
-		must(t, err)
-		if len(kept) < keep || len(kept) > keep+keep/100 || !kept[0].At.Equal(now.Add((batches-1)*time.Second)) {
-			t.Errorf("%d entries are kept, want the newest %d", len(kept), keep)
+		kept, err := s.Noted(ctx, "batches", 0, 2*batches*each)
+		if len(kept) != batches*each || err != nil {
+			t.Errorf("%d entries are kept, %v", len(kept), err)
 		}
 	})
 

@@ -44,7 +44,7 @@ func useNumbers(t *testing.T, s *gormstore.Store, seen map[string]uint64) map[st
 	news, err := s.Announce(ctx, game.Announcement{En: "tea", At: time.Now()})
 	must(t, err)
 	got["announcement"] = news.ID
-	must(t, s.Note(ctx, game.Deed{Cluster: "c", At: time.Now(), What: "hold on"}, 100))
+	must(t, s.Note(ctx, game.Deed{Cluster: "c", At: time.Now(), What: "hold on"}))
 	deeds, err := s.Noted(ctx, "c", 0, 1)
 	must(t, err)
 	got["audit"] = deeds[0].ID

@@ -74,7 +74,7 @@ func testFullPool(t *testing.T, dsn string) {
 			if i%2 == 0 {
 				_, err = s.Profile(ctx, 1)
 			} else {
-				err = s.Note(ctx, game.Deed{}, 1)
+				err = s.Note(ctx, game.Deed{})
 			}
 			if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_BUSY {
 				t.Errorf("with a full pool, a call ends with %v", err)

@@ -157,7 +157,7 @@ func furnish(t *testing.T, s *gormstore.Store) {
 		born, s.Settle(ctx, hand), s.Void(ctx, "c", game.MakeTableID(1, 2)),
 		s.Register(ctx, game.Account{Player: 2, Name: "Bo", Key: "bo", Created: now}),
 		s.Report(ctx, game.Report{Cluster: "c", Table: hand.Key.Table, By: 1, About: 4, Text: "快点", At: now}),
-		s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: "ban 3"}, 10),
+		s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: "ban 3"}),
 		s.Block(ctx, 1, 4, true, 10, now), s.Mute(ctx, 9, now), s.Reign(ctx, 1),
 		s.Ban(ctx, game.Ban{Player: 9, Guest: true}), s.WithdrawName(ctx, 9, "rude", "player-9", nil), s.SetChatLimit(ctx, 5),
 		s.Packed(ctx, 1, game.Pack{Object: [32]byte{1}, Size: 9, Place: "folder", Made: now}, nil),

@@ -137,17 +137,19 @@ func (s *Store) MutedUntil(ctx context.Context, player game.PlayerID, now time.T
 	return until, nil
 }
 
-// Sanctions lists the audit log's successful actions on a player, newest first. The audit log's size limit bounds the scan.
+// Sanctions lists the audit log's successful actions on a player, newest first.
 func (s *Store) Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) (all []game.Deed, err error) {
 	var actions []string
 	for _, verb := range []string{"ban", "unban", "kick", "mute", "unmute", "reset", "remove-name", "remove-messages"} {
 		actions = append(actions, fmt.Sprint(verb, " ", uint64(player)))
 	}
+	muteFor, banFor := fmt.Sprintf("mute %d --for ", uint64(player)), fmt.Sprintf("ban %d --for ", uint64(player))
 	var rows []auditEntry
 	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("cluster = ? AND outcome = 'OK' AND (what IN ? OR what LIKE ? OR what LIKE ?)", cluster, actions,
-			fmt.Sprintf("mute %d --for %%", uint64(player)), fmt.Sprintf("ban %d --for %%", uint64(player))).
-			Order("id DESC").Limit(limit).Find(&rows).Error
+		// COALESCE keeps the planner off the index of the whole log.
+		return db.Where("COALESCE(cluster, '') = ? AND outcome = 'OK'", cluster).
+			Where("what IN ? OR what BETWEEN ? AND ? OR what BETWEEN ? AND ?", actions, muteFor+"0", muteFor+"z", banFor+"0", banFor+"z").
+			Order("at_ms DESC, id DESC").Limit(limit).Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: sanctions of player %d: %w", player, err)

@@ -22,7 +22,6 @@ import (
 	"log/slog"
 	"os"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -125,7 +124,6 @@ type Store struct {
 	restores                           atomic.Pointer[game.Restores] // see Restores
 	suspended                          atomic.Pointer[suspension]    // nil = calls may use the database
 	skipped                            atomic.Pointer[skippedChange] // the latest; nil = none
-	noted                              sync.Map                      // see trimDue
 }
 
 // Open connects. It does not migrate. The error wraps ErrUnreachable if waiting may help.

@@ -20,7 +20,7 @@ func tables() []table {
 		ended     = "until it expires"
 		settling  = "hand settlement"
 		accounted = "as long as the account"
-		guests    = "forever; for a guest, until inactive for the retention period"
+		guests    = "forever; for a guest without a credited inventory, until inactive for the retention period"
 	)
 	return []table{
 		{"settlements", "a finished hand", settling, kept, "INSERT, UPDATE, DELETE", "*"},
@@ -38,14 +38,14 @@ func tables() []table {
 		{"refills", "the points granted to a player who had too few to play, less the scores of games without stakes", "joining a queue, and settlement", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"skills", "a player's rating in a mode; '' = all modes", "the settlement of a round's last hand", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"gains", "a player's score in a mode on one day, counted from 1970 (`--time-zone`); day 0 = all time", settling, kept + "; day 0 " + guests, "INSERT, UPDATE, DELETE", "*"},
-		{"inventories", "a player's inventory in a game, as JSON in `data`; `requests` identifies the player's last requests", "the shard's leader, " + settling + ", players and backends", accounted + "; a guest's is deleted with its totals", "INSERT, UPDATE, DELETE", "player, game, changed_ms"},
+		{"inventories", "a player's inventory in a game, as JSON in `data`; `requests` identifies the player's last requests; it is credited, that is a backend may have written it, unless `uncredited` equals `revision`", "the shard's leader, " + settling + ", players and backends", accounted + "; a guest's is deleted with its totals", "INSERT, UPDATE, DELETE", "player, game, changed_ms"},
 		{"changed_players", "a player whose leaderboard entries are out of date", settling, "until the coordinator's leader has updated them, about a second later", "INSERT, UPDATE, DELETE", "*"},
 		{"accounts", "a registered player", "node/login", "until its owner deletes it", "INSERT, UPDATE, DELETE", "player, name, created_ms, renamed_ms, banned"},
 		{"names", "a name's owner and the expiry of its reservation", "node/login", accounted, "INSERT, UPDATE, DELETE", "*"},
 		{"external_logins", "the account or guest of a user of an OIDC provider; with an empty `issuer`, `subject` is ISSUER#OID of an Entra user", "node/login", accounted + "; a guest's is deleted with its totals", "INSERT, UPDATE, DELETE", "player, issuer, subject"},
 		{"erasures", "a deleted account's tombstone against late writes; its name may still appear in scores and chat_lines, up to these keys", "node/login", "until the player's totals expire, or forever if there are none; names are replaced within a day", "INSERT, UPDATE, DELETE", "*"},
-		{"guests", "a guest's name and latest visit, to the day", "the nodes, after logins and token renewals", "32 days after the visit, or until the guest registers", "INSERT, UPDATE, DELETE", "*"},
-		{"revocations", "a revoked login; with `earlier`, also all earlier logins of its player", "the coordinator's leader", kept + " after its tokens have expired", "INSERT, UPDATE, DELETE", "*"},
+		{"guests", "a guest's name and latest visit, to the day", "the nodes, after logins and token renewals", "until the guest registers; without a credited inventory, at most 32 days after the visit", "INSERT, UPDATE, DELETE", "*"},
+		{"revocations", "a revoked login; with `earlier`, also all earlier logins of its player", "the coordinator's leader", kept + " after its tokens have expired; forever for a guest with a credited inventory", "INSERT, UPDATE, DELETE", "*"},
 		{"rungs", "a bot's ladder standing and its current hand, including hidden tiles", "node/ladder", accounted, "INSERT, UPDATE, DELETE", "player, deals, mean, sure, ranked"},
 		{"friends", "one side of a friendship or friend request; each pair has two rows", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
 		{"blocks", "one player's block of another", "node/people", accounted, "INSERT, UPDATE, DELETE", ""},
@@ -59,7 +59,7 @@ func tables() []table {
 		{"chat_limits", "the hands that a guest needs for public chat, -1 = accounts only; there is at most one row", "operators", always, "INSERT, UPDATE", "*"},
 		{"announcements", "an announcement to all players", "operators", ended, "INSERT, DELETE", "*"},
 		{"reports", "one player's report of another", "the shard's leader", kept, "INSERT, UPDATE, DELETE", "*"},
-		{"deeds", "an audit log entry", "the coordinator's leader", kept + ", and about the newest 10,000", "INSERT, DELETE", "*"},
+		{"deeds", "an audit log entry", "the node that has decided the action", kept, "INSERT, DELETE", "*"},
 		{"links", "a share link to a finished hand, which keeps that hand from expiring", "node/archive", "until its player revokes it or is deleted", "INSERT, UPDATE, DELETE", "*"},
 		{"nameless", "a player who stays anonymous in shared hands", "node/archive", always, "INSERT, UPDATE, DELETE", "*"},
 		{"dailies", "the daily deal for a day, counted from 1970 (`--time-zone`)", "node/daily, a day before", always, "INSERT, UPDATE", ""},
@@ -71,7 +71,7 @@ func tables() []table {
 		{"object_parts", "a part of an object", "node/buckets", "as long as the object", "INSERT, UPDATE, DELETE", "*"},
 		{"object_pieces", "a piece of a part in the object store", "node/buckets", "until it is deleted from the object store", "INSERT, DELETE", "*"},
 		{"births", "the cluster's bootstrap record; there is one row", "the nodes that bootstrap the cluster", always, "INSERT, UPDATE", "*"},
-		{"marks", "the progress of a background task, such as saving revocations; the time of a node's last write or test write; or a revoked certificate or other setting that a restore keeps", "the nodes", always, "INSERT, UPDATE", "*"},
+		{"marks", "the progress of a background task, such as saving revocations; the time of a node's last write or test write; a retention period of the cluster or a node; or a revoked certificate or other setting that a restore keeps", "the nodes", always, "INSERT, UPDATE", "*"},
 		{"retention", "the highest term of a leader that has deleted expired data; there is one row", "the coordinator's leader", always, "INSERT, UPDATE", "*"},
 		{"goose_db_version", "an applied migration", "migrations", always, "", "*"},
 	}

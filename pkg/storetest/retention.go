@@ -34,7 +34,7 @@ func testRetention(t *testing.T, open Opener) {
 	err := errors.Join(
 		s.Register(ctx, account), asked, said, gone, stays, s.Mute(ctx, 4, finished), s.Mute(ctx, 3, late.Add(day)),
 		s.Report(ctx, game.Report{Cluster: "c1", By: 1, About: 3, At: finished}), s.Report(ctx, game.Report{Cluster: "c1", By: 2, About: 3, At: late}),
-		s.Note(ctx, game.Deed{Cluster: "c1", At: finished}, 9), s.Note(ctx, game.Deed{Cluster: "c1", At: late}, 9),
+		s.Note(ctx, game.Deed{Cluster: "c1", At: finished}), s.Note(ctx, game.Deed{Cluster: "c1", At: late}),
 		s.Complain(ctx, game.Complaint{By: 1, Number: 1, At: finished}), s.Complain(ctx, game.Complaint{By: 1, Number: 3, At: late}),
 	)
 	if err != nil {
@@ -122,7 +122,7 @@ func second[A, B any](_ A, b B) B { return b }
 // A replaced leader can delete nothing, and an unknown kind of data is never deleted.
 func testReplaced(t *testing.T, open Opener) {
 	s, other, ctx := open(), open(), t.Context()
-	if err := s.Note(ctx, game.Deed{Cluster: "c1", At: finished}, 9); err != nil {
+	if err := s.Note(ctx, game.Deed{Cluster: "c1", At: finished}); err != nil {
 		t.Fatal(err)
 	}
 	e := game.Expiry{What: game.OldDeeds, Before: finished.Add(time.Hour), Limit: 9, Term: 3}

@@ -498,8 +498,12 @@ func testDeeds(t *testing.T, open Opener) {
 			Cluster: cluster, At: finished.Add(time.Duration(n) * time.Minute), Who: "operator", From: "alice 慢 at 10.0.0.1", What: fmt.Sprint("weigh node-1 ", n),
 			Outcome: "UNAVAILABLE", Detail: "not now",
 		}
-		if err := s.Note(t.Context(), d, 3); err != nil {
-			t.Fatal(err)
+		once := d
+		once.Nonce = int64(cluster[1])<<32 + int64(n)
+		for range 2 {
+			if err := s.Note(t.Context(), once); err != nil {
+				t.Fatal(err)
+			}
 		}
 		return d
 	}
@@ -526,10 +530,10 @@ func testDeeds(t *testing.T, open Opener) {
 		return last
 	}
 	before := listed("c1", 0, 2, all[:2]...)
-	listed("c1", before, 9, all[2]) // the older ones are gone
+	listed("c1", before, 9, all[2:]...)
 	listed("c2", 0, 9, other)
 	long := game.Deed{Cluster: "c3", At: finished, Who: strings.Repeat("慢", 9999), From: strings.Repeat("a", 9999), What: strings.Repeat("b", 9999), Detail: strings.Repeat("c", 9999)}
-	if err := s.Note(t.Context(), long, 1); err != nil {
+	if err := s.Note(t.Context(), long); err != nil {
 		t.Error(err)
 	}
 }

@@ -35,6 +35,7 @@ type Config struct {
 	Leads           func() bool   // whether this node serves as the coordinator's leader
 	Lookups, Writes *workers.Pool // Lookups runs queries, and Writes stores audit entries
 	Log             AuditLog
+	Spool           string // directory of the audit entries that wait for the database
 	Accounts        Accounts
 	Moderation      Moderation
 	Enforcement     Enforcement
@@ -63,11 +64,12 @@ type Service struct {
 	renaming sync.RWMutex
 
 	frequent *home.Batcher[pendingEntry] // audit entries of frequent methods
+	spool    spool
 }
 
 // New returns the service.
 func New(cfg Config) *Service {
-	s := &Service{cfg: cfg}
+	s := &Service{cfg: cfg, spool: spool{dir: cfg.Spool}}
 	s.frequent = &home.Batcher[pendingEntry]{Pool: cfg.Writes, Handle: s.storeBatch, MaxBatch: maxPendingEntries, MaxQueued: maxPendingEntries, Logger: cfg.Logger}
 	s.cfg.EndLogins = s.withIDTokens(cfg.EndLogins)
 	return s

@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"slices"
 	"strings"
 	"testing"
 
@@ -38,14 +37,9 @@ func (*fake) Owned(context.Context, game.PlayerID) ([]game.Account, error) { ret
 func (*fake) WithdrawMessages(context.Context, game.PlayerID) error        { return nil }
 func (*fake) CleanUp(context.Context, game.PlayerID) (int, bool, error)    { return 0, false, nil }
 
-func (f *fake) Note(_ context.Context, d game.Deed, _ int) error {
-	f.entries = append(f.entries, strings.TrimSpace(d.What+": "+d.Outcome+" "+d.Detail))
-	return nil
-}
-
-func (f *fake) NoteAll(ctx context.Context, deeds []game.Deed, keep int) error {
+func (f *fake) Note(_ context.Context, deeds ...game.Deed) error {
 	for _, d := range deeds {
-		f.Note(ctx, d, keep)
+		f.entries = append(f.entries, strings.TrimSpace(d.What+": "+d.Outcome+" "+d.Detail))
 	}
 	return nil
 }
@@ -58,7 +52,7 @@ func (f *fake) service(t *testing.T) *Service {
 	}
 	t.Cleanup(func() { pools.Close() })
 	return New(Config{
-		Leads: func() bool { return f.leads }, Lookups: pools["lookups"], Writes: pools["tables"], Log: f, Accounts: f, Logger: log,
+		Leads: func() bool { return f.leads }, Lookups: pools["lookups"], Writes: pools["tables"], Log: f, Spool: t.TempDir(), Accounts: f, Logger: log,
 		Moderation: Moderation{Store: new(moderated), Names: func(context.Context, ...game.PlayerID) map[game.PlayerID]string { return nil }},
 		Enforcement: Enforcement{
 			Store: f, Broadcast: func(*wirepb.Notice) {},
@@ -108,58 +102,6 @@ func TestAuditedHTTP(t *testing.T) {
 	}
 }
 
-// memoryLog keeps all entries, oldest first.
-type memoryLog []game.Deed
-
-func (l *memoryLog) Note(_ context.Context, d game.Deed, _ int) error {
-	d.ID = uint64(len(*l)) + 1
-	*l = append(*l, d)
-	return nil
-}
-
-func (l *memoryLog) NoteAll(ctx context.Context, deeds []game.Deed, keep int) error {
-	for _, d := range deeds {
-		l.Note(ctx, d, keep)
-	}
-	return nil
-}
-
-func (l *memoryLog) Noted(_ context.Context, cluster string, before uint64, limit int) (found []game.Deed, _ error) {
-	for _, d := range slices.Backward(*l) {
-		if d.Cluster == cluster && (before == 0 || d.ID < before) && len(found) < limit {
-			found = append(found, d)
-		}
-	}
-	return found, nil
-}
-
-func TestCreatedTablesAreAuditedUnderTheirOwnLimit(t *testing.T) {
-	s, log := (&fake{leads: true}).service(t), new(memoryLog)
-	s.cfg.Log = log
-	call := func(method string, body proto.Message) []byte {
-		m, _ := link.LookupMethod(method)
-		handle := s.Methods()[method]
-		if handle == nil {
-			handle = func(_ string, _ *linkpb.Request, reply func(*linkpb.Response)) { reply(&linkpb.Response{}) }
-		}
-		payload, _ := proto.Marshal(body)
-		answer := make(chan *linkpb.Response, 1)
-		s.Audited(m, handle)("backend", &linkpb.Request{Payload: payload}, func(r *linkpb.Response) { answer <- r })
-		return (<-answer).Payload
-	}
-	call(link.MethodOpen, &linkpb.OpenTable{Key: "first"})
-	call(link.MethodBan, &linkpb.Ban{Player: 7})
-	call(link.MethodOpen, &linkpb.OpenTable{Key: "second"})
-	var got linkpb.AuditReply
-	err := proto.Unmarshal(call(link.MethodAudit, &linkpb.Audit{Limit: 2}), &got)
-	if e := got.Entries; err != nil || len(e) != 2 || !strings.HasSuffix(e[0].What, `key "second"`) || e[1].What != "ban 7" {
-		t.Fatalf("%v, %v", &got, err)
-	}
-	if (*log)[0].Cluster == (*log)[1].Cluster {
-		t.Error("created tables count against the limit of the operators' entries")
-	}
-}
-
 // slowLog reports the size of each batch, and commits it when the test says so.
 type slowLog struct {
 	AuditLog
@@ -167,7 +109,7 @@ type slowLog struct {
 	commit  chan struct{}
 }
 
-func (l slowLog) NoteAll(_ context.Context, deeds []game.Deed, _ int) error {
+func (l slowLog) Note(_ context.Context, deeds ...game.Deed) error {
 	l.batches <- len(deeds)
 	<-l.commit
 	return nil

@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"net/http"
 	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/internal/duty"
 	"teahouse/node/internal/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -19,19 +22,19 @@ import (
 )
 
 const (
-	entriesKept                = 10_000
 	defaultEntries, maxEntries = 100, 1000 // per request
 
 	// frequentTimeout is short so that a backend still gets its tables in time while the database hangs.
 	frequentTimeout = 500 * time.Millisecond
 	// maxPendingEntries bounds both the queue and a batch, so that an entry waits for at most one batch before its own.
 	maxPendingEntries = 1024
+
+	spoolEvery = 2 * time.Second
 )
 
 // AuditLog stores operator actions.
 type AuditLog interface {
-	Note(ctx context.Context, d game.Deed, keep int) error
-	NoteAll(ctx context.Context, deeds []game.Deed, keep int) error
+	Note(ctx context.Context, deeds ...game.Deed) error
 	Noted(ctx context.Context, cluster string, before uint64, limit int) ([]game.Deed, error)
 }
 
@@ -54,8 +57,11 @@ func (s *Service) Audited(m link.Method, handle service.Handler) service.Handler
 			}
 			d.Outcome, d.Detail = r.Code.String(), r.Detail
 			s.begin(&d)
-			if err := s.submit(d, m.Frequent, func() { reply(r) }); err != nil {
-				s.unstored(err)
+			if m.Frequent {
+				d.Cluster = s.frequentLog()
+			}
+			if err := s.submit(d, func() { reply(r) }); err != nil {
+				s.postpone(err, d)
 				reply(r)
 			}
 		})
@@ -77,7 +83,7 @@ func (s *Service) AuditedHTTP(next http.Handler) http.Handler {
 				d.Outcome, d.Detail = wirepb.Code_BAD_REQUEST.String(), cmp.Or(d.Detail, http.StatusText(status))
 			}
 			s.begin(d)
-			s.store(*d)
+			s.store(queryTimeout, *d)
 		}}
 		next.ServeHTTP(out, r.WithContext(context.WithValue(r.Context(), entryKey{}, d)))
 		out.once(http.StatusOK)
@@ -117,14 +123,14 @@ func (w *auditedWriter) Write(p []byte) (int, error) {
 
 func (w *auditedWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// begin fills in an audit entry's cluster and time, and writes it to the process's log.
+// begin fills in an audit entry's cluster, time and nonce, and writes it to the process's log.
 func (s *Service) begin(d *game.Deed) {
-	d.Cluster, d.At = s.cfg.Cluster, time.Now()
+	d.Cluster, d.At, d.Nonce = s.cfg.Cluster, time.Now(), 1+rand.Int64N(math.MaxInt64)
 	s.cfg.Logger.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
 }
 
-// frequentLog returns the pseudo cluster id under which the audit entries of link.Method.Frequent methods are stored, so that they
-// do not displace other entries. The column holds 64 bytes.
+// frequentLog returns the pseudo cluster id under which the audit entries of link.Method.Frequent methods are stored. The column holds
+// 64 bytes.
 func (s *Service) frequentLog() string { return fmt.Sprintf("%.64s", "frequent/"+s.cfg.Cluster) }
 
 // pendingEntry is an audit entry of a link.Method.Frequent method that waits to be stored in a batch.
@@ -134,14 +140,13 @@ type pendingEntry struct {
 }
 
 // submit stores an entry in the background and then calls done, unless it returns an error.
-func (s *Service) submit(d game.Deed, frequent bool, done func()) error {
-	if frequent {
-		d.Cluster = s.frequentLog()
+func (s *Service) submit(d game.Deed, done func()) error {
+	if d.Cluster == s.frequentLog() {
 		return s.frequent.Add(pendingEntry{d, done})
 	}
 	return s.cfg.Writes.Submit(func() {
 		defer done()
-		s.store(d)
+		s.store(queryTimeout, d)
 	})
 }
 
@@ -152,27 +157,43 @@ func (s *Service) storeBatch(batch []pendingEntry) {
 		defer e.done()
 		deeds[i] = e.Deed
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), frequentTimeout)
+	s.store(frequentTimeout, deeds...)
+}
+
+// store writes entries to the database, or else to the spool.
+func (s *Service) store(timeout time.Duration, deeds ...game.Deed) {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	if err := s.cfg.Log.NoteAll(ctx, deeds, entriesKept); err != nil {
-		s.unstored(err)
+	if err := s.cfg.Log.Note(ctx, deeds...); err != nil {
+		s.postpone(err, deeds...)
 	}
 }
 
-func (s *Service) store(d game.Deed) {
-	ctx, cancel := context.WithTimeout(context.Background(), queryTimeout)
-	defer cancel()
-	if err := s.cfg.Log.Note(ctx, d, entriesKept); err != nil {
-		s.unstored(err)
+// postpone leaves entries of one log to runSpool.
+func (s *Service) postpone(why error, deeds ...game.Deed) {
+	limit := maxSpoolFiles
+	if deeds[0].Cluster == s.frequentLog() {
+		limit -= operatorsFiles
+	}
+	if err := s.spool.add(deeds, limit); err != nil {
+		s.cfg.Logger.Error("cannot write the audit log; this line is the only record of the action", "error", why, "spool", err)
 	}
 }
 
-func (s *Service) unstored(err error) {
-	s.cfg.Logger.Error("cannot write the audit log; this line is the only record of the action", "error", err)
+// runSpool stores the entries that have missed the database, whether or not this node still leads, until ctx ends.
+func (s *Service) runSpool(ctx context.Context) {
+	duty.Poll{
+		Job: duty.AuditLog, Every: spoolEvery,
+		Step: func(ctx context.Context) error { return s.spool.drain(ctx, s.cfg.Log) },
+	}.Run(ctx)
 }
 
-// audit lists entries, newest first.
+// audit lists entries, the last stored first. A gateway's note needs no database, so that its outcome is OK in an outage too.
 func (s *Service) audit(c service.Call[linkpb.Audit]) {
+	if c.Body.Done != "" && len(c.Body.Done) <= link.MaxAuditNote {
+		c.Reply(service.OK(new(linkpb.AuditReply)))
+		return
+	}
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
 		switch {
 		case len(c.Body.Done) > link.MaxAuditNote:

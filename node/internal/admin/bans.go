@@ -141,11 +141,12 @@ func (s *Service) revoke(ctx context.Context, player game.PlayerID, ban token.Ba
 	}
 }
 
-// Run lifts expired bans and finishes cleanups while this node leads the coordinator, until ctx ends.
+// Run lifts expired bans and finishes cleanups while this node leads the coordinator, and stores postponed audit entries, until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
-	var cleaning sync.WaitGroup
-	defer cleaning.Wait()
-	cleaning.Go(func() { s.runCleanups(ctx) })
+	var jobs sync.WaitGroup
+	defer jobs.Wait()
+	jobs.Go(func() { s.runCleanups(ctx) })
+	jobs.Go(func() { s.runSpool(ctx) })
 	return duty.Poll{
 		Job: duty.BanExpiry, Every: expireEvery, Leads: s.cfg.Leads,
 		Step:   func(ctx context.Context) error { return s.liftExpired(ctx, time.Now()) },

@@ -153,7 +153,7 @@ func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 		ban, banErr := store.BanOf(ctx, id)
 		muted, muteErr := store.MutedUntil(ctx, id, now)
 		hands, handsErr := store.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
-		sanctions, sanctionsErr := store.Sanctions(ctx, s.cfg.Cluster, id, entriesKept)
+		sanctions, sanctionsErr := store.Sanctions(ctx, s.cfg.Cluster, id, maxSanctions)
 		inventories, inventoriesErr := store.InventoriesOf(ctx, id)
 		if err := cmp.Or(err, banErr, muteErr, handsErr, sanctionsErr, inventoriesErr); err != nil {
 			return nil, err
@@ -196,3 +196,6 @@ func unixMs(t time.Time) int64 {
 	}
 	return t.UnixMilli()
 }
+
+// maxSanctions limits the history that is shown with a player.
+const maxSanctions = 1000

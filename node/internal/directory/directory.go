@@ -22,6 +22,7 @@ type Players struct {
 	Store interface {
 		Account(context.Context, game.PlayerID) (game.Account, error)
 		Identities(context.Context, []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error)
+		Credited(context.Context, game.PlayerID) (bool, error)
 		Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
 	}
 	Pool       home.Pool
@@ -50,19 +51,39 @@ func (p Players) Identify(ctx context.Context, players []game.PlayerID) (map[gam
 
 // IsGuest implements coordinator.Config.IsGuest.
 func (p Players) IsGuest(player game.PlayerID, done func(bool, error)) {
+	p.check(func(ctx context.Context) (bool, error) { return p.isGuest(ctx, player) }, done)
+}
+
+// IsCreditedGuest implements coordinator.Config.IsCreditedGuest.
+func (p Players) IsCreditedGuest(player game.PlayerID, done func(bool, error)) {
+	p.check(func(ctx context.Context) (bool, error) {
+		credited, err := p.Store.Credited(ctx, player)
+		if err != nil || !credited {
+			return false, err
+		}
+		return p.isGuest(ctx, player)
+	}, done)
+}
+
+func (p Players) isGuest(ctx context.Context, player game.PlayerID) (bool, error) {
+	if _, err := p.Store.Account(ctx, player); !errors.Is(err, game.ErrNotFound) {
+		return false, err
+	}
+	gone, err := p.Store.Departed(ctx, []game.PlayerID{player})
+	return err == nil && len(gone) == 0, err
+}
+
+// check runs a query in the pool, and calls done once.
+func (p Players) check(query func(context.Context) (bool, error), done func(bool, error)) {
 	err := p.Pool.Submit(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), identifyWithin)
 		defer cancel()
-		guest := false
-		err := panics.Try(func() error {
-			if _, err := p.Store.Account(ctx, player); !errors.Is(err, game.ErrNotFound) {
-				return err
-			}
-			gone, err := p.Store.Departed(ctx, []game.PlayerID{player})
-			guest = err == nil && len(gone) == 0
+		holds := false
+		err := panics.Try(func() (err error) {
+			holds, err = query(ctx)
 			return err
 		})
-		done(guest, err)
+		done(holds, err)
 	})
 	if err != nil {
 		done(false, err)

@@ -47,6 +47,21 @@ func TestIsGuest(t *testing.T) {
 			t.Errorf("player %d: %v, %v", player, is, err)
 		}
 	}
+	for _, player := range []game.PlayerID{guest, registered, banned} {
+		credit, _ := store.Inventory(ctx, player, "duel")
+		credit.JSON, credit.Credit = []byte("{}"), true
+		if _, err := store.WriteInventory(ctx, credit); err != nil {
+			t.Fatal(err)
+		}
+	}
+	const uncredited = 5
+	for _, player := range []game.PlayerID{guest, registered, deleted, banned, uncredited} {
+		answer := make(chan bool)
+		players.IsCreditedGuest(player, func(is bool, _ error) { answer <- is })
+		if is := <-answer; is != (player == guest) {
+			t.Errorf("player %d is a credited guest: %v", player, is)
+		}
+	}
 	store.Close()
 	if is, err := ask(guest); is || err == nil {
 		t.Errorf("without the database: %v, %v", is, err)

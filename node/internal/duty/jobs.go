@@ -14,6 +14,7 @@ const usual = 15 * time.Minute
 
 // The jobs of a node. Settlement, checkpoints, revocations, webhook delivery and the OIDC keys have problems of their own.
 var (
+	AuditLog       = Job{"audit log", usual}
 	BanExpiry      = Job{"ban expiry", usual}
 	Carryover      = Job{"carryover", usual}
 	Cleanups       = Job{"history cleanup", usual}

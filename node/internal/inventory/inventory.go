@@ -285,7 +285,7 @@ func (s *Service) Write(ctx context.Context, player game.PlayerID, name string, 
 	if err != nil {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}
-	v.Version = version
+	v.Version, v.Credit = version, true
 	v.Version, err = s.cfg.Store.WriteInventory(ctx, v)
 	return v, err
 }

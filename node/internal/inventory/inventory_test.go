@@ -213,7 +213,7 @@ func TestRefusedRequestsChangeNothing(t *testing.T) {
 }
 
 func TestBackendWrites(t *testing.T) {
-	s, _ := start(t)
+	s, store := start(t)
 	for _, c := range []struct {
 		player              game.PlayerID
 		game, text, version string
@@ -232,6 +232,9 @@ func TestBackendWrites(t *testing.T) {
 		if game.CodeOf(err, 0) != c.want || (err == nil) != (c.want == wirepb.Code_OK) {
 			t.Errorf("%+v: %v", c, err)
 		}
+	}
+	if !store.row.Credit {
+		t.Error("a backend's write is no credit")
 	}
 }
 
