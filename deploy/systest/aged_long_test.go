@@ -40,12 +40,8 @@ func TestAgedDatabase(t *testing.T) {
 	if *agedHands < 3*fewerHands {
 		t.Fatalf("-aged-hands must be at least %d", 3*fewerHands)
 	}
-	list := releases(t)
-	commit := list[len(list)-1].commit
-	needHistory(t, commit)
-	release, source := t.TempDir(), t.TempDir()
-	unpackCommit(t, commit, source)
-	compile(t, source, release, "./deploy/local")
+	release := t.TempDir()
+	lastRelease(t).build(t, release, "./deploy/local")
 	var examined []map[string]examination
 	for _, hands := range []int{fewerHands, *agedHands} {
 		if !t.Run(fmt.Sprint(hands), func(t *testing.T) { examined = append(examined, operateAged(t, release, hands)) }) {

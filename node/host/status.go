@@ -148,8 +148,7 @@ type Space struct {
 	StalledMS int64 `json:"stalled_ms"`
 }
 
-// Raft counts the work of this process's groups since its start, see raftgroup.Counters. bench ab divides
-// it by the number of moves.
+// Raft counts the work of this process's groups since its start, see raftgroup.Counters.
 type Raft struct {
 	Appends     uint64 `json:"append_rpcs"`
 	Ahead       uint64 `json:"append_rpcs_ahead"`

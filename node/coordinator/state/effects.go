@@ -30,7 +30,7 @@ type Result struct {
 	Detail string // why a call about a challenge is refused
 }
 
-// Programs written against release 0.5.0 read the following three values from Ticket and Floor, so they stay there.
+// The following three values share the fields Ticket and Floor, where the recorded logs of releases expect them.
 
 // Challenge returns the id of the challenge that a ChallengeAct was about.
 func (r Result) Challenge() uint64 { return r.Ticket }
