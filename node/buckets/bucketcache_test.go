@@ -44,8 +44,12 @@ func (n *slowNames) Buckets(context.Context) (all []game.Bucket, _ error) {
 	return all, nil
 }
 
-func (n *slowNames) SetBucket(_ context.Context, b game.Bucket) error { n.bucket.Store(&b); return nil }
-func (n *slowNames) DropBucket(context.Context, string) error         { n.bucket.Store(nil); return nil }
+func (n *slowNames) ChangeBucket(_ context.Context, b game.Bucket, c game.BucketChange) error {
+	n.bucket.Store(new(c.Apply(b)))
+	return nil
+}
+
+func (n *slowNames) DropBucket(context.Context, string) error { n.bucket.Store(nil); return nil }
 
 func TestAcknowledgedChangesApplyOnEveryNode(t *testing.T) {
 	for _, delay := range []time.Duration{time.Millisecond, 3 * time.Second} {

@@ -9,7 +9,8 @@
 //
 // The object store has neither names nor owners, so those are in the database. An object consists of pieces of 4 MiB. Each starts
 // with random bytes, so no two are equal, and each can be deleted with its object. A piece is recorded in the database before it is
-// stored, and counts toward the quota until it is deleted. An acknowledged upload is on the object store's disks and in the database.
+// stored, and counts toward the quota until it is deleted or its upload is interrupted (interrupted.go). An
+// acknowledged upload is on the object store's disks and in the database.
 //
 // Players' clips are objects of one bucket, with paths of their own: see clips.go.
 //
@@ -39,8 +40,8 @@ import (
 const (
 	// grace is how long the bytes of a deleted object are kept, for downloads in progress.
 	grace = 10 * time.Minute
-	// unfinished is the longest gap between two parts of a multipart upload. stalled is the same between the pieces of any other upload.
-	unfinished, stalled = 7 * 24 * time.Hour, time.Hour
+	// unfinished is the longest gap between two parts of a multipart upload.
+	unfinished = 7 * 24 * time.Hour
 	// inMemory limits the memory of all uploads, in bytes. patience is how long an upload waits for its share.
 	inMemory = 96 << 20
 	patience = 10 * time.Second
@@ -75,6 +76,9 @@ type Server struct {
 	places   *memo.Cache[version, []game.Piece] // piece lists of objects, which never change
 	book     bucketCache
 	memory   memory
+
+	sweeping sync.Mutex
+	spared   map[uint64]time.Time // the expiry of each upload that the last Sweep has spared
 
 	uploaders sync.Map // the players that are uploading a clip through this node
 

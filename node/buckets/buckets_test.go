@@ -2,7 +2,6 @@ package buckets_test
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"io"
 	"math/rand/v2"
@@ -36,7 +35,8 @@ type world struct {
 	ahead   atomic.Int64 // seconds by which the server's clock is ahead
 }
 
-func newWorld(t *testing.T, quota int64) *world {
+// newStores returns a world without a server.
+func newStores(t *testing.T, quota int64) *world {
 	t.Helper()
 	w := &world{T: t}
 	var err error
@@ -50,6 +50,13 @@ func newWorld(t *testing.T, quota int64) *world {
 	if err := w.names.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+	return w
+}
+
+func newWorld(t *testing.T, quota int64) *world {
+	t.Helper()
+	w := newStores(t, quota)
+	var err error
 	w.server, err = buckets.New(buckets.Config{
 		Names: w.names, Objects: w.objects, Leads: func() (uint64, bool) { return 1, true },
 		Now: func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load()) * time.Second) },
@@ -361,30 +368,5 @@ func TestBounds(t *testing.T) {
 		t.Errorf("%+v is left", got)
 	}
 }
-
-// TestBreaksOff closes a connection in the middle of an object.
-func TestBreaksOff(t *testing.T) {
-	w := newWorld(t, 0)
-	w.bucket("clips", "films", "")
-	c, _ := w.client("films", "")
-	ctx, cancel := context.WithCancel(t.Context())
-	content := io.MultiReader(bytes.NewReader(data(1, 6<<20)), stop(cancel))
-	if _, err := c.PutObject(ctx, "clips", "half", content, 20<<20, minio.PutObjectOptions{DisableMultipart: true}); err == nil {
-		t.Fatal("half of an object was kept")
-	}
-	_, err := c.StatObject(t.Context(), "clips", "half", minio.StatObjectOptions{})
-	want(t, "half of an object", err, "NoSuchKey")
-	for w.server.Stats().Broken == 0 {
-		time.Sleep(time.Millisecond) // wait until the server has noticed the broken upload
-	}
-	w.ahead.Store(3600)
-	if err := w.server.Sweep(t.Context()); err != nil || w.objects.Usage().Objects != 0 {
-		t.Errorf("%+v, %v", w.objects.Usage(), err)
-	}
-}
-
-type stop func()
-
-func (s stop) Read([]byte) (int, error) { s(); return 0, io.ErrUnexpectedEOF }
 
 var _ blobstore.Store = (*folder.Store)(nil)

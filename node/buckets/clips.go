@@ -43,7 +43,7 @@ var (
 	errNoVideo   = fault{http.StatusUnsupportedMediaType, "CLIP_INVALID", "the clip must be MP4 or WebM"}
 	errLongClip  = fault{http.StatusRequestEntityTooLarge, "CLIP_TOO_LARGE", "the clip exceeds 100 MB"}
 	errNoLength  = fault{http.StatusLengthRequired, "BAD_REQUEST", "a clip upload needs a Content-Length header"}
-	errClipsFull = fault{http.StatusConflict, "CLIPS_FULL", "the limit of 10 clips or 200 MB per player is reached; delete a clip (deleted and failed uploads count for a few more minutes)"}
+	errClipsFull = fault{http.StatusConflict, "CLIPS_FULL", "the limit of 10 clips or 200 MB per player is reached; delete a clip (it counts for one more minute)"}
 	errStoreFull = fault{http.StatusInsufficientStorage, "STORE_FULL", "the cluster has no storage space for clips"}
 	errOneAtOnce = fault{http.StatusServiceUnavailable, "BUSY", "this player is already uploading a clip; retry when it has finished"}
 )
@@ -111,7 +111,7 @@ func (s *Server) clipsBucket(ctx context.Context) (game.Bucket, error) {
 		if made || len(all) >= mostBuckets {
 			return game.Bucket{}, errStoreFull
 		}
-		if err := s.cfg.Names.SetBucket(ctx, game.Bucket{Name: game.ClipsBucket, Owner: clipsOwner, Quota: clipsQuota, Keep: clipsKept, Made: s.cfg.Now()}); err != nil {
+		if err := s.cfg.Names.ChangeBucket(ctx, s.newBucket(game.ClipsBucket), game.BucketChange{}); err != nil {
 			return game.Bucket{}, err
 		}
 	}
@@ -161,13 +161,12 @@ func (s *Server) putClip(a *request, player game.PlayerID) error {
 	a.r.Body = io.NopCloser(body)
 
 	now, share := s.cfg.Now(), game.Allowance{Prefix: game.ClipsOf(player), Objects: clipCount, Bytes: clipBytes}
-	o, err := s.cfg.Names.OpenWithin(a.r.Context(), game.Object{Bucket: a.in.ID, Name: share.Prefix + rand.Text(), Size: size, At: now, Ends: now.Add(stalled)}, share)
+	o, err := s.cfg.Names.OpenWithin(a.detached(), game.Object{Bucket: a.in.ID, Name: share.Prefix + rand.Text(), Size: size, At: now, Ends: now.Add(leaseFor)}, share)
 	if err != nil {
 		return err
 	}
-	o, p, err := s.receive(a, o, game.Part{Number: 1, At: now})
+	o, p, err := s.receive(a, a.r.Body, size, o, game.Part{Number: 1, At: now})
 	if err != nil {
-		s.abandon(a, o)
 		return err
 	}
 	if o, err = s.publish(a, o, p, map[string]string{"Content-Type": kind, titleHeader: url.PathEscape(title)}); err != nil {

@@ -118,8 +118,8 @@ func TestClipsRefused(t *testing.T) {
 		t.Error("a clip of any size is taken")
 	}
 
-	// An interrupted upload counts toward the player's limits as long as parts of it may be on disk.
-	for range 2 {
+	// An interrupted upload does not count toward the player's limits.
+	for range 12 {
 		conn, answer := w.begin("7", "POST", "?title=a", 100_000_000, "", "Expect: 100-continue\r\n")
 		answer() // 100 Continue: the node has started to read the body
 		w.clips(503, "7", "POST", "?title=a", mp4)
@@ -129,8 +129,6 @@ func TestClipsRefused(t *testing.T) {
 			t.Fatalf("half a clip: %+v", got)
 		}
 	}
-	w.clips(409, "7", "POST", "?title=a", mp4)
-	w.sweepAfter(601)
 	var last told
 	for range 10 {
 		last = w.clips(201, "7", "POST", "?title=a", mp4)

@@ -27,27 +27,19 @@ const (
 	atOnce, keepWithin = 2, time.Minute
 )
 
-// receive stores the body of a request as a part of o. The last piece is stored only once the whole body is verified. On failure o is
-// deleted, unless it existed before the call, as in a multipart upload.
-func (s *Server) receive(a *request, o game.Object, p game.Part) (game.Object, game.Part, error) {
-	body, size, err := a.body()
-	if err != nil {
-		return o, p, err
-	}
-	return s.receiveFrom(a, body, size, o, p)
-}
-
-// receiveFrom is receive for content from any source.
-func (s *Server) receiveFrom(a *request, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
+// receive stores body as the only part of the upload o, which it creates unless o has an ID. The last piece is stored only once the
+// whole body is verified. On failure o is deleted.
+func (s *Server) receive(a *request, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
 	if size > mostObject || size > mostPart && a.claim != nil { // mostPart does not apply to operators, who restore a whole object in one request
 		return o, p, errTooLarge
 	}
-	own := o.ID == 0
 	defer func() {
-		if err != nil && own {
+		if err != nil {
 			s.abandon(a, o)
 		}
 	}()
+	lease := s.newLease(a.r.Context(), o.ID)
+	defer lease.stop()
 	var puts errgroup.Group
 	puts.SetLimit(atOnce)
 	ctx, stop := context.WithCancelCause(a.r.Context())
@@ -82,14 +74,21 @@ func (s *Server) receiveFrom(a *request, body io.Reader, size int64, o game.Obje
 				return o, p, err
 			}
 		}
+		if err := context.Cause(ctx); err != nil {
+			back()
+			return o, p, err
+		}
 		piece := game.Piece{Object: blobstore.Sum(data), Number: n, Size: int64(len(data))}
-		if o, p, err = s.cfg.Names.Reserve(ctx, o, p, piece); err != nil {
+		o.Ends = s.cfg.Now().Add(leaseFor)
+		o, p, err = s.cfg.Names.Reserve(a.detached(), o, p, piece)
+		if err != nil {
 			back()
 			if errors.Is(err, game.ErrNotFound) {
-				err = errNoUpload
+				err = errExpired
 			}
 			return o, p, errors.Join(context.Cause(ctx), err)
 		}
+		lease.object.Store(o.ID)
 		puts.Go(func() error {
 			defer back()
 			ctx, cancel := context.WithTimeout(ctx, keepWithin)
@@ -115,18 +114,6 @@ func cut(err error) error {
 		return err
 	}
 	return fault{400, "IncompleteBody", "the body is shorter than its declared length; send it again"}
-}
-
-// abandon deletes a failed upload.
-func (s *Server) abandon(a *request, o game.Object) {
-	s.broken.Add(1)
-	if o.ID == 0 {
-		return
-	}
-	ctx := context.WithoutCancel(a.r.Context())
-	if err := s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace)); err != nil {
-		s.cfg.Logger.Debug("cannot delete an interrupted upload yet", "object", o.ID, "error", err) // Sweep deletes it once it has expired
-	}
 }
 
 // content is a seekable reader of an object.

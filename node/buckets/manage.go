@@ -30,7 +30,7 @@ const (
 // bucketName matches S3's bucket names, but without dots, which a wildcard host certificate would not cover.
 var bucketName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$`)
 
-// manage answers GET buckets and keys, PUT and DELETE buckets/NAME, POST keys and DELETE keys/ACCESS.
+// manage answers GET buckets and keys, PATCH, PUT and DELETE buckets/NAME, POST keys and DELETE keys/ACCESS.
 func (s *Server) manage(a *request, path string) {
 	kind, name, _ := strings.Cut(path, "/")
 	out, what, err := any(nil), "", error(errNotHere)
@@ -39,7 +39,7 @@ func (s *Server) manage(a *request, path string) {
 		out, err = s.cfg.Names.Buckets(a.r.Context())
 	case ask == "GET keys" && name == "":
 		out, err = s.keys(a)
-	case ask == "PUT buckets":
+	case ask == "PUT buckets", ask == "PATCH buckets":
 		what, err = s.setBucket(a, name)
 	case ask == "DELETE buckets":
 		what = "objects bucket drop " + name
@@ -98,33 +98,64 @@ func checkOwner(owner string) error {
 	return nil
 }
 
+// setBucket creates a bucket, or changes the settings that the request has.
 func (s *Server) setBucket(a *request, name string) (what string, err error) {
-	var in struct {
-		Owner string        `json:"owner"`
-		Quota int64         `json:"quota"`
-		Keep  time.Duration `json:"keep"`
-	}
-	if err := a.decode(&in); err != nil {
+	var change game.BucketChange
+	if err := a.decode(&change); err != nil {
 		return "", err
 	}
-	what = fmt.Sprintf("objects bucket set %s, of %s, quota %d, keep %v", name, in.Owner, in.Quota, in.Keep)
-	switch {
-	case !bucketName.MatchString(name) || name == strings.Trim(Prefix, "/"):
+	what = describeChange(name, change)
+	if !bucketName.MatchString(name) || name == strings.Trim(Prefix, "/") {
 		return what, invalid("a bucket name must have 3 to 63 characters (a-z, 0-9 and inner hyphens) and must not be 'objects'")
-	case in.Quota < 0 || in.Keep < 0:
-		return what, invalid("quota and keep must not be negative")
-	}
-	if err := checkOwner(in.Owner); err != nil {
-		return what, err
 	}
 	all, err := s.cfg.Names.Buckets(a.r.Context())
 	if err != nil {
 		return what, err
 	}
-	if len(all) >= mostBuckets && !slices.ContainsFunc(all, func(b game.Bucket) bool { return b.Name == name }) {
+	before := s.newBucket(name)
+	i := slices.IndexFunc(all, func(b game.Bucket) bool { return b.Name == name })
+	switch {
+	case i >= 0:
+		before = all[i]
+	case len(all) >= mostBuckets:
 		return what, invalid(fmt.Sprintf("the limit of %d buckets is reached; drop one first", mostBuckets))
+	case before.Owner == "" && change.Owner == nil:
+		return what, invalid("the bucket does not exist, and a new one needs an owner")
 	}
-	return what, s.cfg.Names.SetBucket(a.r.Context(), game.Bucket{Name: name, Owner: in.Owner, Quota: in.Quota, Keep: in.Keep, Made: s.cfg.Now()})
+	after := change.Apply(before)
+	switch {
+	case after.Quota < 0 || after.Keep < 0:
+		return what, invalid("quota and keep must not be negative")
+	case after.Keep > 0 && after.Keep < time.Millisecond:
+		return what, invalid(fmt.Sprintf("keep is %v; want at least 1ms, or 0 for no expiry", after.Keep))
+	}
+	if err := checkOwner(after.Owner); err != nil {
+		return what, err
+	}
+	return what, s.cfg.Names.ChangeBucket(a.r.Context(), before, change)
+}
+
+// newBucket returns the settings with which a bucket starts.
+func (s *Server) newBucket(name string) game.Bucket {
+	if name == game.ClipsBucket {
+		return game.Bucket{Name: name, Owner: clipsOwner, Quota: clipsQuota, Keep: clipsKept, Made: s.cfg.Now()}
+	}
+	return game.Bucket{Name: name, Made: s.cfg.Now()}
+}
+
+// describeChange returns the text for the audit log.
+func describeChange(name string, c game.BucketChange) string {
+	what := "objects bucket set " + name
+	if c.Owner != nil {
+		what += ", of " + *c.Owner
+	}
+	if c.Quota != nil {
+		what += fmt.Sprintf(", quota %d", *c.Quota)
+	}
+	if c.Keep != nil {
+		what += fmt.Sprintf(", keep %v", *c.Keep)
+	}
+	return what
 }
 
 func (s *Server) makeKey(a *request) (out any, what string, err error) {

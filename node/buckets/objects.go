@@ -84,7 +84,7 @@ func (s *Server) store(a *request, body io.Reader, size int64, headers map[strin
 		return game.Object{}, err
 	}
 	now := s.cfg.Now()
-	o, p, err := s.receiveFrom(a, body, size, game.Object{Bucket: a.in.ID, Name: a.name, At: now, Ends: now.Add(stalled)}, game.Part{Number: 1, At: now})
+	o, p, err := s.receive(a, body, size, game.Object{Bucket: a.in.ID, Name: a.name, At: now}, game.Part{Number: 1, At: now})
 	if err != nil {
 		return o, err
 	}

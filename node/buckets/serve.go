@@ -37,6 +37,9 @@ type request struct {
 // Serve returns the handler for requests from gateways or, if operator is set, for operators, who may do everything.
 func (s *Server) Serve(operator bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !operator {
+			r = limitSilence(w, r)
+		}
 		a := &request{w: w, r: r}
 		if operator {
 			if rest, found := strings.CutPrefix(r.URL.Path, manage); found {

@@ -32,6 +32,10 @@ func (s *Server) Run(ctx context.Context) error {
 
 // Sweep deletes the objects that have expired.
 func (s *Server) Sweep(ctx context.Context) error {
+	// Uploads come first, because deleting pieces fails while a node is down, which is when that node's uploads expire.
+	if err := s.expireUploads(ctx); err != nil {
+		return err
+	}
 	for {
 		ended, err := s.cfg.Names.EndedObjects(ctx, s.cfg.Now(), sweepAtOnce)
 		if err != nil || len(ended) == 0 {

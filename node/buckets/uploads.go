@@ -69,7 +69,7 @@ func (s *Server) putPart(a *request) error {
 	return nil
 }
 
-// storePart writes the part that the request names.
+// storePart writes the part that the request names. Until it is complete it is an upload of its own, which can fail alone.
 func (s *Server) storePart(a *request, body io.Reader, size int64) (p game.Part, err error) {
 	number, err := strconv.Atoi(a.query.Get("partNumber"))
 	if err != nil || number < 1 || number > mostParts {
@@ -80,11 +80,17 @@ func (s *Server) storePart(a *request, body io.Reader, size int64) (p game.Part,
 		return p, err
 	}
 	now := s.cfg.Now()
-	o.Ends = now.Add(unfinished)
-	if _, p, err = s.receiveFrom(a, body, size, o, game.Part{Number: number, At: now}); err != nil {
+	own, p, err := s.receive(a, body, size, game.Object{Bucket: a.in.ID, Name: a.name, At: now}, game.Part{Number: number, At: now})
+	if err != nil {
 		return p, err
 	}
-	if err = s.cfg.Names.FinishPart(a.r.Context(), p, now.Add(grace)); errors.Is(err, game.ErrNotFound) {
+	now = s.cfg.Now()
+	o.Ends = now.Add(unfinished)
+	err = s.cfg.Names.FinishPart(a.r.Context(), o, p, now.Add(keepWithin))
+	if err != nil {
+		s.abandon(a, own)
+	}
+	if errors.Is(err, game.ErrNotFound) {
 		err = errNoUpload
 	}
 	return p, err
@@ -183,7 +189,7 @@ func (s *Server) abort(a *request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(grace)); err != nil {
+	if err := s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(keepWithin)); err != nil {
 		return err
 	}
 	a.w.WriteHeader(http.StatusNoContent)

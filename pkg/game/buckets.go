@@ -1,6 +1,7 @@
 package game
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -27,6 +28,21 @@ type Bucket struct {
 	CORS  string        `json:"-"` // an S3 CORSConfiguration document; "" = none. SetBucket leaves it unchanged
 }
 
+// BucketChange has the settings of a Bucket that an operator gives. A nil field leaves its setting as it is.
+type BucketChange struct {
+	Owner *string        `json:"owner,omitempty"`
+	Quota *int64         `json:"quota,omitempty"`
+	Keep  *time.Duration `json:"keep,omitempty"`
+}
+
+// Apply returns b with the given settings.
+func (c BucketChange) Apply(b Bucket) Bucket {
+	b.Owner = *cmp.Or(c.Owner, &b.Owner)
+	b.Quota = *cmp.Or(c.Quota, &b.Quota)
+	b.Keep = *cmp.Or(c.Keep, &b.Keep)
+	return b
+}
+
 // BucketKey is a credential for all buckets of one owner. Secret must never be logged.
 type BucketKey struct {
 	Access    string    `json:"access"`
@@ -50,7 +66,7 @@ type Object struct {
 }
 
 // Allowance limits the objects in a bucket whose names start with Prefix. Uploads in progress count, and so do removed objects whose
-// bytes are not deleted yet.
+// bytes are not deleted yet. Interrupted uploads count only with the undeleted bytes that exceed several times Bytes.
 type Allowance struct {
 	Prefix         string
 	Objects, Bytes int64
@@ -69,16 +85,19 @@ type Part struct {
 type Piece struct {
 	Object [32]byte
 	Number int   // position within its part
-	Size   int64 // bytes; no piece is empty
+	Size   int64 // bytes; 0 = it was never published, and only waits to be deleted
 }
 
 // Buckets stores the metadata of buckets and objects, but none of their bytes. A piece is recorded here before it is written to the
-// object store, and its record is dropped only after it has been deleted there. So a bucket's Used is never too low, and no piece leaks.
+// object store, and its record is dropped only after it has been deleted there. So no piece leaks. It counts toward its bucket's Used
+// until then, unless its upload is removed or its part discarded: that sets its Size to 0 at once.
 type Buckets interface {
 	// Buckets lists all buckets, by name.
 	Buckets(context.Context) ([]Bucket, error)
 	// SetBucket creates a bucket, or changes its Owner, Quota and Keep.
 	SetBucket(context.Context, Bucket) error
+	// ChangeBucket applies a change to the bucket with initial's name, which starts as initial if it does not exist.
+	ChangeBucket(ctx context.Context, initial Bucket, change BucketChange) error
 	// DropBucket deletes a bucket, or fails with ErrNotFound or ErrNotEmpty.
 	DropBucket(ctx context.Context, name string) error
 
@@ -104,8 +123,11 @@ type Buckets interface {
 	// Reserve records a piece that is about to be written. It also creates the part and the object if they do not exist yet; these
 	// expire at o.Ends. It fails with ErrQuota if there is no room, and with ErrNotFound if the object has been removed meanwhile.
 	Reserve(ctx context.Context, o Object, p Part, piece Piece) (Object, Part, error)
-	// FinishPart marks a part as complete. It replaces any earlier part with the same number.
-	FinishPart(ctx context.Context, p Part, gone time.Time) error
+	// RenewUpload makes an upload in progress expire at ends. Any other object stays as it is.
+	RenewUpload(ctx context.Context, object uint64, ends time.Time) error
+	// FinishPart moves a complete part from the upload that has received it into a multipart upload, which then expires at into.Ends.
+	// It replaces any earlier part with the same number, and fails with ErrNotFound if either upload has ended.
+	FinishPart(ctx context.Context, into Object, p Part, gone time.Time) error
 	// Parts lists an object's complete parts, by number.
 	Parts(ctx context.Context, object uint64) ([]Part, error)
 	// Publish makes an object visible under its name, consisting of the given parts. It removes the previous object of that name, and
@@ -117,8 +139,10 @@ type Buckets interface {
 
 	// Pieces lists all pieces of an object, in order.
 	Pieces(ctx context.Context, object uint64) ([]Piece, error)
-	// EndedObjects lists up to limit objects whose Ends has passed.
+	// EndedObjects lists up to limit published or removed objects whose Ends has passed.
 	EndedObjects(ctx context.Context, now time.Time, limit int) ([]Object, error)
+	// EndedUploads is EndedObjects for uploads in progress.
+	EndedUploads(ctx context.Context, now time.Time, limit int) ([]Object, error)
 	// ForgetPieces drops the records of a removed object's deleted pieces, and that of the object once it has no pieces left.
 	ForgetPieces(ctx context.Context, object uint64, pieces []Piece) error
 	// KnownPieces lists up to limit pieces above after, in order of Piece.Object. kept reports for each whether it must exist, because

@@ -68,10 +68,26 @@ func readAll[Row any](ctx context.Context, s *Store, column string, key func(Row
 
 // SetBucket implements game.Buckets.
 func (s *Store) SetBucket(ctx context.Context, b game.Bucket) error {
+	return s.ChangeBucket(ctx, b, game.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
+}
+
+// ChangeBucket implements game.Buckets.
+func (s *Store) ChangeBucket(ctx context.Context, initial game.Bucket, change game.BucketChange) error {
+	b := change.Apply(initial)
 	row := bucket{Name: b.Name, Owner: b.Owner, Quota: b.Quota, KeepMs: b.Keep.Milliseconds(), MadeMs: b.Made.UnixMilli()}
+	changed := []string{"name"} // the statement needs a column even if nothing is given
+	if change.Owner != nil {
+		changed = append(changed, "owner")
+	}
+	if change.Quota != nil {
+		changed = append(changed, "quota")
+	}
+	if change.Keep != nil {
+		changed = append(changed, "keep_ms")
+	}
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		row.ID = 0
-		return tx.Omit("cors").Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "name"}}, DoUpdates: clause.AssignmentColumns([]string{"owner", "quota", "keep_ms"})}).Create(&row).Error
+		return tx.Omit("cors").Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "name"}}, DoUpdates: clause.AssignmentColumns(changed)}).Create(&row).Error
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: bucket %q: %w", b.Name, err)

@@ -122,7 +122,14 @@ func (s *Store) OpenedUploads(ctx context.Context, bucket uint64, prefix string,
 // EndedObjects implements game.Buckets.
 func (s *Store) EndedObjects(ctx context.Context, now time.Time, limit int) ([]game.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
-		return db.Where("ends_ms > 0 AND ends_ms <= ?", now.UnixMilli()).Order("ends_ms").Limit(limit)
+		return db.Where("ends_ms > 0 AND ends_ms <= ? AND (upload = 0 OR gone)", now.UnixMilli()).Order("ends_ms").Limit(limit)
+	})
+}
+
+// EndedUploads implements game.Buckets.
+func (s *Store) EndedUploads(ctx context.Context, now time.Time, limit int) ([]game.Object, error) {
+	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
+		return db.Where("ends_ms > 0 AND ends_ms <= ? AND upload <> 0 AND NOT gone", now.UnixMilli()).Order("ends_ms").Limit(limit)
 	})
 }
 
@@ -195,20 +202,8 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 		if in.Quota > 0 && in.Used+o.Size > in.Quota {
 			return game.ErrQuota
 		}
-		count, size := int64(1), o.Size
-		// Query uploads and published objects separately, so that each query can use the index for the name prefix. Uploads come
-		// first, so that one published meanwhile is not missed.
-		for _, which := range []string{"upload > 0", "upload = 0"} {
-			var sizes []int64
-			if err := named(tx.Model(&object{}).Where("bucket = ?", row.Bucket).Where(which), most.Prefix, "").Pluck("size", &sizes).Error; err != nil {
-				return err
-			}
-			for _, one := range sizes {
-				count, size = count+1, size+one
-			}
-		}
-		if count > most.Objects || size > most.Bytes {
-			return game.ErrAllowance
+		if err := checkAllowance(tx, row, most); err != nil {
+			return err
 		}
 		row.ID, row.Upload = 0, newUpload()
 		return tx.Create(&row).Error
@@ -293,21 +288,40 @@ func (s *Store) uploading(tx *gorm.DB, id int64) error {
 	return s.held(tx).Where("id = ? AND upload > 0 AND NOT gone", id).Take(&object{}).Error
 }
 
-// FinishPart implements game.Buckets.
-func (s *Store) FinishPart(ctx context.Context, p game.Part, gone time.Time) error {
+// RenewUpload implements game.Buckets.
+func (s *Store) RenewUpload(ctx context.Context, id uint64, ends time.Time) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		if err := s.uploading(tx, int64(p.Object)); err != nil {
-			return err
+		return tx.Model(&object{}).Where("id = ? AND upload > 0 AND NOT gone", int64(id)).Update("ends_ms", ends.UnixMilli()).Error
+	})
+	if err != nil {
+		return fmt.Errorf("gormstore: upload %d: %w", id, err)
+	}
+	return nil
+}
+
+// FinishPart implements game.Buckets.
+func (s *Store) FinishPart(ctx context.Context, into game.Object, p game.Part, gone time.Time) error {
+	from, to := int64(p.Object), int64(into.ID)
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		for _, id := range []int64{to, from} {
+			if err := s.uploading(tx, id); err != nil {
+				return err
+			}
 		}
 		var old []int64
-		err := tx.Model(&objectPart{}).Where("object = ? AND number = ? AND id <> ? AND sum <> ?", int64(p.Object), p.Number, int64(p.ID), []byte{}).Pluck("id", &old).Error
-		if err == nil {
-			err = discardParts(tx, int64(p.Object), old, gone)
-		}
-		if err != nil {
+		if err := tx.Model(&objectPart{}).Where("object = ? AND number = ? AND sum <> ?", to, p.Number, []byte{}).Pluck("id", &old).Error; err != nil {
 			return err
 		}
-		return tx.Model(&objectPart{ID: int64(p.ID)}).Updates(map[string]any{"size": p.Size, "sum": p.Sum, "at_ms": p.At.UnixMilli()}).Error
+		if err := tx.Model(&objectPart{ID: int64(p.ID)}).Updates(map[string]any{"object": to, "size": p.Size, "sum": p.Sum, "at_ms": p.At.UnixMilli()}).Error; err != nil {
+			return err
+		}
+		if err := tx.Delete(&object{ID: from}).Error; err != nil {
+			return err
+		}
+		if err := tx.Model(&object{ID: to}).Update("ends_ms", ends(into.Ends)).Error; err != nil {
+			return err
+		}
+		return discardParts(tx, to, old, gone)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: part %d: %w", p.Number, notFound(err))
@@ -328,7 +342,10 @@ func discardParts(tx *gorm.DB, of int64, parts []int64, gone time.Time) error {
 	if err := tx.Create(&rest).Error; err != nil {
 		return err
 	}
-	return tx.Model(&objectPart{}).Where("id IN ?", parts).Update("object", rest.ID).Error
+	if err := tx.Model(&objectPart{}).Where("id IN ?", parts).Update("object", rest.ID).Error; err != nil {
+		return err
+	}
+	return refund(tx, rest.ID)
 }
 
 // Parts implements game.Buckets.
@@ -439,7 +456,14 @@ func (s *Store) RemoveCurrent(ctx context.Context, id uint64, gone time.Time) er
 // Remove implements game.Buckets.
 func (s *Store) Remove(ctx context.Context, o game.Object, gone time.Time) error {
 	row := object{ID: int64(o.ID), Upload: int64(o.Upload)}
-	if err := s.write(ctx, func(tx *gorm.DB) error { return remove(tx, row, gone).Error }); err != nil {
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		done := remove(tx, row, gone)
+		if done.Error != nil || done.RowsAffected == 0 || row.Upload == 0 {
+			return done.Error
+		}
+		return refund(tx, row.ID)
+	})
+	if err != nil {
 		return fmt.Errorf("gormstore: object %d: %w", o.ID, err)
 	}
 	return nil

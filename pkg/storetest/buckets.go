@@ -120,6 +120,14 @@ func testBuckets(t *testing.T, open Opener) {
 	wantError(t, "an object", s.Remove(ctx, one, finished), nil)
 	_, err = s.Object(ctx, b.ID, "a/ä")
 	wantError(t, "a removed object", err, game.ErrNotFound)
+
+	for _, change := range []game.BucketChange{{}, {Quota: new(int64(0))}, {Keep: new(time.Minute)}, {Owner: new("radio")}} {
+		wantError(t, "a change", s.ChangeBucket(ctx, game.Bucket{Name: "clips", Owner: "stale", Quota: 7}, change), nil)
+		b = change.Apply(b)
+		if got, err := named(s.Buckets(ctx))("clips"); err != nil || got.Owner != b.Owner || got.Quota != b.Quota || got.Keep != b.Keep {
+			t.Errorf("%+v, %v; want %+v", got, err, b)
+		}
+	}
 }
 
 func testUploads(t *testing.T, open Opener) {
@@ -131,17 +139,19 @@ func testUploads(t *testing.T, open Opener) {
 	}
 	part := func(number, from int) game.Part {
 		t.Helper()
-		p := game.Part{Number: number, At: finished}
+		own, p := game.Object{Bucket: b.ID, Name: up.Name, Ends: finished}, game.Part{Number: number, At: finished}
 		for i := range 2 {
 			var err error
-			if _, p, err = s.Reserve(ctx, up, p, piece(from+i, 5)); err != nil {
+			if own, p, err = s.Reserve(ctx, own, p, piece(from+i, 5)); err != nil {
 				t.Fatal(err)
 			}
 		}
 		p.Size, p.Sum = 10, []byte{byte(from)}
-		if err := s.FinishPart(ctx, p, finished); err != nil {
+		if err := s.FinishPart(ctx, up, p, finished); err != nil {
 			t.Fatal(err)
 		}
+		wantError(t, "a part whose answer was lost", s.Remove(ctx, own, finished), nil)
+		p.Object = up.ID
 		return p
 	}
 	two, old, left := part(2, 10), part(1, 20), part(3, 30)
@@ -173,7 +183,7 @@ func testUploads(t *testing.T, open Opener) {
 	}
 	_, _, err = s.Reserve(ctx, up, game.Part{Number: 4}, piece(60, 5))
 	wantError(t, "a part of what is finished", err, game.ErrNotFound)
-	wantUsed(t, s, "clips", 45)
+	wantUsed(t, s, "clips", 20)
 	ended, err := s.EndedObjects(ctx, finished, 9)
 	if err != nil || len(ended) != 2 {
 		t.Fatalf("%+v, %v", ended, err)
@@ -232,6 +242,31 @@ func testPublishAtOnce(t *testing.T, open Opener) {
 	wantUsed(t, s, "clips", int64(3*next))
 }
 
+// beginAndStop interrupts a clip of player 7 after one piece.
+func beginAndStop(t *testing.T, s Store, b game.Bucket, p game.Piece) error {
+	ctx, most := t.Context(), game.Allowance{Prefix: game.ClipsOf(7), Objects: 2, Bytes: 35}
+	o, err := s.OpenWithin(ctx, game.Object{Bucket: b.ID, Name: most.Prefix + "half", Size: 25, At: finished, Ends: finished}, most)
+	if err != nil {
+		return err
+	}
+	_, _, err = s.Reserve(ctx, o, game.Part{Number: 1, At: finished}, p)
+	wantError(t, "a renewal", s.RenewUpload(ctx, o.ID, finished.Add(time.Hour)), nil)
+	if ended, err := s.EndedUploads(ctx, finished, 9); err != nil || len(ended) != 0 {
+		t.Error("a renewed upload has expired")
+	}
+	return errors.Join(err, s.Remove(ctx, o, finished), s.Remove(ctx, o, finished), s.RenewUpload(ctx, o.ID, finished.Add(time.Hour)))
+}
+
+// forgetEnded does the database's part of a sweep.
+func forgetEnded(t *testing.T, s Store) {
+	ended, err := s.EndedObjects(t.Context(), finished, 9)
+	wantError(t, "ended objects", err, nil)
+	for _, o := range ended {
+		pieces, err := s.Pieces(t.Context(), o.ID)
+		wantError(t, "their pieces", errors.Join(err, s.ForgetPieces(t.Context(), o.ID, pieces)), nil)
+	}
+}
+
 // testClips: concurrent uploads stay within the player's allowance, and deleting the account expires the clips.
 func testClips(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
@@ -243,6 +278,14 @@ func testClips(t *testing.T, open Opener) {
 		_, err := s.OpenWithin(ctx, o, game.Allowance{Prefix: game.ClipsOf(7), Objects: 4, Bytes: 35})
 		return err
 	}
+	for n, size := range []int{70, 70, 51} { // 191 bytes exceed five allowances by 16
+		wantError(t, "an upload after interrupted ones", beginAndStop(t, s, b, piece(10+n, size)), nil)
+		wantUsed(t, s, game.ClipsBucket, 20)
+	}
+	wantError(t, "too many interrupted uploads", begin(10), game.ErrAllowance)
+	forgetEnded(t, s)
+	wantUsed(t, s, game.ClipsBucket, 20)
+
 	var all sync.WaitGroup
 	var begun atomic.Int32
 	for range 5 {

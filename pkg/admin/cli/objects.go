@@ -93,25 +93,31 @@ func listKeys(cmd *cobra.Command, b operator.Buckets, _ []string) error {
 }
 
 func setBucketCommand(t *target) *cobra.Command {
-	var one game.Bucket
-	var quota string
+	var owner, quota string
+	var keep time.Duration
 	cmd := &cobra.Command{
-		Use: "set NAME", Short: "Create a bucket, or replace its owner, quota and retention", Args: cobra.ExactArgs(1),
+		Use: "set NAME", Short: "Create a bucket, or change the given settings of one", Args: cobra.ExactArgs(1),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
-			one.Name = args[0]
-			if quota != "" {
+			var change game.BucketChange
+			if cmd.Flags().Changed("owner") {
+				change.Owner = &owner
+			}
+			if cmd.Flags().Changed("keep") {
+				change.Keep = &keep
+			}
+			if cmd.Flags().Changed("quota") {
 				size, err := value.Size(quota)
 				if err != nil {
 					return fmt.Errorf("--quota: %w", err)
 				}
-				one.Quota = size
+				change.Quota = &size
 			}
-			return b.Set(cmd.Context(), one)
+			return b.Change(cmd.Context(), args[0], change)
 		}),
 	}
-	cmd.Flags().StringVar(&one.Owner, "owner", "", "`NAME` of the owner whose access keys open the bucket (required)")
-	cmd.Flags().StringVar(&quota, "quota", "", "maximum `SIZE` of the bucket, such as 20GB (default: no quota)")
-	cmd.Flags().DurationVar(&one.Keep, "keep", 0, "delete each object this `TIME` after its upload, such as 720h (default: never)")
+	cmd.Flags().StringVar(&owner, "owner", "", "`NAME` of the owner whose access keys open the bucket (required for a new bucket)")
+	cmd.Flags().StringVar(&quota, "quota", "", "maximum `SIZE` of the bucket, such as 20GB; 0 = no quota, as in a new bucket")
+	cmd.Flags().DurationVar(&keep, "keep", 0, "delete each new object this `TIME` after its upload, such as 30d; 0 = never, as in a new bucket")
 	return cmd
 }
 
