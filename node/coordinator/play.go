@@ -47,6 +47,9 @@ func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 		if m.GetCorrespondence() {
 			return nil, invalid("a correspondence room has a private table and no queue")
 		}
+		if m.GetWatchS() != 0 || m.GetUnwatched() || len(m.GetData()) > 0 {
+			return nil, invalid("watch_s, unwatched and data need a private table; a party plays with its queue's settings")
+		}
 		if len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
 			return nil, game.Errorf(wirepb.Code_QUEUE_UNKNOWN, "a name is too long")
 		}
@@ -66,6 +69,8 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 		return nil, c.levelLow(what, f)
 	case from.timeCredit != nil && !c.allows(versions.Liveness):
 		return nil, c.levelLow("time_credit", versions.Liveness)
+	case m.WatchS > maxWatch:
+		return nil, invalid("a spectator delay (watch_s) of %d seconds, at most %d", m.WatchS, maxWatch)
 	case len(m.Rules) > maxRoomRules:
 		return nil, invalid("rules of %d bytes, at most %d", len(m.Rules), maxRoomRules)
 	case c.cfg.Play == nil:
@@ -82,7 +87,7 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	declared := cmp.Or(traits.Policy, &game.Policy{})
 	play := &coordpb.RoomPlay{
 		Game: m.Game, Rules: rules, Seats: uint32(seats), Bots: m.Bots,
-		WatchS: min(m.WatchS, maxWatch), Unwatched: m.Unwatched,
+		WatchS: m.WatchS, Unwatched: m.Unwatched,
 	}
 	if play.Open, err = readOpen(m, from, declared); err != nil {
 		return nil, err
@@ -228,6 +233,8 @@ func readSeats(play *coordpb.RoomPlay, m *wirepb.RoomPlay, t game.Traits) error 
 	switch {
 	case t.NoBots && play.Bots:
 		return game.Errorf(wirepb.Code_RULES_INVALID, "%s has no bots", play.Game)
+	case least == most && (cmp.Or(m.GetMinSeats(), most) != most || cmp.Or(m.GetSeats(), most) != most):
+		return invalid("%s has exactly %d seats", play.Game, most)
 	case least == most:
 		return nil
 	}

@@ -3,6 +3,7 @@ package coordinator
 import (
 	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
 
 	"teahouse/node/coordinator/state"
@@ -47,5 +48,22 @@ func TestSetQueuesKeepsEveryKey(t *testing.T) {
 	var got, want any
 	if err != nil || json.Unmarshal(file, &got) != nil || json.Unmarshal([]byte(everyKey), &want) != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("%v: the queues are %s", err, file)
+	}
+}
+
+func TestQueueKeysWithoutEffectAreErrors(t *testing.T) {
+	for keys, want := range map[string]string{
+		`"bots_aftr": "5s"`:                     "bots_aftr",
+		`"bots_after": "0s"`:                    "bots_after: 0s is too short",
+		`"deserted_after": "0s"`:                "deserted_after: 0s is too short",
+		`"window": 100, "max_window": 50`:       "max_window: 50 is below window",
+		`"window": 100, "max_window": 500`:      "without widen_per_second",
+		`"window": 100, "widen_per_second": 10`: "without max_window",
+	} {
+		file := `{"queues": [{"name": "q", "modes": [{"name": "m", "game": "g"}],` + "\n" + keys + `}]}`
+		_, err := state.ReadQueues([]byte(file), func(*state.Mode) error { return nil })
+		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "line 2") {
+			t.Errorf("%s: %v", keys, err)
+		}
 	}
 }

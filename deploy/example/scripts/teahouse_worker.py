@@ -500,6 +500,7 @@ _SETTINGS = (
     *("limit_ms", "reserve_ms", "increment_ms", "hands", "teams", "absence"),
     *("untimed_rooms", "hidden_clocks", "no_spectators", "bot_strength"),
 )
+_RENAME = "if it is your own, rename it"
 
 
 def _description(game: Game[S, M], found: _Functions) -> str:
@@ -510,21 +511,14 @@ def _description(game: Game[S, M], found: _Functions) -> str:
     settings = {key: value for key in _SETTINGS if not callable(value := getattr(game, key))}
     if settings.get("increment_ms") and "limit_ms" not in _own(game):
         del settings["limit_ms"]
-    ignored = list(found.warnings)
-    for name, (shape, fits) in _SHAPES.items():
-        if settings.get(name) is not None and not fits(settings[name]):
-            del settings[name]
-            ignored.append(f'"{name}" is ignored; it needs {shape}')
     of_round = {name: getattr(game, name) for name in _ROUND_SETTINGS}
-    for name, value in of_round.items():
-        if not callable(value) and not isinstance(value, bool):
-            ignored.append(f'"{name}" is ignored; it needs True or False')
+    mistakes = _misspelt(game) + _misshapen(game)
+    if mistakes:
+        raise TypeError("\n".join(mistakes))
     of_round |= {"carries": "carry" in found.has, "ends_round": "round_over" in found.has}
     if "after_hand" in found.has:
         of_round |= {"carries": True, "ends_round": True, "after_hand": True}
     inventory = _inventory(game)
-    if isinstance(game.inventory, dict) and "initial" in game.inventory:
-        ignored.append('"inventory" is ignored; it needs Inventory(initial=...)')
     return _dumps(
         {
             "protocol": _protocol(inventory),
@@ -534,9 +528,28 @@ def _description(game: Game[S, M], found: _Functions) -> str:
             **{key: True for key, value in of_round.items() if value is True},
             **{k: k in found.has for k in ("moves", "bot", "timeout", "resign", "validate")},
             "options": [_present(asdict(option)) for option in game.options],
-            "warnings": ignored + _misspelt(game),
+            "warnings": found.warnings,
         }
     )
+
+
+def _misshapen(game: Game[S, M]) -> list[str]:
+    """Describe each setting whose value would be ignored."""
+    cls: type = type(game)
+    mistakes = []
+    for name in (*_SETTINGS, *_ROUND_SETTINGS):
+        value = getattr(game, name)
+        shape, fits = _SHAPES.get(name, ("", lambda _: True))
+        if callable(value):
+            if not _calls(cls, name, besides=name):
+                mistakes.append(f'"{name}" needs a value, not a method; {_RENAME}')
+        elif name in _ROUND_SETTINGS and not isinstance(value, bool):
+            mistakes.append(f'"{name}" needs True or False; {_RENAME}')
+        elif value is not None and not fits(value):
+            mistakes.append(f'"{name}" needs {shape}; {_RENAME}')
+    if isinstance(game.inventory, dict) and "initial" in game.inventory:
+        mistakes.append('"inventory" needs Inventory(initial=...)')
+    return mistakes
 
 
 def _inventory(game: Game[S, M]) -> Inventory | None:
@@ -572,10 +585,10 @@ _SYNONYMS = (
 
 
 def _misspelt(game: Game[S, M]) -> list[str]:
-    """Return a warning for each name like a setting, or a method that the game lacks."""
+    """Describe each name like a setting, or a method that the game lacks."""
     own, known = _own(game), {name for name in dir(Game) if not name.startswith("_")} | {"name"}
     cls: type = type(game)
-    warnings = []
+    mistakes = []
     for name in sorted(name for name in own - known if not name.isupper()):
         method = callable(getattr(cls, name, None))
         if method and _calls(cls, name, besides=name):
@@ -588,10 +601,11 @@ def _misspelt(game: Game[S, M]) -> list[str]:
         for theirs, ours in _SYNONYMS:
             plain = re.sub(theirs, ours, plain)
         for meant in difflib.get_close_matches(plain, missing, n=1, cutoff=0.83):
-            warnings.append(
-                f'"{name}" is not a setting and has no effect; did you mean "{missing[meant]}"?'
+            mistakes.append(
+                f'"{name}" is not a setting; did you mean "{missing[meant]}"?'
+                f' If it is your own, name it "_{name}"'
             )
-    return warnings
+    return mistakes
 
 
 _REJECTIONS = {"move": "illegal move", "validate": "invalid setup", "inventory": "invalid request"}

@@ -116,6 +116,7 @@ class WorkerTest(unittest.TestCase):
     def test_older_helpers_are_not_called(self) -> None:
         helpers = """
     def hands(self, state): return state["hands"]
+    def ask(self, state): return self.hands(state)
     def phase(self, state): return "day"
     def validate(self, state, move): return True
     def move("""
@@ -124,9 +125,23 @@ class WorkerTest(unittest.TestCase):
         self.assertEqual([w.split()[0] for w in description["warnings"]], ['"phase"', '"validate"'])
         self.assertEqual((reply["active"], reply.get("phase")), ([0, 1], None))
 
-    def test_older_constants_and_helpers_with_fitting_parameters(self) -> None:
+    def test_a_setting_that_would_have_no_effect_is_an_error(self) -> None:
+        for member, message in {
+            "max_players = 4": 'did you mean "max_seats"',
+            "spectators = False": 'did you mean "no_spectators"',
+            "def on_resign(self): pass": 'did you mean "resign"',
+            "def limit_ms(self): return 5": '"limit_ms" needs a value',
+            'hands = {"rock"}': '"hands" needs an int',
+            "draw_offers = 3": "True or False",
+            'inventory = {"initial": {}}': "Inventory(initial=...)",
+        }.items():
+            replies, printed = run(["-c", NOISY.replace("def move(", f"{member}\n    def move(")])
+            self.assertEqual(replies, [])
+            self.assertIn(message, printed)
+
+    def test_older_helpers_with_fitting_parameters(self) -> None:
         members = """
-    hands, teams, title = {"rock", "paper"}, ("red", "blue"), "Tea"
+    title = "Tea"
     def prompt(self, state, seat): return "Guess!"
     def validate(self, move): raise Reject("empty")
     def ask(self, state): return [self.validate(self.prompt(state, seat)) for seat in (0, 1)]
@@ -135,18 +150,17 @@ class WorkerTest(unittest.TestCase):
         got = [description.get(key) for key in ("hands", "teams", "title", "validate")]
         self.assertEqual(got, [None, None, "Tea", False])
         warned = [w.split()[0] for w in description["warnings"]]
-        self.assertEqual(warned, ['"validate"', '"prompt"', '"hands"', '"teams"'])
+        self.assertEqual(warned, ['"validate"', '"prompt"'])
         self.assertEqual((reply["active"], reply["prompts"]), ([0, 1], [None, None]))
 
     def test_members_that_predate_the_round_have_no_effect(self) -> None:
         cases = {
             "def finished(self, state): pass\n    def ask(self): self.finished({})": [],
             "def round_over(self, a, b): return 1\n    def ask(self): round_over(1)": ["api=2"],
-            "def finish(self): pass\n    def open_seats(self): self.finish()": [],
+            "def finish(self): self.open_seats()\n    def open_seats(self): self.finish()": [],
             "carry = finished = 3": [],
             "def finished(self, s, i): return 1\n    def ask(self): self.finished(1, 2)": ["calls"],
             "def carry(self, state, seat): return 1": ["parameters of Game.carry"],
-            "draw_offers = 3": ["True or False"],
         }
         (usual, position), _ = run(["-c", NOISY], move(""))
         for members, wanted in cases.items():

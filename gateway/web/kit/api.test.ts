@@ -33,7 +33,7 @@ async function play(api: Api, inGame = {}, inInventory = {}) {
   const [ofGame, ofInventory] = [new Set<string>(), new Set<string>()];
   const game = watched<Game<{ over: boolean }>>({
     name: "test", minSeats: 2,
-    inventory: watched({ initial: { coins: 0 }, change: (inventory: object) => inventory, ...inInventory }, ofInventory),
+    inventory: api === 1 ? undefined : watched({ initial: { coins: 0 }, change: (inventory: object) => inventory, ...inInventory }, ofInventory),
     setup: () => ({ over: false }),
     active: () => true,
     move(_table, state) {
@@ -62,7 +62,7 @@ test.each<Api>([1, 2, 3])("api %i gives a meaning only to its own members", asyn
   const meaningful = new Set<string>();
   for (const value of [true, 7, "text", { own: 1 }, () => true]) {
     const note = async (name: string, inGame: object, inInventory: object): Promise<void> => {
-      const replies = await play(api, inGame, inInventory).then((played) => played.replies, String);
+      const replies = await play(api, inGame, inInventory).then((played) => played.replies, () => usual.replies); // a refusal gives no meaning
       if (JSON.stringify(replies) !== JSON.stringify(usual.replies)) meaningful.add(name);
     };
     for (const name of usual.ofGame) if (!RELEASED.includes(name)) await note(name, { [name]: value }, {});

@@ -66,7 +66,7 @@ function declared(game: Members, api: Api): Functions {
 function declareInventory(found: Functions, { fill }: Record<string, unknown>, api: Api): void {
   found.inventory = true;
   if (api < 3) {
-    if (fill === true) found.warnings.push('inventory: "fill" is ignored; it needs serve(game, { api: 3 })');
+    if (fill === true) throw new TypeError('inventory: "fill" needs serve(game, { api: 3 })');
     return;
   }
   if (fill !== undefined && typeof fill !== "boolean") throw new TypeError('inventory: "fill" must be true or false; if it is your own, rename it');

@@ -24,10 +24,15 @@ export function calls(game: object, call: RegExp): boolean {
   return [...Object.keys(game), ...methodsOf(game)].map((key): unknown => Reflect.get(game, key)).some((f) => typeof f === "function" && call.test(String(f)));
 }
 
+/** Reports whether the source of one of the game's functions, besides the named one, has a text. */
+function mentions(game: object, besides: string, text: string): boolean {
+  const others = [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== besides).map((key): unknown => Reflect.get(game, key));
+  return others.some((f) => typeof f === "function" && String(f).includes(text));
+}
+
 /** Reports whether another of the game's functions calls a method of this name. */
 export function isHelper(game: object, name: string): boolean {
-  const others = [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== name).map((key): unknown => Reflect.get(game, key));
-  return others.some((f) => typeof f === "function" && String(f).includes(`.${name}(`));
+  return mentions(game, name, `.${name}(`);
 }
 
 /** Reports whether a function's first parameter is named state. */
@@ -36,8 +41,8 @@ export function takesStateFirst(member: unknown): boolean {
 }
 
 /**
- * Returns a warning for each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own, and so
- * is a function, unless it resembles one that the game lacks and is never called.
+ * Describes each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own. So is one that
+ * resembles no setting that the game lacks, if it is a function or the game reads it, and any function that the game calls.
  */
 export function misspelt(game: object, functions: readonly string[], settings: readonly string[]): string[] {
   const methods = methodsOf(game);
@@ -49,9 +54,19 @@ export function misspelt(game: object, functions: readonly string[], settings: r
     const plain = key.toLowerCase().replaceAll("_", "");
     const translated = SYNONYMS.reduce((name, [theirs, ours]) => name.replace(theirs, ours), plain);
     const meant = missing.find((name) => name.toLowerCase() === translated) ?? missing.find((name) => oneEditApart(name.toLowerCase(), plain));
-    if (meant) return [`"${key}" is not a setting and has no effect; did you mean "${meant}"?`];
-    return isFunction ? [] : [`"${key}" is not a setting and has no effect`];
+    if (meant) return [`"${key}" is not a setting; did you mean "${meant}"? If it is your own, name it "_${key}"`];
+    return isFunction || mentions(game, key, `.${key}`) ? [] : [`"${key}" is not a setting. If it is your own, name it "_${key}"`];
   });
+}
+
+/** Describes each key of an object of settings that is not among the known ones. */
+export function unknownKeys(what: string, object: object, known: readonly string[]): string[] {
+  return Object.keys(object).filter((key) => !known.includes(key)).map((key) => `${what}: "${key}" is not a setting; use ${known.join(", ")}`);
+}
+
+/** Throws if there are any mistakes, and names all of them. */
+export function refuse(mistakes: string[]): void {
+  if (mistakes.length > 0) throw new TypeError(mistakes.join("\n"));
 }
 
 /** Returns a warning if a function that must change the state in place has returned a new state or a refusal, and otherwise "". */

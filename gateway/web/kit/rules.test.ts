@@ -105,7 +105,7 @@ test.each<[string, (table: unknown, state: State) => unknown, string | undefined
   expect(reply.warnings).toEqual(warning && [expect.stringContaining(warning)]);
 });
 
-test.each<[object, string | undefined]>([
+test.each<[object, string | RegExp]>([
   [{ maxPlayers: 4 }, 'did you mean "maxSeats"'],
   [{ max_seats: 4 }, 'did you mean "maxSeats"'],
   [{ timeLimit: 4 }, 'did you mean "limitMs"'],
@@ -113,10 +113,21 @@ test.each<[object, string | undefined]>([
   [{ titel: "T" }, 'did you mean "title"'],
   [{ onTimeout() {} }, 'did you mean "timeout"'],
   [{ minPlayers: 4 }, '"minPlayers" is not a setting'],
+  [{ options: { n: { default: true, lable: "N" } } }, 'option "n": "lable" is not a setting'],
+  [{ limitMs: Infinity }, '"limitMs" cannot be Infinity'],
+  [{ limitMs: () => 5 }, '"limitMs" needs a value'],
+  [{ drawOffers: [] }, "true or false"],
+  [{ hands: ["rock"], teams: ["red"], help: { en: "Guess" } }, /"help" needs a string.*\n"hands" needs.*\n"teams" needs/],
+])("a setting that would have no effect is an error: %o", (extra, error) => {
+  expect(() => description({ ...base, ...extra })).toThrow(error);
+});
+
+test.each<[object, string | undefined]>([
+  [{ deck: [1], deal(this: { deck: number[] }) { return this.deck; } }, undefined],
   [{ phase: () => "day" }, "expire(table, state)"],
   [{ validate: (state: State, move: string) => state.hands.includes(move) }, "a function validate(table)"],
   [{ SIZE: 3, _cache: {}, winner() {}, hand() {}, turn() {} }, undefined],
-])("unknown settings: %o", (extra, warning) => {
+])("the author's own members: %o", (extra, warning) => {
   expect(JSON.parse(description({ ...base, ...extra })).warnings).toEqual(warning && [expect.stringContaining(warning)]);
 });
 
@@ -132,12 +143,6 @@ test.each<[object, string]>([
 
 test("validate cannot refuse by its return value", async () => {
   expect((await ask({ validate: (() => false) as never }, { op: "validate" })).error).toContain("throw Reject");
-});
-
-test("constants that predate a setting of their name are ignored", () => {
-  const described = JSON.parse(description({ ...base, hands: ["rock", "paper"], teams: ["red", "blue"], help: { en: "Guess" }, title: "Tea" } as never));
-  expect([described.hands, described.teams, described.help, described.title]).toEqual([undefined, undefined, undefined, "Tea"]);
-  expect(described.warnings.map((text: string) => text.split(" ")[0])).toEqual(['"help"', '"hands"', '"teams"']);
 });
 
 test("helpers that the game calls itself are not mistaken for its functions", async () => {
@@ -160,17 +165,16 @@ test("helpers that the game calls itself are not mistaken for its functions", as
   expect((await ask({ ...newer, validate() {}, prompt: () => ({ Secret: true }) } as never)).error).toContain("secret");
 });
 
-type Helpers = Record<"finished" | "roundOver" | "carry" | "parry", (...args: unknown[]) => unknown>;
+type Helpers = Record<"finished" | "roundOver" | "carry" | "parry" | "openSeats", (...args: unknown[]) => unknown>;
 
 test.each<[object, string | undefined]>([
   [{ finished: (state: State) => state.hands.every(Boolean), result(this: Helpers, state: State) { return this.finished(state) && [0, 0]; } }, undefined],
   [{ roundOver: (hands: string[]) => hands[9], active(this: Helpers) { return !this.roundOver([]); } }, "api: 2"],
   [{ carry: (state: State) => state, active(this: Helpers) { return this.carry(1); } }, "If it is a helper, rename it"],
-  [{ parry: () => 1, openSeats: () => [], active(this: Helpers) { return this.parry(); } }, undefined],
+  [{ parry: () => 1, openSeats: () => [], active(this: Helpers) { return this.parry(this.openSeats()); } }, undefined],
   [{ finished: (state: State, seat: number) => !!state.hands[seat], active(this: Helpers, state: State, seat: number) { return !this.finished(state, seat); } }, "api: 2"],
   [{ carry: (state: State) => state.hands }, "a function carry(table, state)"],
   [{ finished: (state: State) => state.extra }, "a function finished(state, seat)"],
-  [{ drawOffers: [] }, "true or false"],
 ])("members that predate the functions and settings of a round have no effect (%#)", async (members, warning) => {
   const { warnings, ...described } = JSON.parse(description({ ...base, ...members }));
   expect(described).toEqual(JSON.parse(description(base)));
@@ -273,14 +277,15 @@ test("fill declares protocol 3, and completes the copies of an older table", asy
 });
 
 test("fill has no meaning under api 2, where it may be the game's own member", async () => {
-  for (const fill of [true, 20, () => ({})]) {
+  expect(() => findFunctions({ inventory: { initial: {}, fill: true } }, 2)).toThrow("api: 3");
+  for (const fill of [20, () => ({})]) {
     const game: typeof base = { ...base, inventory: { initial: { lamps: 5 }, fill: fill as true }, afterHand: ({ players }) => ({ carry: players[0]!.inventory }) };
     const found = findFunctions(game, 2);
     const { protocol, inventory, warnings } = JSON.parse(description(game, found));
     const { carry } = JSON.parse(await answer(game, JSON.stringify({ id: 1, op: "conclude", seats: 1, players: [{ inventory: { coins: 3 } }] }), found));
     expect([protocol, inventory, carry]).toEqual([2, { initial: { lamps: 5 }, change: false }, { coins: 3 }]);
-    expect(warnings).toEqual(fill === true ? [expect.stringContaining("api: 3")] : undefined);
-    if (fill !== true) expect(() => findFunctions(game, 3)).toThrow("true or false");
+    expect(warnings).toBeUndefined();
+    expect(() => findFunctions(game, 3)).toThrow("true or false");
   }
 });
 
@@ -303,10 +308,9 @@ test("a declaration that names its type passes it to the rules, and any other le
   });
 });
 
-test("a script's own member named inventory declares nothing", () => {
+test("an inventory that would be ignored is an error", () => {
   for (const [inventory, api] of [[{ initial: {} }, 1], [{ sword: 1 }, 2], [["sword"], 2]] as const) {
     const game = { ...base, inventory: inventory as never };
-    const described = JSON.parse(description(game, findFunctions(game, api)));
-    expect([described.protocol, described.inventory, described.warnings]).toEqual([1, undefined, [expect.stringContaining('"inventory" is ignored')]]);
+    expect(() => description(game, findFunctions(game, api))).toThrow('"inventory" needs');
   }
 });

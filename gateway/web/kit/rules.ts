@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { inspect } from "node:util";
 import { findFunctions, isRecord, PARAMETERS, type Functions } from "./functions";
-import { ignoredReturn, misspelt } from "./mistakes";
+import { ignoredReturn, isHelper, misspelt, refuse, unknownKeys } from "./mistakes";
 
 /** The seat of spectators in Game.view. */
 export const PUBLIC = -1;
@@ -301,12 +301,25 @@ const SETTINGS = [
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const isTeam = (value: unknown): boolean => Array.isArray(value) && value.every(Number.isInteger);
-/** The types of settings whose names a game written for an earlier release may use for its own constants. */
+const FLAG: [string, (value: unknown) => boolean] = ["true or false", (value) => typeof value === "boolean"];
+/** The types of settings whose names an author may take for a constant. The node checks the others. */
 const SHAPES: Record<string, [string, (value: unknown) => boolean]> = {
   title: ["a string", isText], help: ["a string", isText], hands: ["a whole number", Number.isInteger],
   teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
   botStrength: ['"weak", "middle" or "strong"', (value) => value === "weak" || value === "middle" || value === "strong"],
+  openSeats: FLAG, drawOffers: FLAG, perfectInformation: FLAG,
 };
+const OPTION_KEYS = ["default", "label", "min", "max", "choices"];
+
+/** Describes a setting's value if it has the wrong type, or if JSON would drop it. */
+function misshapen(game: object, name: string): string[] {
+  const value: unknown = Reflect.get(game, name);
+  const [type, fits] = SHAPES[name] ?? [];
+  if (value === undefined) return [];
+  if (typeof value === "function") return isHelper(game, name) ? [] : [`"${name}" needs a value, not a function; if it is your own, rename it`];
+  if (typeof value === "number" && !Number.isFinite(value)) return [`"${name}" cannot be ${value}`];
+  return fits && !fits(value) ? [`"${name}" needs ${type}; if it is your own, rename it`] : [];
+}
 
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
 export function asBot<S extends object, O extends Options>(timeout: (table: Table<O>, state: S, seat: number) => void): typeof timeout {
@@ -321,19 +334,15 @@ export function description<S extends object, M, V extends object, O extends Opt
     if (typeof game[name] !== "function") throw new TypeError(`the game needs a function "${name}"`);
   }
   const functions = [...REQUIRED, ...OPTIONAL, ...Object.keys(PARAMETERS), "encode"];
-  const warnings = [...(game.warnings ?? []), ...misspelt(game, functions, [...SETTINGS, ...ROUND_SETTINGS, "options", "partialMoves", "inventory", "warnings"])];
-  warnings.push(...found.warnings, ...inventoryWarnings(game.inventory, found));
-  for (const name of ROUND_SETTINGS) {
-    if (!["undefined", "boolean", "function"].includes(typeof game[name])) warnings.push(`"${name}" is ignored; it needs true or false`);
-  }
-  const settings = SETTINGS.filter((name) => {
-    const [type, fits] = SHAPES[name] ?? [];
-    const ignored = fits && game[name] !== undefined && !fits(game[name]);
-    if (ignored) warnings.push(`"${name}" is ignored; it needs ${type}`);
-    return !ignored;
-  });
+  refuse([
+    ...misspelt(game, functions, [...SETTINGS, ...ROUND_SETTINGS, "options", "partialMoves", "inventory", "warnings"]),
+    ...[...SETTINGS, ...ROUND_SETTINGS].flatMap((name) => misshapen(game, name)),
+    ...Object.entries(game.options ?? {}).flatMap(([key, option]) => (isRecord(option) ? unknownKeys(`option "${key}"`, option, OPTION_KEYS) : [])),
+    ...inventoryMistakes(game.inventory, found),
+  ]);
+  const warnings = [...(game.warnings ?? []), ...found.warnings];
   return JSON.stringify({
-    protocol: protocolOf(found), check: true, ...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
+    protocol: protocolOf(found), check: true, ...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
@@ -356,10 +365,10 @@ function filled(player: Partial<Player> | undefined, initial: object | undefined
   return { ...player, inventory: { ...structuredClone(initial), ...player.inventory } };
 }
 
-function inventoryWarnings(inventory: unknown, found: Functions): string[] {
+function inventoryMistakes(inventory: unknown, found: Functions): string[] {
   if (inventory === undefined || typeof inventory === "function") return [];
-  if (!found.inventory) return ['"inventory" is ignored; it needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }'];
-  return misspelt(inventory as object, ["change"], ["initial", "hostedChanges", "fill"]).map((warning) => `inventory: ${warning}`);
+  if (!found.inventory) return ['"inventory" needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }; if it is your own, rename it'];
+  return misspelt(inventory as object, ["change"], ["initial", "hostedChanges", "fill"]).map((mistake) => `inventory: ${mistake}`);
 }
 
 function declaration({ initial, change, hostedChanges }: Inventory, fill: true | undefined): object {

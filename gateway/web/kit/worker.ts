@@ -2,6 +2,7 @@
 
 import { Socket } from "node:net";
 import { findFunctions, type Api } from "./functions";
+import { refuse, unknownKeys } from "./mistakes";
 import { answer, description, type Game, type Options, type Untyped } from "./rules";
 
 export { PUBLIC, Reject } from "./rules";
@@ -13,9 +14,10 @@ const [REQUESTS, REPLIES] = [3, 4]; // file descriptors
  * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
  * Pass `{ api: 3 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
  */
-export function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, { api }: { api?: Api } = {}): void {
+export function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, settings: { api?: Api } = {}): void {
+  refuse(unknownKeys("serve", settings, ["api"]));
   const game = typed as Game<S, M, V, O>;
-  const found = findFunctions(game, api);
+  const found = findFunctions(game, settings.api);
   const first = description(game, found);
   if (!process.env.TEAHOUSE_WORKER) {
     console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);

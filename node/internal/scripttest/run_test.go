@@ -52,7 +52,7 @@ func TestRunFindsMistakes(t *testing.T) {
 		{listed + "max_players = 4", Config{}, `"max_players" is not a setting`},
 		{listed + "limit = 5", Config{}, `did you mean "limit_ms"`},
 		{listed + "def on_timeout(self): pass", Config{}, `did you mean "timeout"`},
-		{listed + `hands = "two"`, Config{}, `"hands" is ignored; it needs an int`},
+		{listed + `hands = "two"`, Config{}, `"hands" needs an int`},
 		{listed + `increment_ms = "two"`, Config{}, "the setting increment_ms cannot hold this string, want a whole number"},
 		{listed + "increment_ms = 5", Config{}, "an increment needs a reserve"},
 		{listed + "def move(self, table, state, seat, move): raise Reject('no')", Config{}, "a listed move of seat 0 is rejected"},

@@ -58,6 +58,8 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 		return nil, errors.New("an increment needs a reserve or a limit")
 	case g.limit != 0 && g.limit < time.Millisecond || g.limit > 24*time.Hour:
 		return nil, fmt.Errorf("the Limit is %v, want 1ms to 24h", g.limit)
+	case def.Reserve > 0 && def.Reserve < time.Millisecond, def.Increment > 0 && def.Increment < time.Millisecond:
+		return nil, fmt.Errorf("the Reserve is %v and the Increment %v, want each 0 or at least 1ms", def.Reserve, def.Increment)
 	}
 	if err := def.Inventory.declare(g); err != nil {
 		return nil, err

@@ -163,9 +163,10 @@ func TestBadDefinitions(t *testing.T) {
 	}
 	r := racing()
 	for want, build := range map[string]func(){
-		"are required":   edited(func(d *typed.Game[race, add, race]) { d.View = nil }),
-		"within 1 to 16": edited(func(d *typed.Game[race, add, race]) { d.MaxSeats = 17 }),
-		"default of":     edited(func(d *typed.Game[race, add, race]) { d.Options = []game.Option{typed.Number("n", 0, 1, 2)} }),
+		"are required":    edited(func(d *typed.Game[race, add, race]) { d.View = nil }),
+		"Reserve is 30ns": edited(func(d *typed.Game[race, add, race]) { d.Reserve = 30 }),
+		"within 1 to 16":  edited(func(d *typed.Game[race, add, race]) { d.MaxSeats = 17 }),
+		"default of":      edited(func(d *typed.Game[race, add, race]) { d.Options = []game.Option{typed.Number("n", 0, 1, 2)} }),
 		"field secret": func() {
 			typed.New(typed.Game[race, add, hidden]{Name: "x", MinSeats: 2, Setup: r.Setup, Active: r.Active, Move: r.Move, Result: r.Result,
 				View: func(*race, int) hidden { return hidden{Inner: []struct{ secret int }{{secret: 1}}} }})

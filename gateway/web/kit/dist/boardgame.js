@@ -1,4 +1,4 @@
-import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-C-uVTmzm.js";
+import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-BOoBTsCc.js";
 import { inspect } from "node:util";
 import { createRequire } from "node:module";
 /** `require` is needed because Node.js cannot import boardgame.io's subpaths, which are directories. */

@@ -1,1 +1,1 @@
-export { n as PUBLIC, r as Reject, t as serve } from "./worker-C-uVTmzm.js";
+export { n as PUBLIC, r as Reject, t as serve } from "./worker-BOoBTsCc.js";

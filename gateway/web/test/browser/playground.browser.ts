@@ -29,10 +29,10 @@ serve({
   },
   view: (state, seat) => ({ points: state.points, hand: state.hands[seat] ?? [], token: state.tokens[seat] ?? "" }),
   result: (state) => state.hands.every((hand) => hand.length === 0) && state.points,
-  maxPlayers: 4,
+  phase: () => "day",
 });`;
 const save = (text: string): void => writeFileSync(join(dir, "cards.mjs"), text);
-const fixed = rules("30").replace("maxPlayers: 4,", "");
+const fixed = rules("30").replace('phase: () => "day",', "");
 
 // An open table, at which any seat ends the hand.
 const lounge = `
@@ -81,7 +81,7 @@ test("an author fixes a bug and continues from the move before it", async () => 
   await page.goto(cluster.playground.replace(/#.*/, ""));
   await shows("[role=alert]", "No access");
   await page.goto(cluster.playground);
-  await shows("#console .warning", "maxPlayers");
+  await shows("#console .warning", "expire(table, state)");
   expect(await (await fetch(`${cluster.url}/_playground/seat.js`)).text()).not.toContain("frameElement");
 
   // First the author's page plays, then the built-in table.

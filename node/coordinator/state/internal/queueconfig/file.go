@@ -113,6 +113,12 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 			if err != nil {
 				return nil, r.wrong(at+d.field, "%v", err)
 			}
+			if d.text != "" && *d.to < time.Millisecond { // it would be stored as 0, which means that the key is absent
+				return nil, r.wrong(at+d.field, "%v is too short; for the default, omit the key", *d.to)
+			}
+		}
+		if field, problem := e.windowProblem(); problem != "" {
+			return nil, r.wrong(at+field, "%s", problem)
 		}
 		if field, err := e.readTimers(&q); err != nil {
 			return nil, r.wrong(at+field, "%v", err)
@@ -194,6 +200,20 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 	}
 	data, err := json.MarshalIndent(out, "", "  ")
 	return append(data, '\n'), err
+}
+
+// windowProblem names a key of the rating window that would have no effect.
+func (e *queueEntry) windowProblem() (field, text string) {
+	switch {
+	case e.Window == nil: // the defaults complete the other keys
+	case e.MaxWindow != 0 && e.MaxWindow < *e.Window:
+		return ".max_window", fmt.Sprintf("%d is below window, %d", e.MaxWindow, *e.Window)
+	case e.MaxWindow == 0 && e.WidenPerSecond != 0:
+		return ".widen_per_second", "the window cannot grow without max_window"
+	case e.MaxWindow > *e.Window && e.WidenPerSecond == 0:
+		return ".max_window", "the window cannot grow without widen_per_second"
+	}
+	return "", ""
 }
 
 // readRated applies the JSON key "rated" to q, whose other fields must already be filled in.

@@ -6,6 +6,6 @@ export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionV
  * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
  * Pass `{ api: 3 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
  */
-export declare function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, { api }?: {
+export declare function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, settings?: {
     api?: Api;
 }): void;

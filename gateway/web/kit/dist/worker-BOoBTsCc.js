@@ -27,17 +27,21 @@ function methodsOf(game) {
 function calls(game, call) {
 	return [...Object.keys(game), ...methodsOf(game)].map((key) => Reflect.get(game, key)).some((f) => typeof f === "function" && call.test(String(f)));
 }
+/** Reports whether the source of one of the game's functions, besides the named one, has a text. */
+function mentions(game, besides, text) {
+	return [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== besides).map((key) => Reflect.get(game, key)).some((f) => typeof f === "function" && String(f).includes(text));
+}
 /** Reports whether another of the game's functions calls a method of this name. */
 function isHelper(game, name) {
-	return [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== name).map((key) => Reflect.get(game, key)).some((f) => typeof f === "function" && String(f).includes(`.${name}(`));
+	return mentions(game, name, `.${name}(`);
 }
 /** Reports whether a function's first parameter is named state. */
 function takesStateFirst(member) {
 	return /^[^(]*\(\s*state\b|^(async\s+)?state\s*=>/.test(String(member));
 }
 /**
-* Returns a warning for each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own, and so
-* is a function, unless it resembles one that the game lacks and is never called.
+* Describes each key of a game that has no effect. A key in capitals or with a leading underscore is the author's own. So is one that
+* resembles no setting that the game lacks, if it is a function or the game reads it, and any function that the game calls.
 */
 function misspelt(game, functions, settings) {
 	const methods = methodsOf(game);
@@ -49,9 +53,17 @@ function misspelt(game, functions, settings) {
 		const plain = key.toLowerCase().replaceAll("_", "");
 		const translated = SYNONYMS.reduce((name, [theirs, ours]) => name.replace(theirs, ours), plain);
 		const meant = missing.find((name) => name.toLowerCase() === translated) ?? missing.find((name) => oneEditApart(name.toLowerCase(), plain));
-		if (meant) return [`"${key}" is not a setting and has no effect; did you mean "${meant}"?`];
-		return isFunction ? [] : [`"${key}" is not a setting and has no effect`];
+		if (meant) return [`"${key}" is not a setting; did you mean "${meant}"? If it is your own, name it "_${key}"`];
+		return isFunction || mentions(game, key, `.${key}`) ? [] : [`"${key}" is not a setting. If it is your own, name it "_${key}"`];
 	});
+}
+/** Describes each key of an object of settings that is not among the known ones. */
+function unknownKeys(what, object, known) {
+	return Object.keys(object).filter((key) => !known.includes(key)).map((key) => `${what}: "${key}" is not a setting; use ${known.join(", ")}`);
+}
+/** Throws if there are any mistakes, and names all of them. */
+function refuse(mistakes) {
+	if (mistakes.length > 0) throw new TypeError(mistakes.join("\n"));
 }
 /** Returns a warning if a function that must change the state in place has returned a new state or a refusal, and otherwise "". */
 function ignoredReturn(name, returned, state) {
@@ -115,7 +127,7 @@ function declared(game, api) {
 function declareInventory(found, { fill }, api) {
 	found.inventory = true;
 	if (api < 3) {
-		if (fill === true) found.warnings.push("inventory: \"fill\" is ignored; it needs serve(game, { api: 3 })");
+		if (fill === true) throw new TypeError("inventory: \"fill\" needs serve(game, { api: 3 })");
 		return;
 	}
 	if (fill !== void 0 && typeof fill !== "boolean") throw new TypeError("inventory: \"fill\" must be true or false; if it is your own, rename it");
@@ -207,14 +219,34 @@ var SETTINGS = [
 ];
 var isText = (value) => typeof value === "string";
 var isTeam = (value) => Array.isArray(value) && value.every(Number.isInteger);
-/** The types of settings whose names a game written for an earlier release may use for its own constants. */
+var FLAG = ["true or false", (value) => typeof value === "boolean"];
+/** The types of settings whose names an author may take for a constant. The node checks the others. */
 var SHAPES = {
 	title: ["a string", isText],
 	help: ["a string", isText],
 	hands: ["a whole number", Number.isInteger],
 	teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
-	botStrength: ["\"weak\", \"middle\" or \"strong\"", (value) => value === "weak" || value === "middle" || value === "strong"]
+	botStrength: ["\"weak\", \"middle\" or \"strong\"", (value) => value === "weak" || value === "middle" || value === "strong"],
+	openSeats: FLAG,
+	drawOffers: FLAG,
+	perfectInformation: FLAG
 };
+var OPTION_KEYS = [
+	"default",
+	"label",
+	"min",
+	"max",
+	"choices"
+];
+/** Describes a setting's value if it has the wrong type, or if JSON would drop it. */
+function misshapen(game, name) {
+	const value = Reflect.get(game, name);
+	const [type, fits] = SHAPES[name] ?? [];
+	if (value === void 0) return [];
+	if (typeof value === "function") return isHelper(game, name) ? [] : [`"${name}" needs a value, not a function; if it is your own, rename it`];
+	if (typeof value === "number" && !Number.isFinite(value)) return [`"${name}" cannot be ${value}`];
+	return fits && !fits(value) ? [`"${name}" needs ${type}; if it is your own, rename it`] : [];
+}
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */
 function asBot(timeout) {
 	return Object.assign(timeout, { playsAsBot: true });
@@ -223,36 +255,29 @@ var snakeCase = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerC
 /** Returns the first line that a worker writes. The node validates the settings. */
 function description(game, found = findFunctions(game)) {
 	for (const name of REQUIRED) if (typeof game[name] !== "function") throw new TypeError(`the game needs a function "${name}"`);
-	const functions = [
-		...REQUIRED,
-		...OPTIONAL,
-		...Object.keys(PARAMETERS),
-		"encode"
-	];
-	const warnings = [...game.warnings ?? [], ...misspelt(game, functions, [
-		...SETTINGS,
-		...ROUND_SETTINGS,
-		"options",
-		"partialMoves",
-		"inventory",
-		"warnings"
-	])];
-	warnings.push(...found.warnings, ...inventoryWarnings(game.inventory, found));
-	for (const name of ROUND_SETTINGS) if (![
-		"undefined",
-		"boolean",
-		"function"
-	].includes(typeof game[name])) warnings.push(`"${name}" is ignored; it needs true or false`);
-	const settings = SETTINGS.filter((name) => {
-		const [type, fits] = SHAPES[name] ?? [];
-		const ignored = fits && game[name] !== void 0 && !fits(game[name]);
-		if (ignored) warnings.push(`"${name}" is ignored; it needs ${type}`);
-		return !ignored;
-	});
+	refuse([
+		...misspelt(game, [
+			...REQUIRED,
+			...OPTIONAL,
+			...Object.keys(PARAMETERS),
+			"encode"
+		], [
+			...SETTINGS,
+			...ROUND_SETTINGS,
+			"options",
+			"partialMoves",
+			"inventory",
+			"warnings"
+		]),
+		...[...SETTINGS, ...ROUND_SETTINGS].flatMap((name) => misshapen(game, name)),
+		...Object.entries(game.options ?? {}).flatMap(([key, option]) => isRecord(option) ? unknownKeys(`option "${key}"`, option, OPTION_KEYS) : []),
+		...inventoryMistakes(game.inventory, found)
+	]);
+	const warnings = [...game.warnings ?? [], ...found.warnings];
 	return JSON.stringify({
 		protocol: protocolOf(found),
 		check: true,
-		...Object.fromEntries(settings.map((name) => [snakeCase(name), game[name]])),
+		...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
 		options: Object.entries(game.options ?? {}).map(([key, option]) => ({
 			key,
 			...option
@@ -288,14 +313,14 @@ function filled(player, initial) {
 		}
 	};
 }
-function inventoryWarnings(inventory, found) {
+function inventoryMistakes(inventory, found) {
 	if (inventory === void 0 || typeof inventory === "function") return [];
-	if (!found.inventory) return ["\"inventory\" is ignored; it needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }"];
+	if (!found.inventory) return ["\"inventory\" needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }; if it is your own, rename it"];
 	return misspelt(inventory, ["change"], [
 		"initial",
 		"hostedChanges",
 		"fill"
-	]).map((warning) => `inventory: ${warning}`);
+	]).map((mistake) => `inventory: ${mistake}`);
 }
 function declaration({ initial, change, hostedChanges }, fill) {
 	return {
@@ -572,9 +597,10 @@ var [REQUESTS, REPLIES] = [3, 4];
 * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
 * Pass `{ api: 3 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
 */
-function serve(typed, { api } = {}) {
+function serve(typed, settings = {}) {
+	refuse(unknownKeys("serve", settings, ["api"]));
 	const game = typed;
-	const found = findFunctions(game, api);
+	const found = findFunctions(game, settings.api);
 	const first = description(game, found);
 	if (!process.env.TEAHOUSE_WORKER) {
 		console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);
