@@ -35,6 +35,9 @@ func (c call) maintenance() error {
 		plan := &coordpb.Maintenance{}
 		if !m.GetEnd() {
 			plan.FromUnixMs, plan.Testers = c.cfg.Now().UnixMilli()+int64(m.GetInS())*1000, m.GetTesters()
+			if before := c.maintained(); before.GetBegun() && m.GetInS() == 0 { // only the testers change, and no table starts meanwhile
+				plan.FromUnixMs, plan.Begun = before.GetFromUnixMs(), true
+			}
 		}
 		c.operate(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
 	case c.leads():

@@ -33,6 +33,12 @@ func TestMaintenanceBeginsOnTime(t *testing.T) {
 			t.Error("the maintenance waits for a request")
 		}
 		joins(wirepb.Code_MAINTENANCE)
+		began := kept(s.c).Maintenance.GetFromUnixMs()
+		pass(time.Minute)
+		s.wants(link.MethodMaintain, &linkpb.Maintain{InS: new(uint32(0)), Testers: []uint64{7}}, accepted)
+		if m := kept(s.c).Maintenance; !m.GetBegun() || m.GetFromUnixMs() != began || len(m.GetTesters()) != 1 {
+			t.Errorf("with a new tester: %v", m)
+		}
 		s.wants(link.MethodMaintain, &linkpb.Maintain{End: true}, accepted)
 		joins(accepted)
 	})

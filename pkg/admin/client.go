@@ -46,7 +46,7 @@ func (c Client) Nodes(ctx context.Context, change *linkpb.Nodes) (now operator.N
 	case m.GetMove() != nil:
 		err = c.post(ctx, "move", move{&m.Move.Shard, m.Move.From, m.Move.To, m.DryRun}, &now)
 	case m.GetZone() != nil:
-		err = c.post(ctx, "zone", zone{m.Zone.Node, m.Zone.Name, m.DryRun}, &now)
+		err = c.post(ctx, "zone", zone{m.Zone.Node, &m.Zone.Name, m.DryRun}, &now)
 	case m != nil && m.Voters != nil:
 		err = c.post(ctx, "voters", voters{m.Voters, m.DryRun}, &now)
 	case m != nil && m.Manual != nil:
@@ -163,7 +163,10 @@ func (c Client) Maintenance(ctx context.Context, p operator.Works) (now operator
 		err = c.do(ctx, http.MethodGet, "maintenance", nil, &now)
 		return now, err
 	}
-	body := maintenance{End: p.End, Testers: make([]string, 0, len(p.Testers))}
+	body := maintenance{End: p.End}
+	if p.Testers != nil {
+		body.Testers = []string{}
+	}
 	if p.In != nil {
 		body.In = p.In.String()
 	}

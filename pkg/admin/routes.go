@@ -59,9 +59,9 @@ type (
 		DryRun bool    `json:"dry_run,omitempty"`
 	}
 	zone struct {
-		Node   string `json:"node"`
-		Zone   string `json:"zone"` // empty = none
-		DryRun bool   `json:"dry_run,omitempty"`
+		Node   string  `json:"node"`
+		Zone   *string `json:"zone"` // empty = none
+		DryRun bool    `json:"dry_run,omitempty"`
 	}
 	voters struct {
 		Voters *uint32 `json:"voters"` // 3 or 5; 0 = chosen by cluster size
@@ -104,7 +104,7 @@ type (
 	maintenance struct {
 		In      string   `json:"in,omitempty"` // in the syntax of value.Duration
 		End     bool     `json:"end,omitempty"`
-		Testers []string `json:"testers,omitempty"` // player IDs
+		Testers []string `json:"testers,omitzero"` // player IDs; absent = unchanged
 	}
 	place struct {
 		Players []string `json:"players"` // player IDs
@@ -243,7 +243,10 @@ func (s *Server) routes() *http.ServeMux {
 		return change(ctx, says, &linkpb.Nodes{Move: &linkpb.Nodes_Move{Shard: *b.Shard, From: b.From, To: b.To}, DryRun: b.DryRun})
 	})
 	post(mux, "zone", func(ctx context.Context, b zone) (any, error) {
-		return change(ctx, b.Node != "", &linkpb.Nodes{Zone: &linkpb.Nodes_Zone{Node: b.Node, Name: b.Zone}, DryRun: b.DryRun})
+		if b.Zone == nil {
+			return nil, badRequest(`"zone" is required; "" removes the zone`)
+		}
+		return change(ctx, b.Node != "", &linkpb.Nodes{Zone: &linkpb.Nodes_Zone{Node: b.Node, Name: *b.Zone}, DryRun: b.DryRun})
 	})
 	post(mux, "voters", func(ctx context.Context, b voters) (any, error) {
 		return change(ctx, b.Voters != nil, &linkpb.Nodes{Voters: b.Voters, DryRun: b.DryRun})
@@ -352,6 +355,9 @@ const (
 
 // playerIDs parses decimal player IDs, as clients see them.
 func playerIDs(texts []string) (all []game.PlayerID, err error) {
+	if texts != nil { // an empty list differs from none
+		all = []game.PlayerID{}
+	}
 	for _, text := range texts {
 		id, err := strconv.ParseUint(text, 10, 64)
 		if err != nil {

@@ -22,7 +22,7 @@ type Maintenance struct {
 type Works struct {
 	In      *time.Duration  `json:"in,omitempty"` // delay until it starts, up to a week
 	End     bool            `json:"end,omitempty"`
-	Testers []game.PlayerID `json:"testers,omitempty"`
+	Testers []game.PlayerID `json:"testers,omitzero"` // nil = those of the maintenance that is scheduled
 }
 
 // Maintenance applies p and returns the current state of maintenance.
@@ -31,6 +31,13 @@ func (l *Links) Maintenance(ctx context.Context, p Works) (Maintenance, error) {
 	if p.In != nil {
 		in := uint32(max(0, p.In.Seconds()))
 		m.InS = &in
+	}
+	if p.In != nil && p.Testers == nil {
+		before, err := l.Maintenance(ctx, Works{})
+		if err != nil {
+			return before, err
+		}
+		p.Testers = before.Testers
 	}
 	for _, id := range p.Testers {
 		m.Testers = append(m.Testers, uint64(id))

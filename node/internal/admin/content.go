@@ -141,6 +141,14 @@ func (s *Service) publicChat(c service.Call[linkpb.PublicChat]) {
 			err = game.Errorf(wirepb.Code_BAD_REQUEST, "want everyone, established or accounts")
 		case c.Body.Hands != 0 && limit <= 0:
 			err = game.Errorf(wirepb.Code_BAD_REQUEST, `a number of hands applies only to "established"`)
+		case allow == "established" && c.Body.Hands == 0: // keep the number of hands, if one is set
+			var before game.ChatLimit
+			before, _, err = store.ChatLimit(ctx)
+			if before > 0 {
+				limit = before
+			} else if err == nil {
+				err = store.SetChatLimit(ctx, limit)
+			}
 		case known:
 			err = store.SetChatLimit(ctx, limit)
 		default:

@@ -20,7 +20,8 @@ func maintenanceCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "maintenance [on|off]", Short: "Schedule or end maintenance, during which no new tables start",
 		Long: `Without an argument, shows whether maintenance is scheduled and how many players are still playing. "on" announces maintenance to all
-players; once it starts, only --testers get new tables, and running rounds finish normally. "off" ends or cancels it.`,
+players; once it starts, only --testers get new tables, and running rounds finish normally. "off" ends or cancels it.
+"on" during a scheduled or running maintenance changes only what is given; --testers "" removes the testers.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var p operator.Works
@@ -35,6 +36,12 @@ players; once it starts, only --testers get new tables, and running rounds finis
 			default:
 				return errors.New(`want "on", "off" or no argument`)
 			}
+			if p.In == nil && (cmd.Flags().Changed("in") || cmd.Flags().Changed("testers")) {
+				return errors.New(`--in and --testers need "on"`)
+			}
+			if cmd.Flags().Changed("testers") {
+				p.Testers = []game.PlayerID{}
+			}
 			for _, text := range testers {
 				id, err := t.player(cmd.Context(), text)
 				if err != nil {
@@ -45,6 +52,17 @@ players; once it starts, only --testers get new tables, and running rounds finis
 			asked, err := t.open(cmd.Context())
 			if err != nil {
 				return err
+			}
+			if p.In != nil && !cmd.Flags().Changed("in") {
+				before, err := asked.Maintenance(cmd.Context(), operator.Works{})
+				if err != nil {
+					return err
+				}
+				if before.Begun {
+					in = 0
+				} else if !before.From.IsZero() {
+					in = max(0, time.Until(before.From).Round(time.Second))
+				}
 			}
 			m, err := asked.Maintenance(cmd.Context(), p)
 			if err != nil {

@@ -44,6 +44,9 @@ func (directory) Ban(_ context.Context, id game.PlayerID, _ linkpb.Ban_What) (st
 func (directory) Mute(_ context.Context, id game.PlayerID, _ time.Duration) error { return reached(id) }
 
 func (directory) Maintenance(_ context.Context, w operator.Works) (operator.Maintenance, error) {
+	if w.In == nil {
+		return operator.Maintenance{}, nil
+	}
 	return operator.Maintenance{}, reached(w.Testers[0])
 }
 
