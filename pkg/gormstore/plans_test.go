@@ -46,6 +46,7 @@ var boundedScans = []struct{ query, step, bound string }{
 	{"hidden = ?", "AND number", "only a blocked player's messages are skipped"},
 	{"high = -1", "(low=? AND high=?", "a match keeps 100 messages of each player"},
 	{"upload > ", "AND upload>?", "a bucket's unfinished uploads"},
+	{"gone", "objects_by_end", "only expired rows, which a sweep removes"},
 	{"count(*)", "SEARCH webhooks", "--webhook-backlog"},
 	{"", "(event_id>? AND event_id<?)", "the events of one table"},
 	{"player < other", "chat_talks_age", "one batch of retention"},
