@@ -62,11 +62,12 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 	first := birth{One: 1, Cluster: proposal.Cluster, Voters: string(voters), CreatedMs: proposal.Created.UnixMilli()}
 	// A node of an earlier release would write events without their generation.
 	recorded := len(proposal.Voters) > 0 && !slices.ContainsFunc(proposal.Voters, func(v game.Server) bool { return !versions.Growth.At(v.Level) })
+	var row birth
 	err = s.settle(ctx, func(tx *gorm.DB) error {
 		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&first).Error; err != nil {
 			return err
 		}
-		var row birth
+		row = birth{}
 		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Take(&row).Error; err != nil || row.Voters != nobody {
 			return err
 		}
@@ -88,7 +89,7 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 	if err != nil {
 		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(err))
 	}
-	return s.Born(ctx)
+	return s.bornAs(row)
 }
 
 // restoredVoters encodes the first members of a restored cluster, and limits their levels so that the restore raises none. Releases
@@ -121,6 +122,11 @@ func (s *Store) Born(ctx context.Context) (game.Birth, error) {
 	if err != nil {
 		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(notFound(err)))
 	}
+	return s.bornAs(row)
+}
+
+// bornAs converts the bootstrap record, and adopts its restores.
+func (s *Store) bornAs(row birth) (game.Birth, error) {
 	if err := checkCopyMark(row.Cluster); err != nil {
 		return game.Birth{}, fmt.Errorf("gormstore: %w", err)
 	}

@@ -146,13 +146,3 @@ func (s *Store) CleanUp(ctx context.Context, player game.PlayerID) (deleted int,
 	}
 	return deleted, more, nil
 }
-
-// cleanUpAll calls CleanUp until no work remains.
-func (s *Store) cleanUpAll(ctx context.Context, player game.PlayerID) (deleted int, err error) {
-	for more := true; more && err == nil; {
-		var some int
-		some, more, err = s.CleanUp(ctx, player)
-		deleted += some
-	}
-	return deleted, err
-}

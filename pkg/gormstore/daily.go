@@ -3,6 +3,7 @@ package gormstore
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -52,8 +53,8 @@ type dailyScore struct {
 
 // Daily implements game.Dailies.
 func (s *Store) Daily(ctx context.Context, d game.Daily) (game.Daily, error) {
-	if known, err := s.Dealt(ctx, d.Day); err == nil {
-		return known, nil
+	if known, err := s.Dealt(ctx, d.Day); !errors.Is(err, game.ErrNotFound) {
+		return known, err
 	}
 	var row daily
 	err := s.write(ctx, func(tx *gorm.DB) error {

@@ -109,3 +109,45 @@ func (s *Store) SettleTogether(ctx context.Context, results []game.HandResult) (
 	}
 	return errs, err
 }
+
+// ReplaceName is WithdrawName, followed by all of its cleanup.
+func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
+	if err := s.WithdrawName(ctx, player, withdrawn, replacement, keys); err != nil {
+		return err
+	}
+	_, err := s.cleanUpAll(ctx, player)
+	return err
+}
+
+// RemoveMessages is WithdrawMessages, followed by all of its cleanup. It counts the deleted messages.
+func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (removed int, err error) {
+	if err := s.WithdrawMessages(ctx, player); err != nil {
+		return 0, err
+	}
+	return s.cleanUpAll(ctx, player)
+}
+
+// cleanUpAll calls CleanUp until no work remains.
+func (s *Store) cleanUpAll(ctx context.Context, player game.PlayerID) (deleted int, err error) {
+	for more := true; more && err == nil; {
+		var some int
+		some, more, err = s.CleanUp(ctx, player)
+		deleted += some
+	}
+	return deleted, err
+}
+
+// RetryDeadlocks makes a SQLite store treat MySQL's error for a deadlock as a MySQL store does.
+func (s *Store) RetryDeadlocks() { s.dialect.retryable = mysqlRetryable }
+
+// BareWrite has f called with each of gorm's statements that writes outside a transaction.
+func (s *Store) BareWrite(f func(query string)) error {
+	call := func(db *gorm.DB) {
+		if _, strict := db.Statement.ConnPool.(*strictTx); !strict {
+			f(db.Statement.SQL.String())
+		}
+	}
+	all := s.db.Callback()
+	const name = "test:bare"
+	return errors.Join(all.Create().Register(name, call), all.Update().Register(name, call), all.Delete().Register(name, call), all.Raw().Register(name, call))
+}

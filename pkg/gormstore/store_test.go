@@ -33,16 +33,19 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
+// patient has long timeouts, because concurrent writers wait for each other and the machine may be busy.
+var patient = gormstore.Pool{Wait: time.Minute, LockTimeout: time.Minute, Timeout: 2 * time.Minute}
+
 // open returns a handle that lives as long as the test.
 func open(t *testing.T, dsn string) *gormstore.Store {
 	t.Helper()
-	// Use long timeouts, because concurrent writers wait for each other and the machine may be busy.
-	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: dsn, Pool: gormstore.Pool{Wait: time.Minute, LockTimeout: time.Minute, Timeout: 2 * time.Minute}})
+	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: dsn, Pool: patient})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
 	limitRoundTrips(t, s)
+	must(t, s.BareWrite(func(query string) { t.Errorf("a write outside a transaction: %.200s", query) }))
 	if !s.Shared() {
 		checkPlans(t, s)
 	}

@@ -57,29 +57,12 @@ func (s *Store) WithdrawName(ctx context.Context, player game.PlayerID, withdraw
 	return nil
 }
 
-// ReplaceName is WithdrawName, followed by all of its cleanup.
-func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
-	if err := s.WithdrawName(ctx, player, withdrawn, replacement, keys); err != nil {
-		return err
-	}
-	_, err := s.cleanUpAll(ctx, player)
-	return err
-}
-
 // WithdrawMessages has CleanUp delete a player's messages in the lobby and in matches. It is safe to repeat.
 func (s *Store) WithdrawMessages(ctx context.Context, player game.PlayerID) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return startCleanups(tx, int64(player), "", deleteMessages) }); err != nil {
 		return fmt.Errorf("gormstore: remove the messages of player %d: %w", player, err)
 	}
 	return nil
-}
-
-// RemoveMessages is WithdrawMessages, followed by all of its cleanup. It counts the deleted messages.
-func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (removed int, err error) {
-	if err := s.WithdrawMessages(ctx, player); err != nil {
-		return 0, err
-	}
-	return s.cleanUpAll(ctx, player)
 }
 
 // RemoveMessage deletes a lobby message, or returns game.ErrNotFound.
