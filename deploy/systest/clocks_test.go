@@ -24,7 +24,7 @@ var calendars = []string{
 	"node/chat/moderation.go", "node/internal/admin/bans.go", "node/internal/idp/claims.go", "node/login/revoke.go", "node/login/sanctions.go", "pkg/gormstore/ban.go",
 	"node/coordinator/matches.go", "node/table/listing.go", "pkg/gormstore/checkpoint.go", "pkg/gormstore/matchresult.go", "pkg/storetest/matches.go",
 	"node/internal/admin/banmatches.go", "node/internal/matches/talk.go", "node/table/missed.go",
-	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/gormstore/stamp.go", "node/host/carryover.go",
+	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/gormstore/stamp.go", "node/internal/carryover/restore.go",
 	"node/internal/admin/moderation.go", "pkg/gormstore/cases.go", "pkg/gormstore/search.go",
 	"gateway/edge/availability.go", "gateway/internal/access/conn.go",
 	"gateway/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",

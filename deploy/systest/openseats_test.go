@@ -156,6 +156,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 		if read, _ := json.Marshal(p.read(t, made.Table)["waiting"]); !strings.Contains(string(read), annID) {
 			t.Errorf("the backend reads that %s wait", read)
 		}
+		p.wantOwnKeys(t, "open", "first stay", made.Table)
 		_, err = seat("first stay", boID)
 		refusedWith(t, err, wirepb.Code_NUMBER_REUSED, "different request")
 
@@ -280,5 +281,27 @@ func TestAbortAndRematch(t *testing.T) {
 	}
 	if m := <-offers; m.Table != uint64(id) || m.By.Player != uint64(ann.Player()) {
 		t.Errorf("the offer is %v", m)
+	}
+}
+
+// wantOwnKeys has other backends use the keys with which the shop has created a table and seated a player.
+func (p *venue) wantOwnKeys(t *testing.T, creating, seating string, shops game.TableID) {
+	tokens := cluster.Keys(p.state.Data).Operators()
+	must(t, os.WriteFile(tokens, []byte(contents(tokens)+"site AAAABBBBCCCCDDDD3\nleague AAAABBBBCCCCDDDD4\nshop AAAABBBBCCCCDDDD5 scope=tables\n"), 0o600))
+	order, backend := operator.TableOrder{Key: creating, Game: "gomoku", OpenSeats: new(true)}, p.rival
+	for _, backend.Token = range []string{p.rival.Token, "AAAABBBBCCCCDDDD3", "AAAABBBBCCCCDDDD4"} {
+		made, err := backend.OpenTable(p.ctx, order)
+		if err != nil || !made.Created {
+			t.Fatalf("another backend with the same key gets %+v, %v", made, err)
+		}
+		_, id := p.newcomer(t, client.Config{})
+		if seated, err := backend.SeatPlayer(p.ctx, made.Table, operator.Arrival{Key: seating, Player: id}); err != nil || !seated {
+			t.Fatalf("another backend with the same key seats a player: %v, %v", seated, err)
+		}
+		must(t, backend.CancelTable(p.ctx, made.Table, ""))
+	}
+	backend.Token = "AAAABBBBCCCCDDDD5"
+	if again, err := backend.OpenTable(p.ctx, order); err != nil || again.Table != shops {
+		t.Errorf("the shop's new token gets %+v, %v", again, err)
 	}
 }

@@ -170,3 +170,64 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 		}
 	}
 }
+
+// TestARestoreKeepsWhatWasStored: the queues, a pause of the matches, a challenge's link and a guest's ticket outlive all disks, although
+// the new nodes have a queue file.
+func TestARestoreKeepsWhatWasStored(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	data, files := t.TempDir(), t.TempDir()
+	queues := func(name string) string {
+		file := filepath.Join(files, name+".json")
+		must(t, os.WriteFile(file, []byte(`{"queues": [{"name": "`+name+`", "correspondence": true, "modes": [{"name": "gomoku", "game": "gomoku"}]}]}`), 0o600))
+		return file
+	}
+	cfg := cluster.Config{Nodes: 1, Data: data, Queues: queues("shipped")}
+	r := newRestoring(t, cfg)
+	r.admin("queues", "set", queues("league"))
+	r.admin("matches", "pause")
+	ann, gus := r.player("Ann", "a long enough password"), r.player("Gus", "")
+	sent, err := ann.SendChallenge(r.ctx, &wirepb.ChallengeSendRequest{Play: &wirepb.RoomPlay{Queue: "league"}, LinkSeats: 1})
+	r.must(err)
+	_, err = gus.JoinMatch(r.ctx, &wirepb.MatchJoinRequest{Queue: "league"})
+	r.must(err)
+	db := r.database(filepath.Join(data, "teahouse.db"))
+	eventually(t, "the saved challenge and ticket", func() bool {
+		var rows int
+		return db.QueryRow("SELECT COUNT(*) FROM carryover").Scan(&rows) == nil && rows == 3
+	})
+	r.must(r.Stop(r.ctx))
+	store, err := gormstore.Open(r.ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(data, "teahouse.db")})
+	r.must(err)
+	_, err = store.Renew(r.ctx, time.Now())
+	r.must(errors.Join(err, store.Close()))
+	lost, _ := filepath.Glob(filepath.Join(data, "node*")) // includes nodes.json
+	for _, path := range lost {
+		r.must(os.RemoveAll(path))
+	}
+
+	r = newRestoring(t, cfg)
+	bo := r.player("Bo", "")
+	eventually(t, "the end of the restore", func() bool {
+		_, err := bo.Matches(r.ctx)
+		return err == nil
+	})
+	_, err = bo.AcceptChallenge(r.ctx, &wirepb.ChallengeRequest{Link: sent.Link})
+	r.must(err)
+	_, err = bo.JoinMatch(r.ctx, &wirepb.MatchJoinRequest{Queue: "league"})
+	r.must(err)
+	eventually(t, "the paused matches against Ann and Gus", func() bool {
+		list, err := bo.Matches(r.ctx)
+		r.must(err)
+		var names []string
+		for _, m := range list.Matches {
+			for _, seat := range m.Seats {
+				if m.State == wirepb.Match_PAUSED {
+					names = append(names, seat.Name)
+				}
+			}
+		}
+		slices.Sort(names)
+		return slices.Equal(names, []string{"Ann", "Bo", "Bo", "Gus"})
+	})
+}

@@ -40,6 +40,8 @@ func challenge[M any, P message[M]](first func(*challengeCall, P) error) func(ca
 			err = game.Errorf(wirepb.Code_NOT_LEADER, "")
 		case !c.allows(versions.Challenges):
 			err = c.levelLow("a challenge", versions.Challenges)
+		case c.Searching():
+			err = game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 		case c.cfg.Challenges == nil:
 			err = game.Errorf(wirepb.Code_UNKNOWN_METHOD, "challenges are not enabled")
 		default:

@@ -41,6 +41,8 @@ type Coordinator struct {
 
 	openRooms roomList
 
+	settingsChanged chan struct{}
+
 	tries  tries
 	blocks recentBlocks
 
@@ -69,7 +71,7 @@ func New(cfg Config) (*Coordinator, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Coordinator{cfg: cfg, state: state.New(), orders: make(map[*coordpb.Order]error)}
+	c := &Coordinator{cfg: cfg, state: state.New(), orders: make(map[*coordpb.Order]error), settingsChanged: make(chan struct{}, 1)}
 	c.attendance.RoomAbsence = roomAbsence()
 	c.runtime = leader.New(leader.Config[request]{
 		Mailbox: cfg.MaxWaiting, Pause: cfg.RetryEvery, Begin: c.begin, Announce: cfg.Announce, Now: cfg.Now,
@@ -158,6 +160,7 @@ func (c *Coordinator) Apply(e raftgroup.Entry) any {
 	if leads {
 		c.witness(done.Started())
 		c.tellRecalled(done)
+		c.noteSettings(batch, done)
 	}
 	return done
 }

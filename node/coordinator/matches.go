@@ -22,6 +22,9 @@ func ofMatches[M any, P message[M]](read func(call, P) (*coordpb.Command, error)
 		if !c.allows(versions.Matches) {
 			return nil, c.levelLow("a correspondence match", versions.Policies)
 		}
+		if c.Searching() {
+			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
+		}
 		return read(c, m)
 	})
 }

@@ -29,12 +29,10 @@ const (
 	// releaseWithin is how long OpenTable waits for a player's previous table. A backend that reacts to a result can be
 	// faster than the release of the players.
 	releaseWithin = time.Second
-	// anyBackend is the owner of tables whose request names no backend, as with full admin rights.
-	anyBackend = "admin"
 )
 
-// OpenTable seats players (0 = a bot) at a new table, or one player at m.Table, at most once per key, and waits until the shard has
-// confirmed that. It ignores m.Players. Errors carry the codes that linkpb.OpenTable lists, or NOT_LEADER.
+// OpenTable seats players (0 = a bot) at a new table, or one player at m.Table, at most once per token name and key, and waits until the
+// shard has confirmed that. It ignores m.Players. Errors carry the codes that linkpb.OpenTable lists, or NOT_LEADER.
 func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
 	if !c.leads() || !c.allows(versions.OpenGames) {
 		return nil, c.levelLow("creating a table", versions.OpenGames)
@@ -69,13 +67,15 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	defer tick.Stop()
 	for began, created := time.Now(), false; ; {
 		c.mu.Lock()
-		receipt, confirmed := c.state.Receipt(play.Order.Key)
+		receipt, confirmed := c.state.Receipt(play.Order.Key, play.Order.Owner)
 		reminders, refusal := c.state.Reminders(receipt), c.state.RefusePlay(play)
 		impossible := c.orders[play.Order]
 		c.mu.Unlock()
 		switch {
 		case !c.leads():
 			return nil, game.Errorf(wirepb.Code_NOT_LEADER, "")
+		case !state.SameBackend(receipt.GetOwner(), play.Order.Owner):
+			return nil, game.Errorf(wirepb.Code_NUMBER_REUSED, "another backend has used the idempotency key; each has its own keys from cluster level %d on", versions.OwnKeys)
 		case receipt.GetDigest() != 0 && receipt.Digest != play.Order.Digest: // the receipt of a match that was restored from the database has no digest
 			return nil, game.Errorf(wirepb.Code_NUMBER_REUSED, "the idempotency key was already used for a different request")
 		case confirmed:
@@ -112,7 +112,7 @@ func (c *Coordinator) refuseOrders(table game.TableID, why string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for order := range c.orders {
-		if r, _ := c.state.Receipt(order.Key); r.GetTable() == uint64(table) && r.GetDigest() == order.Digest {
+		if r, _ := c.state.Receipt(order.Key, order.Owner); r.GetTable() == uint64(table) && r.GetDigest() == order.Digest {
 			c.orders[order] = game.Errorf(wirepb.Code_RULES_INVALID, "the table cannot be created with these settings: %s", why)
 		}
 	}
@@ -152,7 +152,7 @@ func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb
 	}
 	digest := sha256.Sum256(request)
 	if play.Order.Digest = binary.BigEndian.Uint64(digest[:]); policy {
-		play.Order.KeyText, play.Order.Owner = m.Key, cmp.Or(m.Owner, anyBackend)
+		play.Order.KeyText, play.Order.Owner = m.Key, state.OwnerAt(state.Level(c.View().Members), m)
 	}
 	return play, nil
 }
@@ -219,7 +219,7 @@ func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) 
 		teams = cmp.Or(c.cfg.Traits(play.Game).Policy, &game.Policy{}).SeatTeams()
 	}
 	c.mu.Lock()
-	receipt, _ := c.state.Receipt(order.Key)
+	receipt, _ := c.state.Receipt(order.Key, order.Owner)
 	c.mu.Unlock()
 	if receipt != nil {
 		return nil, nil

@@ -8,9 +8,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -114,6 +116,64 @@ func TestOrderNeedsALeaderAtItsLevel(t *testing.T) {
 			}
 			cl.log.lead(cl.nodes[0])
 			synctest.Wait()
+		}
+	})
+}
+
+func TestBackendsUseTheSameKey(t *testing.T) {
+	below := versions.OwnKeys.Level() - 1
+	bubble(t, 1, func(c *Config) {
+		withQuiz(below)(c)
+		c.Create = func(_ context.Context, _ *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
+			go done(&linkpb.CreateTableReply{}, nil)
+		}
+	}, func(t *testing.T, cl *cluster) {
+		r := cl.nodes[0]
+		cl.log.lead(r)
+		synctest.Wait()
+		players := []uint64{r.guest(t).Player, r.guest(t).Player}
+		open := func(key, name, owner string) (*linkpb.OpenTableReply, error) {
+			return r.c.OpenTable(t.Context(), &linkpb.OpenTable{Key: key, Game: "quiz", Correspondence: true, TokenName: name, Owner: owner}, players)
+		}
+		want := func(key, name, owner string, created bool) uint64 {
+			t.Helper()
+			reply, err := open(key, name, owner)
+			if err != nil || reply.Created != created {
+				t.Fatalf("%s orders %s: %v, %v", name, key, reply, err)
+			}
+			return reply.Table
+		}
+		shop, site := want("scoped", "shop", "token shop", true), want("full", "site", "", true)
+		if reply, err := open("scoped", "cup", "token cup"); game.CodeOf(err, 0) != wirepb.Code_NUMBER_REUSED {
+			t.Errorf("below the level, another backend's request gets %v, %v", reply, err)
+		}
+		raise := &coordpb.Level{Level: below + 1, Without: []string{"node-1"}}
+		if err := r.c.await(t.Context(), &coordpb.Command{Body: &coordpb.Command_Level{Level: raise}}); err != nil {
+			t.Fatal(err)
+		}
+		if want("scoped", "shop", "token shop", false) != shop || want("full", "site", "", false) != site {
+			t.Error("a retry after the raise gets another table")
+		}
+		want("scoped", "cup", "token cup", true)
+		want("new", "site", "", true)
+		want("new", "league", "", true)
+		want("new", "league", "", false)
+	})
+}
+
+// Until a restored cluster has its tickets and challenges back, it cannot tell that one is gone.
+func TestTicketsAndChallengesWaitForTheRestore(t *testing.T) {
+	bubble(t, 1, func(c *Config) { c.Renewed = true }, func(t *testing.T, cl *cluster) {
+		r := cl.nodes[0]
+		cl.log.lead(r)
+		synctest.Wait()
+		p := r.guest(t)
+		for _, method := range []string{wirepb.MethodMatchCancel, wirepb.MethodChallengeAccept} {
+			answers := make(chan *linkpb.Response, 1)
+			r.c.Handle("gw-1", &linkpb.Request{Method: method, Player: p.Player, Epoch: p.Epoch}, func(r *linkpb.Response) { answers <- r })
+			if got := <-answers; got.Code != wirepb.Code_UNAVAILABLE || got.Detail != stillSearching {
+				t.Errorf("%s: %v", method, got)
+			}
 		}
 	})
 }

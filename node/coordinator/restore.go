@@ -16,7 +16,8 @@ import (
 // stillSearching is the error text for a request that cannot be answered until a restored cluster has found all its matches.
 const stillSearching = "the cluster is still restoring its correspondence matches; retry shortly"
 
-// Searching reports whether the database of a restored cluster may hold correspondence matches that this replica does not know yet.
+// Searching reports whether the database of a restored cluster may hold correspondence matches, tickets or challenges that this
+// replica does not know yet.
 func (c *Coordinator) Searching() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,8 +58,13 @@ func (c *Coordinator) Stranded(match game.TableID) (m state.Stranded, ok bool) {
 
 // RestoreMatch puts a step of a restore into the log, and waits for its outcome. Leader only.
 func (c *Coordinator) RestoreMatch(ctx context.Context, m *coordpb.RestoreMatch) error {
+	return c.await(ctx, &coordpb.Command{Body: &coordpb.Command_Restore{Restore: m}})
+}
+
+// await puts a command into the log, and waits for its outcome.
+func (c *Coordinator) await(ctx context.Context, command *coordpb.Command) error {
 	done := make(chan game.Code, 1)
-	c.command(&coordpb.Command{Body: &coordpb.Command_Restore{Restore: m}}, func(r *linkpb.Response) { done <- r.Code })
+	c.command(command, func(r *linkpb.Response) { done <- r.Code })
 	select {
 	case code := <-done:
 		if code != wirepb.Code_OK {

@@ -183,7 +183,9 @@ func (n *node) connect(cfg link.Config) (err error) {
 	if err != nil {
 		return err
 	}
-	n.restorer = restore.New(restore.Config{Cluster: n.birth.Cluster, Store: n.store, Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log})
+	n.restorer = restore.New(restore.Config{
+		Cluster: n.birth.Cluster, Store: n.store, Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log, Carry: n.carryoverRestorer().Restore,
+	})
 	n.roster, err = roster.Open(roster.Config{
 		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: membership.BirthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
 		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {

@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"time"
 
-	"teahouse/node/internal/duty"
 	"teahouse/node/internal/inventory"
 	"teahouse/node/internal/samedb"
 	"teahouse/node/internal/watermark"
@@ -16,7 +15,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// storeEvery is the interval of database retries at startup, and of the polls in saveCarryover and endInterrupted.
+// storeEvery is the interval of database retries at startup, and of the poll in saveCarryover.
 const storeEvery = 500 * time.Millisecond
 
 // awaitDatabase repeats a step of the start while the database is down, overloaded or read-only: after a power cut it may start later than
@@ -83,24 +82,6 @@ func (n *node) newDatabaseCheck() *samedb.Check {
 			return n.peers.Ask(ctx, node, req) // n.peers is made later
 		},
 	})
-}
-
-// endInterrupted has the coordinator's leader end the stays (players' visits to open tables) and challenges that a restore has
-// interrupted. It returns when ctx ends.
-func (n *node) endInterrupted(ctx context.Context) error {
-	ended := false
-	return duty.Poll{
-		Job: duty.Interrupted, Every: storeEvery,
-		Leads: func() bool { return !ended && n.member.ServesCoordinator() },
-		Step: func(ctx context.Context) error {
-			err := n.store.EndInterrupted(ctx, n.birth.Cluster)
-			ended = err == nil
-			return err
-		},
-		Failed: func(err error) {
-			n.log.Warn("cannot end the stays and challenges that the restore has interrupted; will retry", "error", err)
-		},
-	}.Run(ctx)
 }
 
 // checkIssuers refuses OIDC settings that would detach players from their accounts.

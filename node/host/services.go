@@ -105,7 +105,6 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 			Name: "restore", Run: n.restorer.Run, Status: func(s *Status) { s.Restore = n.restorer.Stats() },
 			Methods: restore.Directory{Restorer: n.restorer, History: n.store, MatchTable: n.coord.MatchTable, Successor: n.coord.Successor, Notify: n.matches.Notify, Pool: n.lookup}.Methods(),
 		},
-		{Name: "interrupted stays", Off: n.birth.Log == 0, Run: n.endInterrupted},
 		{Name: "carryover", Run: n.saveCarryover},
 		{Name: "watermark", Run: n.watermark.Run, Status: func(s *Status) { s.DatabaseBehind = n.watermark.Behind() }},
 		{Name: "database check", Run: n.sameDB.Run, Methods: service.Methods{link.MethodBeacon: service.Typed(n.sameDB.Handle)}},

@@ -131,7 +131,8 @@ func (s *Server) Run(ctx context.Context) error {
 		if who.scope != "" {
 			h.Set(scopeHeader, strings.TrimPrefix(who.scope, "scope="))
 		}
-		r = r.WithContext(operator.AsOwner(operator.As(r.Context(), who.name), who.backend))
+		ctx := operator.WithTokenName(operator.As(r.Context(), who.name), who.tokenName)
+		r = r.WithContext(operator.AsOwner(ctx, who.backend))
 		if strings.HasPrefix(r.URL.Path, forObjects+"/") {
 			s.objects(w, r)
 			return
@@ -177,6 +178,7 @@ func (s *Server) admit(r *http.Request) (who holder, p problem) {
 	if why := outOfScope(owner.scope, r); why != "" {
 		return who, problem{Status: http.StatusForbidden, Detail: why}
 	}
+	who.tokenName = owner.name
 	if owner.name != "" {
 		who.name = owner.name + " at " + who.name
 	}

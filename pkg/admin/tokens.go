@@ -27,6 +27,8 @@ type holder struct {
 	name    string
 	scope   string // "" = full rights
 	backend string // owner of the tables that the request creates; admit sets it for scopeTables
+
+	tokenName string // admit sets it, because it adds the address to name
 }
 
 // tokenHolders maps the hash of each token to its holder.

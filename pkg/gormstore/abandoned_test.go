@@ -47,7 +47,7 @@ func abandon(t *testing.T, settled, migrated string) func(*testing.T) {
 			}
 			return doomed{c, at, sent, lost}, err
 		})
-		s := open(t, strings.Replace(dsn, "@unix(", "@"+network+"(", 1)+"?wait_timeout=9999&net_read_timeout=9999")
+		s := open(t, strings.Replace(dsn, "@unix(", "@"+network+"(", 1)+"?ssl-mode=DISABLED&wait_timeout=9999&net_read_timeout=9999")
 		defer s.Close()
 		if err := work(s); err == nil || !lost.Load() {
 			t.Fatalf("the machine was not lost at %s: %v", at, err)

@@ -1,9 +1,12 @@
 package gormstore
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -17,7 +20,10 @@ const (
 	certificateMark = "cluster:revoked:"         // followed by the serial number
 )
 
-// Carryover is the part of the coordinator's state that a restored cluster begins with.
+// revisionMark names the mark that every change of the table carryover sets to a random number.
+const revisionMark = "carryover_revision"
+
+// Carryover is the safeguards that a restored cluster begins with. The other settings are in a Carried row.
 type Carryover struct {
 	Level           uint32 // the cluster version; 0 = not saved
 	ManualAdmission bool
@@ -57,4 +63,71 @@ func (s *Store) Carryover(ctx context.Context) (Carryover, error) {
 		}
 	}
 	return c, nil
+}
+
+// CarriedKey identifies a row of the table carryover.
+type CarriedKey struct {
+	Kind int   `gorm:"primaryKey;autoIncrement:false"`
+	ID   int64 `gorm:"primaryKey;autoIncrement:false"`
+}
+
+// Carried is a record of the coordinator's state that a restored cluster gets back. Only the coordinator can read its data.
+type Carried struct {
+	CarriedKey
+	Data []byte
+}
+
+// TableName implements gorm's schema.Tabler.
+func (Carried) TableName() string { return "carryover" }
+
+// ErrCarryoverChanged means that the carried rows are not those that the caller has read or written last.
+var ErrCarryoverChanged = errors.New("the carryover has changed in the database")
+
+// CarryoverRevision identifies the content of the carried rows. Read it before them.
+func (s *Store) CarryoverRevision(ctx context.Context) (int64, error) {
+	return s.Mark(ctx, revisionMark)
+}
+
+// Carried lists up to limit rows after a key, in order.
+func (s *Store) Carried(ctx context.Context, after CarriedKey, limit int) (rows []Carried, err error) {
+	err = s.read(ctx, func(db *gorm.DB) error {
+		if err := db.Where("kind = ? AND id > ?", after.Kind, after.ID).Order("id").Limit(limit).Find(&rows).Error; err != nil || len(rows) > 0 {
+			return err
+		}
+		return db.Where("kind > ?", after.Kind).Order("kind, id").Limit(limit).Find(&rows).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: read the carryover: %w", s.unavailable(err))
+	}
+	return rows, nil
+}
+
+// ChangeCarried stores rows, deletes those without data, and returns the new revision. If the database is not at the given revision,
+// it changes nothing and returns ErrCarryoverChanged.
+func (s *Store) ChangeCarried(ctx context.Context, revision int64, rows []Carried) (int64, error) {
+	next := rand.Int64()
+	stored := slices.DeleteFunc(slices.Clone(rows), func(r Carried) bool { return r.Data == nil })
+	deleted := slices.DeleteFunc(slices.Clone(rows), func(r Carried) bool { return r.Data != nil })
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		if revision == 0 {
+			if err := raise(tx, mark{Name: revisionMark}); err != nil {
+				return err
+			}
+		}
+		swap := tx.Model(&mark{}).Where("name = ? AND reached = ?", revisionMark, revision).Update("reached", next)
+		if swap.Error != nil || swap.RowsAffected == 0 {
+			return cmp.Or(swap.Error, ErrCarryoverChanged)
+		}
+		for some := range slices.Chunk(deleted, statementRows) {
+			keys := anyOf("kind = ? AND id = ?", some, func(r Carried) []any { return []any{r.Kind, r.ID} })
+			if err := tx.Where(keys).Delete(&Carried{}).Error; err != nil {
+				return err
+			}
+		}
+		return upsertSized(tx, stored, func(r Carried) int { return len(r.Data) })
+	})
+	if err != nil {
+		return 0, fmt.Errorf("gormstore: save the carryover: %w", err)
+	}
+	return next, nil
 }

@@ -2,6 +2,7 @@ package gormstore_test
 
 import (
 	"context"
+	"errors"
 	"reflect"
 	"strings"
 	"testing"
@@ -29,6 +30,34 @@ func testCarryover(t *testing.T, dsn string) {
 	want("saved", first)
 	must(t, s.SaveCarryover(ctx, gormstore.Carryover{Level: 13, Revoked: map[string]int64{"a1": 200}}))
 	want("revocations add up", gormstore.Carryover{Level: 13, Revoked: map[string]int64{longest: 100, "a1": 200}})
+
+	row := func(kind int, id int64, data ...byte) gormstore.Carried {
+		return gormstore.Carried{CarriedKey: gormstore.CarriedKey{Kind: kind, ID: id}, Data: data}
+	}
+	outdated, err := s.ChangeCarried(ctx, 0, []gormstore.Carried{row(3, 1, 1), row(1, 0, 2), row(2, 1<<62, 3), row(2, 5, 4), row(2, 6, 5)})
+	must(t, err)
+	latest, err := s.ChangeCarried(ctx, outdated, []gormstore.Carried{row(1, 0, 9), row(2, 5)})
+	must(t, err)
+	for _, revision := range []int64{0, outdated} {
+		if _, err := s.ChangeCarried(ctx, revision, []gormstore.Carried{row(3, 1)}); !errors.Is(err, gormstore.ErrCarryoverChanged) {
+			t.Errorf("a change of revision %d: %v", revision, err)
+		}
+	}
+	if got, err := s.CarryoverRevision(ctx); got != latest || err != nil {
+		t.Errorf("the revision is %d, %v; want %d", got, err, latest)
+	}
+	var got []gormstore.Carried
+	for after := (gormstore.CarriedKey{}); ; after = got[len(got)-1].CarriedKey {
+		page, err := s.Carried(ctx, after, 2)
+		must(t, err)
+		if len(page) == 0 {
+			break
+		}
+		got = append(got, page...)
+	}
+	if want := []gormstore.Carried{row(1, 0, 9), row(2, 6, 5), row(2, 1<<62, 3), row(3, 1, 1)}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the rows are %v, want %v", got, want)
+	}
 }
 
 func TestARestoreKeepsTheLevel(t *testing.T) {

@@ -3,6 +3,7 @@ package gormstore
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -41,25 +42,48 @@ func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events 
 	if !s.webhooks.Load() {
 		return nil
 	}
-	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, events, false) }))
+	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, events) }))
 }
 
-// enqueueChallenges writes the webhooks of challenges, unless they exist. A challenge that a restore has interrupted may have
-// had another outcome before the restore, so its end event lists its own ID in Supersedes, as in enqueueStays.
-func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []game.ChallengeEvent, interrupted bool) error {
+// enqueueChallenges writes the webhooks of challenges, unless they exist. A challenge that is older than a restore may have
+// had another outcome before it, so its end event lists its own ID in Supersedes, as in enqueueStays.
+func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []game.ChallengeEvent) error {
 	var rows []webhook
 	var begun []unpairedEvent
 	for _, e := range events {
 		row := newWebhook(game.ChallengeEnded, cluster, 0, fmt.Sprintf("challenge%d-ended", e.ID), time.Now())
 		row.Data = webhookData{WebhookResult: game.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.Restores().Last().Generation}
-		switch {
-		case e.Outcome == "":
+		if e.Outcome == "" {
 			begun = append(begun, unpairedEvent{row.EventID, row.TableID, row.Data})
 			row.Type, row.EventID = game.ChallengeCreated, eventID(cluster, 0, fmt.Sprintf("challenge%d-created", e.ID))
-		case interrupted:
-			row.Data.Supersedes = []string{row.EventID}
 		}
 		rows = append(rows, row)
 	}
+	if err := supersedeOlder(tx, rows, s.Restores().Last().Generation); err != nil {
+		return err
+	}
 	return enqueuePaired(tx, rows, begun)
+}
+
+// supersedeOlder makes each end event supersede itself if an earlier generation than this one has written its start event.
+func supersedeOlder(tx *gorm.DB, events []webhook, generation uint64) error {
+	if generation == 0 {
+		return nil
+	}
+	for some := range slices.Chunk(events, statementRows) {
+		byID := make(map[string]*webhook)
+		for i := range some {
+			byID[some[i].EventID] = &some[i]
+		}
+		var starts []unpairedEvent
+		if err := tx.Where("event_id IN ?", slices.Sorted(maps.Keys(byID))).Find(&starts).Error; err != nil {
+			return err
+		}
+		for _, start := range starts {
+			if start.Data.Generation < generation {
+				byID[start.EventID].Data.Supersedes = []string{start.EventID}
+			}
+		}
+	}
+	return nil
 }

@@ -162,6 +162,8 @@ func furnish(t *testing.T, s *gormstore.Store) {
 		s.Ban(ctx, game.Ban{Player: 9, Guest: true}), s.WithdrawName(ctx, 9, "rude", "player-9", nil), s.SetChatLimit(ctx, 5),
 		s.Packed(ctx, 1, game.Pack{Object: [32]byte{1}, Size: 9, Place: "folder", Made: now}, nil),
 	)
+	_, carried := s.ChangeCarried(ctx, 0, []gormstore.Carried{{CarriedKey: gormstore.CarriedKey{Kind: 1}, Data: []byte("s")}})
+	must(t, carried)
 	_, _, shared := s.Share(ctx, game.Link{Token: "AB", Key: hand.Key, Player: hand.Players[0], Made: now}, 9)
 	_, said := s.Say(ctx, []game.Line{{Player: 3, Text: "你好", At: now, Key: 1}})
 	_, _, asked := s.Ask(ctx, 1, 2, 10, now)

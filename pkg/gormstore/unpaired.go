@@ -51,8 +51,9 @@ func forgetUnpaired(tx *gorm.DB, ended []string) error {
 	return nil
 }
 
-// EndInterrupted writes the ends of the stays and challenges that were open when the cluster was restored. It is idempotent.
-func (s *Store) EndInterrupted(ctx context.Context, cluster string) error {
+// EndInterrupted writes the ends of the stays and challenges that were open when the cluster was restored, except those of the
+// challenges that continue, by id. It is idempotent.
+func (s *Store) EndInterrupted(ctx context.Context, cluster string, continuing map[uint64]bool) error {
 	generation := s.Restores().Last().Generation
 	done, err := s.Mark(ctx, pairedMark)
 	if err != nil || uint64(done) >= generation {
@@ -70,7 +71,9 @@ func (s *Store) EndInterrupted(ctx context.Context, cluster string) error {
 			return s.RaiseMark(ctx, pairedMark, int64(generation))
 		}
 		after = rows[len(rows)-1].EventID
-		rows = slices.DeleteFunc(rows, func(e unpairedEvent) bool { return e.Data.Generation >= generation })
+		rows = slices.DeleteFunc(rows, func(e unpairedEvent) bool {
+			return e.Data.Generation >= generation || e.Data.Challenge != nil && continuing[e.Data.Challenge.ID]
+		})
 		if err := s.endUnpaired(ctx, cluster, rows); err != nil {
 			return err
 		}
@@ -97,5 +100,5 @@ func (s *Store) endUnpaired(ctx context.Context, cluster string, rows []unpaired
 	if len(challenges) == 0 {
 		return nil
 	}
-	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, challenges, true) }))
+	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, challenges) }))
 }

@@ -150,7 +150,7 @@ func TestStaysAndChallengesAfterARestore(t *testing.T) {
 		challenges[i].ID = uint64(i + 1)
 	}
 	must(t, first.SaveChallengeEvents(ctx, "c", append(challenges, game.ChallengeEvent{ID: 1, Outcome: "declined"})))
-	must(t, first.EndInterrupted(ctx, "c"))
+	must(t, first.EndInterrupted(ctx, "c", nil))
 	dump := first.dump()
 	c.settle(2, 50)
 	c.record(game.PlayerLeft, 1, 2, game.Stay{Number: 1, Score: 55, Total: 55})
@@ -164,8 +164,12 @@ func TestStaysAndChallengesAfterARestore(t *testing.T) {
 	cashTable{t, l.Store, game.MakeTableID(1, r.Generation)}.record(game.PlayerArrived, 2, 0, game.Stay{Number: 1})
 	must(t, l.SaveChallengeEvents(ctx, "c", []game.ChallengeEvent{{ID: 1000}}))
 	for range 2 {
-		must(t, l.EndInterrupted(ctx, "c"))
+		must(t, l.EndInterrupted(ctx, "c", map[uint64]bool{7: true}))
 	}
+	if n := len(pending(t, l.Store, game.ChallengeEnded)); n != len(challenges)-1 {
+		t.Fatalf("%d challenges have ended, although one continues", n)
+	}
+	must(t, l.SaveChallengeEvents(ctx, "c", []game.ChallengeEvent{{ID: 7, Outcome: "failed"}}))
 	wantDepartures(t, l.Store, "stay 1 of 1 : 5, total 5, hand 1")
 	left := pending(t, l.Store, game.PlayerLeft)[0]
 	if left.ID != paid.ID || left.Generation != r.Generation || !slices.Equal(left.Supersedes, []string{paid.ID}) || paid.Supersedes != nil {

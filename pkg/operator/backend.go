@@ -107,9 +107,17 @@ func (l *Links) RemovePlayer(ctx context.Context, table game.TableID, player str
 }
 
 func (l *Links) order(ctx context.Context, m *linkpb.OpenTable) (OpenedTable, error) {
+	m.TokenName, _ = ctx.Value(tokenNameKey{}).(string)
 	reply := new(linkpb.OpenTableReply)
 	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodOpen, m, reply)
 	return OpenedTable{game.TableID(reply.Table), reply.Created}, err
+}
+
+type tokenNameKey struct{}
+
+// WithTokenName returns a context for the calls of a token's holder. Each name has its own idempotency keys.
+func WithTokenName(ctx context.Context, name string) context.Context {
+	return context.WithValue(ctx, tokenNameKey{}, name)
 }
 
 type ownerKey struct{}

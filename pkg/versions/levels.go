@@ -106,6 +106,10 @@ const (
 
 	// Custody is every replicated format that release 0.9.0 cannot read.
 	Custody Feature = 17
+	// OwnKeys gives each backend its own idempotency keys.
+	OwnKeys Feature = Custody
+	// Carrying gives a restored cluster its challenges, correspondence tickets and queue penalties back.
+	Carrying Feature = Custody
 )
 
 const (

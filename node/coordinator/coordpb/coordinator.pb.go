@@ -75,7 +75,7 @@ func (x ChallengeAct_Answer) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ChallengeAct_Answer.Descriptor instead.
 func (ChallengeAct_Answer) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27, 0}
 }
 
 type Challenge_Stage int32
@@ -137,7 +137,7 @@ func (x Challenge_Stage) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Challenge_Stage.Descriptor instead.
 func (Challenge_Stage) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32, 0}
 }
 
 type Shard_State int32
@@ -189,7 +189,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -288,6 +288,7 @@ type Command struct {
 	//	*Command_WithdrawChallenges
 	//	*Command_GatewayDrain
 	//	*Command_Headroom
+	//	*Command_Carry
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -681,6 +682,15 @@ func (x *Command) GetHeadroom() *Headroom {
 	return nil
 }
 
+func (x *Command) GetCarry() *Carry {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Carry); ok {
+			return x.Carry
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -842,6 +852,10 @@ type Command_Headroom struct {
 	Headroom *Headroom `protobuf:"bytes,240,opt,name=headroom,proto3,oneof"` // from level 16 on
 }
 
+type Command_Carry struct {
+	Carry *Carry `protobuf:"bytes,250,opt,name=carry,proto3,oneof"` // from level 17 on
+}
+
 func (*Command_Birth) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -920,6 +934,356 @@ func (*Command_GatewayDrain) isCommand_Body() {}
 
 func (*Command_Headroom) isCommand_Body() {}
 
+func (*Command_Carry) isCommand_Body() {}
+
+// Carried is a row of the database's table carryover: a part of the state that a restored cluster gets back.
+type Carried struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Types that are valid to be assigned to Body:
+	//
+	//	*Carried_Settings
+	//	*Carried_Challenge
+	//	*Carried_Rated
+	//	*Carried_Ticket
+	//	*Carried_Penalty
+	Body          isCarried_Body `protobuf_oneof:"body"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Carried) Reset() {
+	*x = Carried{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Carried) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Carried) ProtoMessage() {}
+
+func (x *Carried) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Carried.ProtoReflect.Descriptor instead.
+func (*Carried) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Carried) GetBody() isCarried_Body {
+	if x != nil {
+		return x.Body
+	}
+	return nil
+}
+
+func (x *Carried) GetSettings() *CarriedSettings {
+	if x != nil {
+		if x, ok := x.Body.(*Carried_Settings); ok {
+			return x.Settings
+		}
+	}
+	return nil
+}
+
+func (x *Carried) GetChallenge() *Challenge {
+	if x != nil {
+		if x, ok := x.Body.(*Carried_Challenge); ok {
+			return x.Challenge
+		}
+	}
+	return nil
+}
+
+func (x *Carried) GetRated() *RatedChallenge {
+	if x != nil {
+		if x, ok := x.Body.(*Carried_Rated); ok {
+			return x.Rated
+		}
+	}
+	return nil
+}
+
+func (x *Carried) GetTicket() *Ticket {
+	if x != nil {
+		if x, ok := x.Body.(*Carried_Ticket); ok {
+			return x.Ticket
+		}
+	}
+	return nil
+}
+
+func (x *Carried) GetPenalty() *Penalty {
+	if x != nil {
+		if x, ok := x.Body.(*Carried_Penalty); ok {
+			return x.Penalty
+		}
+	}
+	return nil
+}
+
+type isCarried_Body interface {
+	isCarried_Body()
+}
+
+type Carried_Settings struct {
+	Settings *CarriedSettings `protobuf:"bytes,1,opt,name=settings,proto3,oneof"`
+}
+
+type Carried_Challenge struct {
+	// From level 17 on:
+	Challenge *Challenge `protobuf:"bytes,2,opt,name=challenge,proto3,oneof"`
+}
+
+type Carried_Rated struct {
+	Rated *RatedChallenge `protobuf:"bytes,3,opt,name=rated,proto3,oneof"`
+}
+
+type Carried_Ticket struct {
+	Ticket *Ticket `protobuf:"bytes,4,opt,name=ticket,proto3,oneof"` // a waiting correspondence ticket, unless it is a challenge's
+}
+
+type Carried_Penalty struct {
+	Penalty *Penalty `protobuf:"bytes,5,opt,name=penalty,proto3,oneof"`
+}
+
+func (*Carried_Settings) isCarried_Body() {}
+
+func (*Carried_Challenge) isCarried_Body() {}
+
+func (*Carried_Rated) isCarried_Body() {}
+
+func (*Carried_Ticket) isCarried_Body() {}
+
+func (*Carried_Penalty) isCarried_Body() {}
+
+// CarriedSettings are what operators have set. A restored cluster applies them in the entry of its bootstrap.
+type CarriedSettings struct {
+	state           protoimpl.MessageState   `protogen:"open.v1"`
+	Queues          []*Queue                 `protobuf:"bytes,1,rep,name=queues,proto3" json:"queues,omitempty"`
+	Maintenance     *Maintenance             `protobuf:"bytes,2,opt,name=maintenance,proto3" json:"maintenance,omitempty"`
+	Hold            bool                     `protobuf:"varint,3,opt,name=hold,proto3" json:"hold,omitempty"`
+	Votes           uint32                   `protobuf:"varint,4,opt,name=votes,proto3" json:"votes,omitempty"`
+	MatchesPaused   bool                     `protobuf:"varint,5,opt,name=matches_paused,json=matchesPaused,proto3" json:"matches_paused,omitempty"`
+	Nodes           []*linkpb.Member         `protobuf:"bytes,6,rep,name=nodes,proto3" json:"nodes,omitempty"` // only name, weight and zone
+	DrainedGateways []*linkpb.DrainedGateway `protobuf:"bytes,7,rep,name=drained_gateways,json=drainedGateways,proto3" json:"drained_gateways,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *CarriedSettings) Reset() {
+	*x = CarriedSettings{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CarriedSettings) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CarriedSettings) ProtoMessage() {}
+
+func (x *CarriedSettings) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CarriedSettings.ProtoReflect.Descriptor instead.
+func (*CarriedSettings) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *CarriedSettings) GetQueues() []*Queue {
+	if x != nil {
+		return x.Queues
+	}
+	return nil
+}
+
+func (x *CarriedSettings) GetMaintenance() *Maintenance {
+	if x != nil {
+		return x.Maintenance
+	}
+	return nil
+}
+
+func (x *CarriedSettings) GetHold() bool {
+	if x != nil {
+		return x.Hold
+	}
+	return false
+}
+
+func (x *CarriedSettings) GetVotes() uint32 {
+	if x != nil {
+		return x.Votes
+	}
+	return 0
+}
+
+func (x *CarriedSettings) GetMatchesPaused() bool {
+	if x != nil {
+		return x.MatchesPaused
+	}
+	return false
+}
+
+func (x *CarriedSettings) GetNodes() []*linkpb.Member {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
+func (x *CarriedSettings) GetDrainedGateways() []*linkpb.DrainedGateway {
+	if x != nil {
+		return x.DrainedGateways
+	}
+	return nil
+}
+
+// Penalty bars a player from the queues.
+type Penalty struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	UntilUnixMs   uint64                 `protobuf:"varint,2,opt,name=until_unix_ms,json=untilUnixMs,proto3" json:"until_unix_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Penalty) Reset() {
+	*x = Penalty{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Penalty) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Penalty) ProtoMessage() {}
+
+func (x *Penalty) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Penalty.ProtoReflect.Descriptor instead.
+func (*Penalty) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Penalty) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *Penalty) GetUntilUnixMs() uint64 {
+	if x != nil {
+		return x.UntilUnixMs
+	}
+	return 0
+}
+
+// Carry gives a restored cluster some of its challenges, tickets and penalties. Each record takes effect once, so a new leader may
+// start again from the first.
+type Carry struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	First         uint64                 `protobuf:"varint,1,opt,name=first,proto3" json:"first,omitempty"` // number of the records that precede these
+	Records       []*Carried             `protobuf:"bytes,2,rep,name=records,proto3" json:"records,omitempty"`
+	Players       []*ChallengeParty      `protobuf:"bytes,3,rep,name=players,proto3" json:"players,omitempty"`              // the players of the records; only player, name and gone
+	UnixMs        uint64                 `protobuf:"varint,4,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // the leader's wall clock
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Carry) Reset() {
+	*x = Carry{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Carry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Carry) ProtoMessage() {}
+
+func (x *Carry) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Carry.ProtoReflect.Descriptor instead.
+func (*Carry) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Carry) GetFirst() uint64 {
+	if x != nil {
+		return x.First
+	}
+	return 0
+}
+
+func (x *Carry) GetRecords() []*Carried {
+	if x != nil {
+		return x.Records
+	}
+	return nil
+}
+
+func (x *Carry) GetPlayers() []*ChallengeParty {
+	if x != nil {
+		return x.Players
+	}
+	return nil
+}
+
+func (x *Carry) GetUnixMs() uint64 {
+	if x != nil {
+		return x.UnixMs
+	}
+	return 0
+}
+
 // Headroom says where new live tables go, as the leader has derived it from the nodes' load. It replaces the previous one.
 type Headroom struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -930,7 +1294,7 @@ type Headroom struct {
 
 func (x *Headroom) Reset() {
 	*x = Headroom{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -942,7 +1306,7 @@ func (x *Headroom) String() string {
 func (*Headroom) ProtoMessage() {}
 
 func (x *Headroom) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[2]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -955,7 +1319,7 @@ func (x *Headroom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Headroom.ProtoReflect.Descriptor instead.
 func (*Headroom) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{2}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Headroom) GetBudgets() []*Budget {
@@ -976,7 +1340,7 @@ type Budget struct {
 
 func (x *Budget) Reset() {
 	*x = Budget{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -988,7 +1352,7 @@ func (x *Budget) String() string {
 func (*Budget) ProtoMessage() {}
 
 func (x *Budget) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[3]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1001,7 +1365,7 @@ func (x *Budget) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Budget.ProtoReflect.Descriptor instead.
 func (*Budget) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{3}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Budget) GetGame() string {
@@ -1030,7 +1394,7 @@ type Share struct {
 
 func (x *Share) Reset() {
 	*x = Share{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1042,7 +1406,7 @@ func (x *Share) String() string {
 func (*Share) ProtoMessage() {}
 
 func (x *Share) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[4]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1055,7 +1419,7 @@ func (x *Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Share.ProtoReflect.Descriptor instead.
 func (*Share) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{4}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Share) GetShards() []uint32 {
@@ -1090,7 +1454,7 @@ type BackendTurn struct {
 
 func (x *BackendTurn) Reset() {
 	*x = BackendTurn{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1102,7 +1466,7 @@ func (x *BackendTurn) String() string {
 func (*BackendTurn) ProtoMessage() {}
 
 func (x *BackendTurn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[5]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1115,7 +1479,7 @@ func (x *BackendTurn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackendTurn.ProtoReflect.Descriptor instead.
 func (*BackendTurn) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{5}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *BackendTurn) GetGame() string {
@@ -1143,7 +1507,7 @@ type Unseat struct {
 
 func (x *Unseat) Reset() {
 	*x = Unseat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1155,7 +1519,7 @@ func (x *Unseat) String() string {
 func (*Unseat) ProtoMessage() {}
 
 func (x *Unseat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1168,7 +1532,7 @@ func (x *Unseat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unseat.ProtoReflect.Descriptor instead.
 func (*Unseat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Unseat) GetTable() uint64 {
@@ -1201,7 +1565,7 @@ type Chairs struct {
 
 func (x *Chairs) Reset() {
 	*x = Chairs{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1213,7 +1577,7 @@ func (x *Chairs) String() string {
 func (*Chairs) ProtoMessage() {}
 
 func (x *Chairs) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1226,7 +1590,7 @@ func (x *Chairs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chairs.ProtoReflect.Descriptor instead.
 func (*Chairs) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Chairs) GetSpec() *linkpb.CreateTable {
@@ -1285,7 +1649,7 @@ type Stay struct {
 
 func (x *Stay) Reset() {
 	*x = Stay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1297,7 +1661,7 @@ func (x *Stay) String() string {
 func (*Stay) ProtoMessage() {}
 
 func (x *Stay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1310,7 +1674,7 @@ func (x *Stay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stay.ProtoReflect.Descriptor instead.
 func (*Stay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Stay) GetPlayer() uint64 {
@@ -1362,7 +1726,7 @@ type Lineup struct {
 
 func (x *Lineup) Reset() {
 	*x = Lineup{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1374,7 +1738,7 @@ func (x *Lineup) String() string {
 func (*Lineup) ProtoMessage() {}
 
 func (x *Lineup) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1387,7 +1751,7 @@ func (x *Lineup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lineup.ProtoReflect.Descriptor instead.
 func (*Lineup) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Lineup) GetTable() uint64 {
@@ -1438,7 +1802,7 @@ type GatewayDrain struct {
 
 func (x *GatewayDrain) Reset() {
 	*x = GatewayDrain{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1450,7 +1814,7 @@ func (x *GatewayDrain) String() string {
 func (*GatewayDrain) ProtoMessage() {}
 
 func (x *GatewayDrain) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1463,7 +1827,7 @@ func (x *GatewayDrain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GatewayDrain.ProtoReflect.Descriptor instead.
 func (*GatewayDrain) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *GatewayDrain) GetName() string {
@@ -1504,7 +1868,7 @@ type Stalled struct {
 
 func (x *Stalled) Reset() {
 	*x = Stalled{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1516,7 +1880,7 @@ func (x *Stalled) String() string {
 func (*Stalled) ProtoMessage() {}
 
 func (x *Stalled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1529,7 +1893,7 @@ func (x *Stalled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stalled.ProtoReflect.Descriptor instead.
 func (*Stalled) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Stalled) GetShards() []uint32 {
@@ -1556,7 +1920,7 @@ type MatchJoin struct {
 
 func (x *MatchJoin) Reset() {
 	*x = MatchJoin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1568,7 +1932,7 @@ func (x *MatchJoin) String() string {
 func (*MatchJoin) ProtoMessage() {}
 
 func (x *MatchJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1581,7 +1945,7 @@ func (x *MatchJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchJoin.ProtoReflect.Descriptor instead.
 func (*MatchJoin) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *MatchJoin) GetPlayer() uint64 {
@@ -1652,7 +2016,7 @@ type MatchCancel struct {
 
 func (x *MatchCancel) Reset() {
 	*x = MatchCancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1664,7 +2028,7 @@ func (x *MatchCancel) String() string {
 func (*MatchCancel) ProtoMessage() {}
 
 func (x *MatchCancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1677,7 +2041,7 @@ func (x *MatchCancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCancel.ProtoReflect.Descriptor instead.
 func (*MatchCancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *MatchCancel) GetPlayer() uint64 {
@@ -1712,7 +2076,7 @@ type MatchTickets struct {
 
 func (x *MatchTickets) Reset() {
 	*x = MatchTickets{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1724,7 +2088,7 @@ func (x *MatchTickets) String() string {
 func (*MatchTickets) ProtoMessage() {}
 
 func (x *MatchTickets) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1737,7 +2101,7 @@ func (x *MatchTickets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchTickets.ProtoReflect.Descriptor instead.
 func (*MatchTickets) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *MatchTickets) GetSeed() []byte {
@@ -1769,7 +2133,7 @@ type RestoreMatch struct {
 
 func (x *RestoreMatch) Reset() {
 	*x = RestoreMatch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1781,7 +2145,7 @@ func (x *RestoreMatch) String() string {
 func (*RestoreMatch) ProtoMessage() {}
 
 func (x *RestoreMatch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1794,7 +2158,7 @@ func (x *RestoreMatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreMatch.ProtoReflect.Descriptor instead.
 func (*RestoreMatch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *RestoreMatch) GetMatch() uint64 {
@@ -1848,7 +2212,7 @@ type TransferStep struct {
 
 func (x *TransferStep) Reset() {
 	*x = TransferStep{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1860,7 +2224,7 @@ func (x *TransferStep) String() string {
 func (*TransferStep) ProtoMessage() {}
 
 func (x *TransferStep) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1873,7 +2237,7 @@ func (x *TransferStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep.ProtoReflect.Descriptor instead.
 func (*TransferStep) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *TransferStep) GetNumber() uint64 {
@@ -1950,7 +2314,7 @@ type MatchMove struct {
 
 func (x *MatchMove) Reset() {
 	*x = MatchMove{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1962,7 +2326,7 @@ func (x *MatchMove) String() string {
 func (*MatchMove) ProtoMessage() {}
 
 func (x *MatchMove) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1975,7 +2339,7 @@ func (x *MatchMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchMove.ProtoReflect.Descriptor instead.
 func (*MatchMove) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *MatchMove) GetFrom() uint64 {
@@ -2008,7 +2372,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2020,7 +2384,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2033,7 +2397,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Transfer) GetNumber() uint64 {
@@ -2096,7 +2460,7 @@ type Transfers struct {
 
 func (x *Transfers) Reset() {
 	*x = Transfers{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2108,7 +2472,7 @@ func (x *Transfers) String() string {
 func (*Transfers) ProtoMessage() {}
 
 func (x *Transfers) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2121,7 +2485,7 @@ func (x *Transfers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfers.ProtoReflect.Descriptor instead.
 func (*Transfers) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Transfers) GetOpen() []*Transfer {
@@ -2165,7 +2529,7 @@ type OpenMatch struct {
 
 func (x *OpenMatch) Reset() {
 	*x = OpenMatch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2177,7 +2541,7 @@ func (x *OpenMatch) String() string {
 func (*OpenMatch) ProtoMessage() {}
 
 func (x *OpenMatch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2190,7 +2554,7 @@ func (x *OpenMatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenMatch.ProtoReflect.Descriptor instead.
 func (*OpenMatch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *OpenMatch) GetId() uint64 {
@@ -2277,7 +2641,7 @@ type MatchSeat struct {
 
 func (x *MatchSeat) Reset() {
 	*x = MatchSeat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2289,7 +2653,7 @@ func (x *MatchSeat) String() string {
 func (*MatchSeat) ProtoMessage() {}
 
 func (x *MatchSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2302,7 +2666,7 @@ func (x *MatchSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchSeat.ProtoReflect.Descriptor instead.
 func (*MatchSeat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *MatchSeat) GetPlayer() uint64 {
@@ -2352,7 +2716,7 @@ type MatchKey struct {
 
 func (x *MatchKey) Reset() {
 	*x = MatchKey{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2364,7 +2728,7 @@ func (x *MatchKey) String() string {
 func (*MatchKey) ProtoMessage() {}
 
 func (x *MatchKey) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2377,7 +2741,7 @@ func (x *MatchKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchKey.ProtoReflect.Descriptor instead.
 func (*MatchKey) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *MatchKey) GetKey() uint64 {
@@ -2420,7 +2784,7 @@ type ChallengeAct struct {
 
 func (x *ChallengeAct) Reset() {
 	*x = ChallengeAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2432,7 +2796,7 @@ func (x *ChallengeAct) String() string {
 func (*ChallengeAct) ProtoMessage() {}
 
 func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2445,7 +2809,7 @@ func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeAct.ProtoReflect.Descriptor instead.
 func (*ChallengeAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ChallengeAct) GetPlayer() uint64 {
@@ -2528,7 +2892,7 @@ type ChallengeParty struct {
 
 func (x *ChallengeParty) Reset() {
 	*x = ChallengeParty{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2540,7 +2904,7 @@ func (x *ChallengeParty) String() string {
 func (*ChallengeParty) ProtoMessage() {}
 
 func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2553,7 +2917,7 @@ func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeParty.ProtoReflect.Descriptor instead.
 func (*ChallengeParty) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ChallengeParty) GetPlayer() uint64 {
@@ -2624,7 +2988,7 @@ type Block struct {
 
 func (x *Block) Reset() {
 	*x = Block{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2636,7 +3000,7 @@ func (x *Block) String() string {
 func (*Block) ProtoMessage() {}
 
 func (x *Block) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2649,7 +3013,7 @@ func (x *Block) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Block.ProtoReflect.Descriptor instead.
 func (*Block) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Block) GetPlayer() uint64 {
@@ -2684,7 +3048,7 @@ type WithdrawChallenges struct {
 
 func (x *WithdrawChallenges) Reset() {
 	*x = WithdrawChallenges{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2696,7 +3060,7 @@ func (x *WithdrawChallenges) String() string {
 func (*WithdrawChallenges) ProtoMessage() {}
 
 func (x *WithdrawChallenges) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2709,7 +3073,7 @@ func (x *WithdrawChallenges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WithdrawChallenges.ProtoReflect.Descriptor instead.
 func (*WithdrawChallenges) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *WithdrawChallenges) GetFilter() *linkpb.ChallengeFilter {
@@ -2737,7 +3101,7 @@ type ChallengeUpkeep struct {
 
 func (x *ChallengeUpkeep) Reset() {
 	*x = ChallengeUpkeep{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2749,7 +3113,7 @@ func (x *ChallengeUpkeep) String() string {
 func (*ChallengeUpkeep) ProtoMessage() {}
 
 func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2762,7 +3126,7 @@ func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeUpkeep.ProtoReflect.Descriptor instead.
 func (*ChallengeUpkeep) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ChallengeUpkeep) GetUnixMs() uint64 {
@@ -2802,7 +3166,7 @@ type Challenge struct {
 
 func (x *Challenge) Reset() {
 	*x = Challenge{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2814,7 +3178,7 @@ func (x *Challenge) String() string {
 func (*Challenge) ProtoMessage() {}
 
 func (x *Challenge) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2827,7 +3191,7 @@ func (x *Challenge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Challenge.ProtoReflect.Descriptor instead.
 func (*Challenge) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Challenge) GetId() uint64 {
@@ -2946,7 +3310,7 @@ type ChallengeSeat struct {
 
 func (x *ChallengeSeat) Reset() {
 	*x = ChallengeSeat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2958,7 +3322,7 @@ func (x *ChallengeSeat) String() string {
 func (*ChallengeSeat) ProtoMessage() {}
 
 func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2971,7 +3335,7 @@ func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeSeat.ProtoReflect.Descriptor instead.
 func (*ChallengeSeat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ChallengeSeat) GetPlayer() uint64 {
@@ -3056,7 +3420,7 @@ type ChallengeEvent struct {
 
 func (x *ChallengeEvent) Reset() {
 	*x = ChallengeEvent{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3068,7 +3432,7 @@ func (x *ChallengeEvent) String() string {
 func (*ChallengeEvent) ProtoMessage() {}
 
 func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3081,7 +3445,7 @@ func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeEvent.ProtoReflect.Descriptor instead.
 func (*ChallengeEvent) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ChallengeEvent) GetNumber() uint64 {
@@ -3117,7 +3481,7 @@ type RatedChallenge struct {
 
 func (x *RatedChallenge) Reset() {
 	*x = RatedChallenge{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3129,7 +3493,7 @@ func (x *RatedChallenge) String() string {
 func (*RatedChallenge) ProtoMessage() {}
 
 func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3142,7 +3506,7 @@ func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatedChallenge.ProtoReflect.Descriptor instead.
 func (*RatedChallenge) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *RatedChallenge) GetQueue() string {
@@ -3178,7 +3542,7 @@ type Challenges struct {
 
 func (x *Challenges) Reset() {
 	*x = Challenges{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3190,7 +3554,7 @@ func (x *Challenges) String() string {
 func (*Challenges) ProtoMessage() {}
 
 func (x *Challenges) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3203,7 +3567,7 @@ func (x *Challenges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Challenges.ProtoReflect.Descriptor instead.
 func (*Challenges) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Challenges) GetChallenges() []*Challenge {
@@ -3245,7 +3609,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3257,7 +3621,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3270,7 +3634,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Replicas) GetGroup() uint32 {
@@ -3302,7 +3666,7 @@ type Arrange struct {
 
 func (x *Arrange) Reset() {
 	*x = Arrange{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3314,7 +3678,7 @@ func (x *Arrange) String() string {
 func (*Arrange) ProtoMessage() {}
 
 func (x *Arrange) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3327,7 +3691,7 @@ func (x *Arrange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrange.ProtoReflect.Descriptor instead.
 func (*Arrange) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Arrange) GetMembers() uint64 {
@@ -3383,7 +3747,7 @@ type Arranged struct {
 
 func (x *Arranged) Reset() {
 	*x = Arranged{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3395,7 +3759,7 @@ func (x *Arranged) String() string {
 func (*Arranged) ProtoMessage() {}
 
 func (x *Arranged) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3408,7 +3772,7 @@ func (x *Arranged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arranged.ProtoReflect.Descriptor instead.
 func (*Arranged) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Arranged) GetGroup() uint32 {
@@ -3446,7 +3810,7 @@ type Tend struct {
 
 func (x *Tend) Reset() {
 	*x = Tend{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3458,7 +3822,7 @@ func (x *Tend) String() string {
 func (*Tend) ProtoMessage() {}
 
 func (x *Tend) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3471,7 +3835,7 @@ func (x *Tend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tend.ProtoReflect.Descriptor instead.
 func (*Tend) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Tend) GetNode() string {
@@ -3559,7 +3923,7 @@ type Birth struct {
 
 func (x *Birth) Reset() {
 	*x = Birth{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3571,7 +3935,7 @@ func (x *Birth) String() string {
 func (*Birth) ProtoMessage() {}
 
 func (x *Birth) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3584,7 +3948,7 @@ func (x *Birth) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Birth.ProtoReflect.Descriptor instead.
 func (*Birth) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Birth) GetCluster() string {
@@ -3641,7 +4005,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3653,7 +4017,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3666,7 +4030,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *TookOver) GetNode() string {
@@ -3696,7 +4060,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3708,7 +4072,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3721,7 +4085,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Place) GetGateway() string {
@@ -3762,7 +4126,7 @@ type Guest struct {
 
 func (x *Guest) Reset() {
 	*x = Guest{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3774,7 +4138,7 @@ func (x *Guest) String() string {
 func (*Guest) ProtoMessage() {}
 
 func (x *Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3787,7 +4151,7 @@ func (x *Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Guest.ProtoReflect.Descriptor instead.
 func (*Guest) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Guest) GetName() string {
@@ -3819,7 +4183,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3831,7 +4195,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3844,7 +4208,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Resume) GetPlayer() uint64 {
@@ -3909,7 +4273,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3921,7 +4285,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3934,7 +4298,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Rename) GetPlayer() uint64 {
@@ -3977,7 +4341,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3989,7 +4353,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4002,7 +4366,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Maintenance) GetFromUnixMs() int64 {
@@ -4040,7 +4404,7 @@ type PlaceTogether struct {
 
 func (x *PlaceTogether) Reset() {
 	*x = PlaceTogether{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4052,7 +4416,7 @@ func (x *PlaceTogether) String() string {
 func (*PlaceTogether) ProtoMessage() {}
 
 func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4065,7 +4429,7 @@ func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceTogether.ProtoReflect.Descriptor instead.
 func (*PlaceTogether) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *PlaceTogether) GetPlayers() []uint64 {
@@ -4115,7 +4479,7 @@ type OpenTable struct {
 
 func (x *OpenTable) Reset() {
 	*x = OpenTable{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4127,7 +4491,7 @@ func (x *OpenTable) String() string {
 func (*OpenTable) ProtoMessage() {}
 
 func (x *OpenTable) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4140,7 +4504,7 @@ func (x *OpenTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTable.ProtoReflect.Descriptor instead.
 func (*OpenTable) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *OpenTable) GetPlay() *RoomPlay {
@@ -4173,7 +4537,7 @@ type Order struct {
 	Rated  bool                   `protobuf:"varint,4,opt,name=rated,proto3" json:"rated,omitempty"`
 	// From level 11 on:
 	KeyText       string   `protobuf:"bytes,5,opt,name=key_text,json=keyText,proto3" json:"key_text,omitempty"`    // the idempotency key, for webhooks
-	Owner         string   `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`                       // the backend that may read and cancel the table
+	Owner         string   `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`                       // the backend that may read and cancel the table; from level 17 on, its name also scopes the key
 	SeatData      [][]byte `protobuf:"bytes,7,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // by seat, as in teahouse.link.v1.Seat
 	Names         []string `protobuf:"bytes,8,rep,name=names,proto3" json:"names,omitempty"`                       // by seat, for a correspondence match: the players' names, in case the coordinator has forgotten them
 	Table         uint64   `protobuf:"varint,140,opt,name=table,proto3" json:"table,omitempty"`                    // from level 12 on: no table is made, and the player arrives at this open one
@@ -4183,7 +4547,7 @@ type Order struct {
 
 func (x *Order) Reset() {
 	*x = Order{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4195,7 +4559,7 @@ func (x *Order) String() string {
 func (*Order) ProtoMessage() {}
 
 func (x *Order) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4208,7 +4572,7 @@ func (x *Order) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Order.ProtoReflect.Descriptor instead.
 func (*Order) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Order) GetKey() []byte {
@@ -4289,7 +4653,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4301,7 +4665,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4314,7 +4678,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Receipt) GetKey() []byte {
@@ -4397,7 +4761,7 @@ type RoomAct struct {
 
 func (x *RoomAct) Reset() {
 	*x = RoomAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4409,7 +4773,7 @@ func (x *RoomAct) String() string {
 func (*RoomAct) ProtoMessage() {}
 
 func (x *RoomAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4422,7 +4786,7 @@ func (x *RoomAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomAct.ProtoReflect.Descriptor instead.
 func (*RoomAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *RoomAct) GetPlayer() uint64 {
@@ -4694,7 +5058,7 @@ type SeatChoice struct {
 
 func (x *SeatChoice) Reset() {
 	*x = SeatChoice{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4706,7 +5070,7 @@ func (x *SeatChoice) String() string {
 func (*SeatChoice) ProtoMessage() {}
 
 func (x *SeatChoice) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4719,7 +5083,7 @@ func (x *SeatChoice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChoice.ProtoReflect.Descriptor instead.
 func (*SeatChoice) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *SeatChoice) GetSeat() uint32 {
@@ -4759,7 +5123,7 @@ type RoomPlay struct {
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4771,7 +5135,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4784,7 +5148,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -4925,7 +5289,7 @@ type Purse struct {
 
 func (x *Purse) Reset() {
 	*x = Purse{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4937,7 +5301,7 @@ func (x *Purse) String() string {
 func (*Purse) ProtoMessage() {}
 
 func (x *Purse) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4950,7 +5314,7 @@ func (x *Purse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Purse.ProtoReflect.Descriptor instead.
 func (*Purse) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Purse) GetPlayer() uint64 {
@@ -4993,7 +5357,7 @@ type Revoke struct {
 
 func (x *Revoke) Reset() {
 	*x = Revoke{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5005,7 +5369,7 @@ func (x *Revoke) String() string {
 func (*Revoke) ProtoMessage() {}
 
 func (x *Revoke) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5018,7 +5382,7 @@ func (x *Revoke) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoke.ProtoReflect.Descriptor instead.
 func (*Revoke) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Revoke) GetPlayer() uint64 {
@@ -5109,7 +5473,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5121,7 +5485,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5134,7 +5498,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Join) GetPlayer() uint64 {
@@ -5219,7 +5583,7 @@ type Cancel struct {
 
 func (x *Cancel) Reset() {
 	*x = Cancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5231,7 +5595,7 @@ func (x *Cancel) String() string {
 func (*Cancel) ProtoMessage() {}
 
 func (x *Cancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5244,7 +5608,7 @@ func (x *Cancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cancel.ProtoReflect.Descriptor instead.
 func (*Cancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Cancel) GetPlayer() uint64 {
@@ -5285,7 +5649,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5297,7 +5661,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5310,7 +5674,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Binding) GetPlayer() uint64 {
@@ -5341,7 +5705,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5353,7 +5717,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5366,7 +5730,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Presence) GetAway() []*Holder {
@@ -5409,7 +5773,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5421,7 +5785,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5434,7 +5798,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -5468,7 +5832,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5480,7 +5844,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5493,7 +5857,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Queues) GetQueues() []*Queue {
@@ -5514,7 +5878,7 @@ type Match struct {
 
 func (x *Match) Reset() {
 	*x = Match{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5526,7 +5890,7 @@ func (x *Match) String() string {
 func (*Match) ProtoMessage() {}
 
 func (x *Match) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5539,7 +5903,7 @@ func (x *Match) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Match.ProtoReflect.Descriptor instead.
 func (*Match) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Match) GetSeed() []byte {
@@ -5562,7 +5926,7 @@ type Created struct {
 
 func (x *Created) Reset() {
 	*x = Created{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5574,7 +5938,7 @@ func (x *Created) String() string {
 func (*Created) ProtoMessage() {}
 
 func (x *Created) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5587,7 +5951,7 @@ func (x *Created) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Created.ProtoReflect.Descriptor instead.
 func (*Created) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Created) GetTable() uint64 {
@@ -5641,7 +6005,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5653,7 +6017,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5666,7 +6030,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Ended) GetTable() uint64 {
@@ -5769,7 +6133,7 @@ type Replace struct {
 
 func (x *Replace) Reset() {
 	*x = Replace{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5781,7 +6145,7 @@ func (x *Replace) String() string {
 func (*Replace) ProtoMessage() {}
 
 func (x *Replace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5794,7 +6158,7 @@ func (x *Replace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replace.ProtoReflect.Descriptor instead.
 func (*Replace) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Replace) GetName() string {
@@ -5843,7 +6207,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5855,7 +6219,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5868,7 +6232,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Level) GetLevel() uint32 {
@@ -5896,7 +6260,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5908,7 +6272,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5921,7 +6285,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Replaced) GetServer() string {
@@ -5970,7 +6334,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5982,7 +6346,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5995,7 +6359,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Settings) GetQueues() []*Queue {
@@ -6154,7 +6518,7 @@ type Declaration struct {
 
 func (x *Declaration) Reset() {
 	*x = Declaration{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6166,7 +6530,7 @@ func (x *Declaration) String() string {
 func (*Declaration) ProtoMessage() {}
 
 func (x *Declaration) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6179,7 +6543,7 @@ func (x *Declaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Declaration.ProtoReflect.Descriptor instead.
 func (*Declaration) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Declaration) GetGame() string {
@@ -6266,7 +6630,7 @@ type Queue struct {
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6278,7 +6642,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6291,7 +6655,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Queue) GetName() string {
@@ -6473,7 +6837,7 @@ type Mode struct {
 
 func (x *Mode) Reset() {
 	*x = Mode{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6485,7 +6849,7 @@ func (x *Mode) String() string {
 func (*Mode) ProtoMessage() {}
 
 func (x *Mode) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6498,7 +6862,7 @@ func (x *Mode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mode.ProtoReflect.Descriptor instead.
 func (*Mode) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Mode) GetName() string {
@@ -6641,13 +7005,14 @@ type Snapshot struct {
 	// From level 16 on:
 	Headroom      *Headroom      `protobuf:"bytes,240,opt,name=headroom,proto3" json:"headroom,omitempty"`
 	BackendTurns  []*BackendTurn `protobuf:"bytes,241,rep,name=backend_turns,json=backendTurns,proto3" json:"backend_turns,omitempty"` // by game
+	Carried       uint64         `protobuf:"varint,250,opt,name=carried,proto3" json:"carried,omitempty"`                              // number of the records that Carry has applied; from level 17 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6659,7 +7024,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6672,7 +7037,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Snapshot) GetVersion() uint32 {
@@ -6920,6 +7285,13 @@ func (x *Snapshot) GetBackendTurns() []*BackendTurn {
 	return nil
 }
 
+func (x *Snapshot) GetCarried() uint64 {
+	if x != nil {
+		return x.Carried
+	}
+	return 0
+}
+
 // Room is a place where players gather to play together.
 type Room struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -6947,7 +7319,7 @@ type Room struct {
 
 func (x *Room) Reset() {
 	*x = Room{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6959,7 +7331,7 @@ func (x *Room) String() string {
 func (*Room) ProtoMessage() {}
 
 func (x *Room) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6972,7 +7344,7 @@ func (x *Room) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Room.ProtoReflect.Descriptor instead.
 func (*Room) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Room) GetCode() uint32 {
@@ -7098,7 +7470,7 @@ type RoomListing struct {
 
 func (x *RoomListing) Reset() {
 	*x = RoomListing{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7110,7 +7482,7 @@ func (x *RoomListing) String() string {
 func (*RoomListing) ProtoMessage() {}
 
 func (x *RoomListing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7123,7 +7495,7 @@ func (x *RoomListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomListing.ProtoReflect.Descriptor instead.
 func (*RoomListing) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *RoomListing) GetOrigin() uint64 {
@@ -7153,7 +7525,7 @@ type RoomClaim struct {
 
 func (x *RoomClaim) Reset() {
 	*x = RoomClaim{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7165,7 +7537,7 @@ func (x *RoomClaim) String() string {
 func (*RoomClaim) ProtoMessage() {}
 
 func (x *RoomClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7178,7 +7550,7 @@ func (x *RoomClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomClaim.ProtoReflect.Descriptor instead.
 func (*RoomClaim) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *RoomClaim) GetPlayer() uint64 {
@@ -7221,7 +7593,7 @@ type RoomRemoval struct {
 
 func (x *RoomRemoval) Reset() {
 	*x = RoomRemoval{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7233,7 +7605,7 @@ func (x *RoomRemoval) String() string {
 func (*RoomRemoval) ProtoMessage() {}
 
 func (x *RoomRemoval) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7246,7 +7618,7 @@ func (x *RoomRemoval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRemoval.ProtoReflect.Descriptor instead.
 func (*RoomRemoval) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *RoomRemoval) GetRoom() uint32 {
@@ -7282,7 +7654,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7294,7 +7666,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7307,7 +7679,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -7355,7 +7727,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7367,7 +7739,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7380,7 +7752,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -7462,7 +7834,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7474,7 +7846,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7487,7 +7859,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -7586,7 +7958,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7598,7 +7970,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7611,7 +7983,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Replacement) GetName() string {
@@ -7647,7 +8019,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7659,7 +8031,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7672,7 +8044,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -7719,7 +8091,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7731,7 +8103,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7744,7 +8116,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -7865,7 +8237,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7877,7 +8249,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7890,7 +8262,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Table) GetId() uint64 {
@@ -7974,7 +8346,7 @@ type Leaver struct {
 
 func (x *Leaver) Reset() {
 	*x = Leaver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7986,7 +8358,7 @@ func (x *Leaver) String() string {
 func (*Leaver) ProtoMessage() {}
 
 func (x *Leaver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7999,7 +8371,7 @@ func (x *Leaver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leaver.ProtoReflect.Descriptor instead.
 func (*Leaver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Leaver) GetPlayer() uint64 {
@@ -8054,7 +8426,7 @@ type Player struct {
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8066,7 +8438,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8079,7 +8451,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Player) GetId() uint64 {
@@ -8281,7 +8653,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8293,7 +8665,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8306,7 +8678,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -8374,7 +8746,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8386,7 +8758,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8399,7 +8771,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -8471,7 +8843,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8483,7 +8855,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8496,7 +8868,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *View) GetCluster() string {
@@ -8582,7 +8954,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8594,7 +8966,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8607,7 +8979,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Fetch) GetServer() string {
@@ -8642,7 +9014,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8654,7 +9026,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8667,7 +9039,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{87}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -8701,7 +9073,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8713,7 +9085,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8726,7 +9098,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -8745,7 +9117,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8757,7 +9129,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8770,7 +9142,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -8791,7 +9163,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8803,7 +9175,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8816,7 +9188,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{90}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *KeptView) GetServer() string {
@@ -8846,7 +9218,7 @@ type AbortedRound struct {
 
 func (x *AbortedRound) Reset() {
 	*x = AbortedRound{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8858,7 +9230,7 @@ func (x *AbortedRound) String() string {
 func (*AbortedRound) ProtoMessage() {}
 
 func (x *AbortedRound) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8871,7 +9243,7 @@ func (x *AbortedRound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortedRound.ProtoReflect.Descriptor instead.
 func (*AbortedRound) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{91}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *AbortedRound) GetQueue() string {
@@ -8906,7 +9278,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8918,7 +9290,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8931,7 +9303,7 @@ func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep_Begin.ProtoReflect.Descriptor instead.
 func (*TransferStep_Begin) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20, 0}
 }
 
 func (x *TransferStep_Begin) GetSource() uint32 {
@@ -8964,7 +9336,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8976,7 +9348,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8989,7 +9361,7 @@ func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep_Decide.ProtoReflect.Descriptor instead.
 func (*TransferStep_Decide) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16, 1}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20, 1}
 }
 
 func (x *TransferStep_Decide) GetMoves() []*MatchMove {
@@ -9010,7 +9382,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9022,7 +9394,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9035,7 +9407,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{93, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -9067,7 +9439,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
-	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xe0\x13\n" +
+	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\x99\x14\n" +
 	"\aCommand\x126\n" +
 	"\x05birth\x18\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BirthH\x00R\x05birth\x12@\n" +
 	"\ttook_over\x18\x02 \x01(\v2!.teahouse.coordinator.v1.TookOverH\x00R\btookOver\x126\n" +
@@ -9109,8 +9481,32 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05block\x18\xb4\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BlockH\x00R\x05block\x12_\n" +
 	"\x13withdraw_challenges\x18\xb5\x01 \x01(\v2+.teahouse.coordinator.v1.WithdrawChallengesH\x00R\x12withdrawChallenges\x12M\n" +
 	"\rgateway_drain\x18\xdc\x01 \x01(\v2%.teahouse.coordinator.v1.GatewayDrainH\x00R\fgatewayDrain\x12@\n" +
-	"\bheadroom\x18\xf0\x01 \x01(\v2!.teahouse.coordinator.v1.HeadroomH\x00R\bheadroomB\x06\n" +
-	"\x04body\"E\n" +
+	"\bheadroom\x18\xf0\x01 \x01(\v2!.teahouse.coordinator.v1.HeadroomH\x00R\bheadroom\x127\n" +
+	"\x05carry\x18\xfa\x01 \x01(\v2\x1e.teahouse.coordinator.v1.CarryH\x00R\x05carryB\x06\n" +
+	"\x04body\"\xd7\x02\n" +
+	"\aCarried\x12F\n" +
+	"\bsettings\x18\x01 \x01(\v2(.teahouse.coordinator.v1.CarriedSettingsH\x00R\bsettings\x12B\n" +
+	"\tchallenge\x18\x02 \x01(\v2\".teahouse.coordinator.v1.ChallengeH\x00R\tchallenge\x12?\n" +
+	"\x05rated\x18\x03 \x01(\v2'.teahouse.coordinator.v1.RatedChallengeH\x00R\x05rated\x129\n" +
+	"\x06ticket\x18\x04 \x01(\v2\x1f.teahouse.coordinator.v1.TicketH\x00R\x06ticket\x12<\n" +
+	"\apenalty\x18\x05 \x01(\v2 .teahouse.coordinator.v1.PenaltyH\x00R\apenaltyB\x06\n" +
+	"\x04body\"\xdf\x02\n" +
+	"\x0fCarriedSettings\x126\n" +
+	"\x06queues\x18\x01 \x03(\v2\x1e.teahouse.coordinator.v1.QueueR\x06queues\x12F\n" +
+	"\vmaintenance\x18\x02 \x01(\v2$.teahouse.coordinator.v1.MaintenanceR\vmaintenance\x12\x12\n" +
+	"\x04hold\x18\x03 \x01(\bR\x04hold\x12\x14\n" +
+	"\x05votes\x18\x04 \x01(\rR\x05votes\x12%\n" +
+	"\x0ematches_paused\x18\x05 \x01(\bR\rmatchesPaused\x12.\n" +
+	"\x05nodes\x18\x06 \x03(\v2\x18.teahouse.link.v1.MemberR\x05nodes\x12K\n" +
+	"\x10drained_gateways\x18\a \x03(\v2 .teahouse.link.v1.DrainedGatewayR\x0fdrainedGateways\"E\n" +
+	"\aPenalty\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\"\n" +
+	"\runtil_unix_ms\x18\x02 \x01(\x04R\vuntilUnixMs\"\xb5\x01\n" +
+	"\x05Carry\x12\x14\n" +
+	"\x05first\x18\x01 \x01(\x04R\x05first\x12:\n" +
+	"\arecords\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CarriedR\arecords\x12A\n" +
+	"\aplayers\x18\x03 \x03(\v2'.teahouse.coordinator.v1.ChallengePartyR\aplayers\x12\x17\n" +
+	"\aunix_ms\x18\x04 \x01(\x04R\x06unixMs\"E\n" +
 	"\bHeadroom\x129\n" +
 	"\abudgets\x18\x01 \x03(\v2\x1f.teahouse.coordinator.v1.BudgetR\abudgets\"T\n" +
 	"\x06Budget\x12\x12\n" +
@@ -9632,7 +10028,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"ends_round\x18\x8d\x01 \x01(\bR\tendsRound\x12 \n" +
 	"\vrating_pool\x18\xc8\x01 \x01(\tR\n" +
-	"ratingPool\"\x8b\r\n" +
+	"ratingPool\"\xa6\r\n" +
 	"\bSnapshot\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x15\n" +
 	"\x06now_ms\x18\x02 \x01(\x04R\x05nowMs\x12\x18\n" +
@@ -9674,7 +10070,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"challenges\x121\n" +
 	"\x14forgotten_revocation\x18_ \x01(\x04R\x13forgottenRevocation\x12>\n" +
 	"\bheadroom\x18\xf0\x01 \x01(\v2!.teahouse.coordinator.v1.HeadroomR\bheadroom\x12J\n" +
-	"\rbackend_turns\x18\xf1\x01 \x03(\v2$.teahouse.coordinator.v1.BackendTurnR\fbackendTurnsJ\x04\b\x0f\x10\x10\"\xe5\x04\n" +
+	"\rbackend_turns\x18\xf1\x01 \x03(\v2$.teahouse.coordinator.v1.BackendTurnR\fbackendTurns\x12\x19\n" +
+	"\acarried\x18\xfa\x01 \x01(\x04R\acarriedJ\x04\b\x0f\x10\x10\"\xe5\x04\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12=\n" +
@@ -9877,264 +10274,281 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 95)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 99)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),       // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),           // 1: teahouse.coordinator.v1.Challenge.Stage
 	(Shard_State)(0),               // 2: teahouse.coordinator.v1.Shard.State
 	(*Batch)(nil),                  // 3: teahouse.coordinator.v1.Batch
 	(*Command)(nil),                // 4: teahouse.coordinator.v1.Command
-	(*Headroom)(nil),               // 5: teahouse.coordinator.v1.Headroom
-	(*Budget)(nil),                 // 6: teahouse.coordinator.v1.Budget
-	(*Share)(nil),                  // 7: teahouse.coordinator.v1.Share
-	(*BackendTurn)(nil),            // 8: teahouse.coordinator.v1.BackendTurn
-	(*Unseat)(nil),                 // 9: teahouse.coordinator.v1.Unseat
-	(*Chairs)(nil),                 // 10: teahouse.coordinator.v1.Chairs
-	(*Stay)(nil),                   // 11: teahouse.coordinator.v1.Stay
-	(*Lineup)(nil),                 // 12: teahouse.coordinator.v1.Lineup
-	(*GatewayDrain)(nil),           // 13: teahouse.coordinator.v1.GatewayDrain
-	(*Stalled)(nil),                // 14: teahouse.coordinator.v1.Stalled
-	(*MatchJoin)(nil),              // 15: teahouse.coordinator.v1.MatchJoin
-	(*MatchCancel)(nil),            // 16: teahouse.coordinator.v1.MatchCancel
-	(*MatchTickets)(nil),           // 17: teahouse.coordinator.v1.MatchTickets
-	(*RestoreMatch)(nil),           // 18: teahouse.coordinator.v1.RestoreMatch
-	(*TransferStep)(nil),           // 19: teahouse.coordinator.v1.TransferStep
-	(*MatchMove)(nil),              // 20: teahouse.coordinator.v1.MatchMove
-	(*Transfer)(nil),               // 21: teahouse.coordinator.v1.Transfer
-	(*Transfers)(nil),              // 22: teahouse.coordinator.v1.Transfers
-	(*OpenMatch)(nil),              // 23: teahouse.coordinator.v1.OpenMatch
-	(*MatchSeat)(nil),              // 24: teahouse.coordinator.v1.MatchSeat
-	(*MatchKey)(nil),               // 25: teahouse.coordinator.v1.MatchKey
-	(*ChallengeAct)(nil),           // 26: teahouse.coordinator.v1.ChallengeAct
-	(*ChallengeParty)(nil),         // 27: teahouse.coordinator.v1.ChallengeParty
-	(*Block)(nil),                  // 28: teahouse.coordinator.v1.Block
-	(*WithdrawChallenges)(nil),     // 29: teahouse.coordinator.v1.WithdrawChallenges
-	(*ChallengeUpkeep)(nil),        // 30: teahouse.coordinator.v1.ChallengeUpkeep
-	(*Challenge)(nil),              // 31: teahouse.coordinator.v1.Challenge
-	(*ChallengeSeat)(nil),          // 32: teahouse.coordinator.v1.ChallengeSeat
-	(*ChallengeEvent)(nil),         // 33: teahouse.coordinator.v1.ChallengeEvent
-	(*RatedChallenge)(nil),         // 34: teahouse.coordinator.v1.RatedChallenge
-	(*Challenges)(nil),             // 35: teahouse.coordinator.v1.Challenges
-	(*Replicas)(nil),               // 36: teahouse.coordinator.v1.Replicas
-	(*Arrange)(nil),                // 37: teahouse.coordinator.v1.Arrange
-	(*Arranged)(nil),               // 38: teahouse.coordinator.v1.Arranged
-	(*Tend)(nil),                   // 39: teahouse.coordinator.v1.Tend
-	(*Birth)(nil),                  // 40: teahouse.coordinator.v1.Birth
-	(*TookOver)(nil),               // 41: teahouse.coordinator.v1.TookOver
-	(*Place)(nil),                  // 42: teahouse.coordinator.v1.Place
-	(*Guest)(nil),                  // 43: teahouse.coordinator.v1.Guest
-	(*Resume)(nil),                 // 44: teahouse.coordinator.v1.Resume
-	(*Rename)(nil),                 // 45: teahouse.coordinator.v1.Rename
-	(*Maintenance)(nil),            // 46: teahouse.coordinator.v1.Maintenance
-	(*PlaceTogether)(nil),          // 47: teahouse.coordinator.v1.PlaceTogether
-	(*OpenTable)(nil),              // 48: teahouse.coordinator.v1.OpenTable
-	(*Order)(nil),                  // 49: teahouse.coordinator.v1.Order
-	(*Receipt)(nil),                // 50: teahouse.coordinator.v1.Receipt
-	(*RoomAct)(nil),                // 51: teahouse.coordinator.v1.RoomAct
-	(*SeatChoice)(nil),             // 52: teahouse.coordinator.v1.SeatChoice
-	(*RoomPlay)(nil),               // 53: teahouse.coordinator.v1.RoomPlay
-	(*Purse)(nil),                  // 54: teahouse.coordinator.v1.Purse
-	(*Revoke)(nil),                 // 55: teahouse.coordinator.v1.Revoke
-	(*Join)(nil),                   // 56: teahouse.coordinator.v1.Join
-	(*Cancel)(nil),                 // 57: teahouse.coordinator.v1.Cancel
-	(*Binding)(nil),                // 58: teahouse.coordinator.v1.Binding
-	(*Presence)(nil),               // 59: teahouse.coordinator.v1.Presence
-	(*Holder)(nil),                 // 60: teahouse.coordinator.v1.Holder
-	(*Queues)(nil),                 // 61: teahouse.coordinator.v1.Queues
-	(*Match)(nil),                  // 62: teahouse.coordinator.v1.Match
-	(*Created)(nil),                // 63: teahouse.coordinator.v1.Created
-	(*Ended)(nil),                  // 64: teahouse.coordinator.v1.Ended
-	(*Replace)(nil),                // 65: teahouse.coordinator.v1.Replace
-	(*Level)(nil),                  // 66: teahouse.coordinator.v1.Level
-	(*Replaced)(nil),               // 67: teahouse.coordinator.v1.Replaced
-	(*Settings)(nil),               // 68: teahouse.coordinator.v1.Settings
-	(*Declaration)(nil),            // 69: teahouse.coordinator.v1.Declaration
-	(*Queue)(nil),                  // 70: teahouse.coordinator.v1.Queue
-	(*Mode)(nil),                   // 71: teahouse.coordinator.v1.Mode
-	(*Snapshot)(nil),               // 72: teahouse.coordinator.v1.Snapshot
-	(*Room)(nil),                   // 73: teahouse.coordinator.v1.Room
-	(*RoomListing)(nil),            // 74: teahouse.coordinator.v1.RoomListing
-	(*RoomClaim)(nil),              // 75: teahouse.coordinator.v1.RoomClaim
-	(*RoomRemoval)(nil),            // 76: teahouse.coordinator.v1.RoomRemoval
-	(*RoomMember)(nil),             // 77: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),             // 78: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),                  // 79: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),            // 80: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),                // 81: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),                 // 82: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),                  // 83: teahouse.coordinator.v1.Table
-	(*Leaver)(nil),                 // 84: teahouse.coordinator.v1.Leaver
-	(*Player)(nil),                 // 85: teahouse.coordinator.v1.Player
-	(*Played)(nil),                 // 86: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                   // 87: teahouse.coordinator.v1.Pair
-	(*View)(nil),                   // 88: teahouse.coordinator.v1.View
-	(*Fetch)(nil),                  // 89: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),             // 90: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                    // 91: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),               // 92: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),               // 93: teahouse.coordinator.v1.KeptView
-	(*AbortedRound)(nil),           // 94: teahouse.coordinator.v1.AbortedRound
-	(*TransferStep_Begin)(nil),     // 95: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil),    // 96: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),        // 97: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),     // 98: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),     // 99: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),     // 100: teahouse.link.v1.CreateTable
-	(*linkpb.Attendance)(nil),      // 101: teahouse.link.v1.Attendance
-	(*linkpb.ChallengeFilter)(nil), // 102: teahouse.link.v1.ChallengeFilter
-	(*linkpb.Member)(nil),          // 103: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),          // 104: teahouse.link.v1.Timers
-	(*linkpb.Position)(nil),        // 105: teahouse.link.v1.Position
-	(*wirepb.RoundResult)(nil),     // 106: teahouse.v1.RoundResult
-	(*linkpb.Versions)(nil),        // 107: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),         // 108: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil),    // 109: teahouse.link.v1.RevokedReply
+	(*Carried)(nil),                // 5: teahouse.coordinator.v1.Carried
+	(*CarriedSettings)(nil),        // 6: teahouse.coordinator.v1.CarriedSettings
+	(*Penalty)(nil),                // 7: teahouse.coordinator.v1.Penalty
+	(*Carry)(nil),                  // 8: teahouse.coordinator.v1.Carry
+	(*Headroom)(nil),               // 9: teahouse.coordinator.v1.Headroom
+	(*Budget)(nil),                 // 10: teahouse.coordinator.v1.Budget
+	(*Share)(nil),                  // 11: teahouse.coordinator.v1.Share
+	(*BackendTurn)(nil),            // 12: teahouse.coordinator.v1.BackendTurn
+	(*Unseat)(nil),                 // 13: teahouse.coordinator.v1.Unseat
+	(*Chairs)(nil),                 // 14: teahouse.coordinator.v1.Chairs
+	(*Stay)(nil),                   // 15: teahouse.coordinator.v1.Stay
+	(*Lineup)(nil),                 // 16: teahouse.coordinator.v1.Lineup
+	(*GatewayDrain)(nil),           // 17: teahouse.coordinator.v1.GatewayDrain
+	(*Stalled)(nil),                // 18: teahouse.coordinator.v1.Stalled
+	(*MatchJoin)(nil),              // 19: teahouse.coordinator.v1.MatchJoin
+	(*MatchCancel)(nil),            // 20: teahouse.coordinator.v1.MatchCancel
+	(*MatchTickets)(nil),           // 21: teahouse.coordinator.v1.MatchTickets
+	(*RestoreMatch)(nil),           // 22: teahouse.coordinator.v1.RestoreMatch
+	(*TransferStep)(nil),           // 23: teahouse.coordinator.v1.TransferStep
+	(*MatchMove)(nil),              // 24: teahouse.coordinator.v1.MatchMove
+	(*Transfer)(nil),               // 25: teahouse.coordinator.v1.Transfer
+	(*Transfers)(nil),              // 26: teahouse.coordinator.v1.Transfers
+	(*OpenMatch)(nil),              // 27: teahouse.coordinator.v1.OpenMatch
+	(*MatchSeat)(nil),              // 28: teahouse.coordinator.v1.MatchSeat
+	(*MatchKey)(nil),               // 29: teahouse.coordinator.v1.MatchKey
+	(*ChallengeAct)(nil),           // 30: teahouse.coordinator.v1.ChallengeAct
+	(*ChallengeParty)(nil),         // 31: teahouse.coordinator.v1.ChallengeParty
+	(*Block)(nil),                  // 32: teahouse.coordinator.v1.Block
+	(*WithdrawChallenges)(nil),     // 33: teahouse.coordinator.v1.WithdrawChallenges
+	(*ChallengeUpkeep)(nil),        // 34: teahouse.coordinator.v1.ChallengeUpkeep
+	(*Challenge)(nil),              // 35: teahouse.coordinator.v1.Challenge
+	(*ChallengeSeat)(nil),          // 36: teahouse.coordinator.v1.ChallengeSeat
+	(*ChallengeEvent)(nil),         // 37: teahouse.coordinator.v1.ChallengeEvent
+	(*RatedChallenge)(nil),         // 38: teahouse.coordinator.v1.RatedChallenge
+	(*Challenges)(nil),             // 39: teahouse.coordinator.v1.Challenges
+	(*Replicas)(nil),               // 40: teahouse.coordinator.v1.Replicas
+	(*Arrange)(nil),                // 41: teahouse.coordinator.v1.Arrange
+	(*Arranged)(nil),               // 42: teahouse.coordinator.v1.Arranged
+	(*Tend)(nil),                   // 43: teahouse.coordinator.v1.Tend
+	(*Birth)(nil),                  // 44: teahouse.coordinator.v1.Birth
+	(*TookOver)(nil),               // 45: teahouse.coordinator.v1.TookOver
+	(*Place)(nil),                  // 46: teahouse.coordinator.v1.Place
+	(*Guest)(nil),                  // 47: teahouse.coordinator.v1.Guest
+	(*Resume)(nil),                 // 48: teahouse.coordinator.v1.Resume
+	(*Rename)(nil),                 // 49: teahouse.coordinator.v1.Rename
+	(*Maintenance)(nil),            // 50: teahouse.coordinator.v1.Maintenance
+	(*PlaceTogether)(nil),          // 51: teahouse.coordinator.v1.PlaceTogether
+	(*OpenTable)(nil),              // 52: teahouse.coordinator.v1.OpenTable
+	(*Order)(nil),                  // 53: teahouse.coordinator.v1.Order
+	(*Receipt)(nil),                // 54: teahouse.coordinator.v1.Receipt
+	(*RoomAct)(nil),                // 55: teahouse.coordinator.v1.RoomAct
+	(*SeatChoice)(nil),             // 56: teahouse.coordinator.v1.SeatChoice
+	(*RoomPlay)(nil),               // 57: teahouse.coordinator.v1.RoomPlay
+	(*Purse)(nil),                  // 58: teahouse.coordinator.v1.Purse
+	(*Revoke)(nil),                 // 59: teahouse.coordinator.v1.Revoke
+	(*Join)(nil),                   // 60: teahouse.coordinator.v1.Join
+	(*Cancel)(nil),                 // 61: teahouse.coordinator.v1.Cancel
+	(*Binding)(nil),                // 62: teahouse.coordinator.v1.Binding
+	(*Presence)(nil),               // 63: teahouse.coordinator.v1.Presence
+	(*Holder)(nil),                 // 64: teahouse.coordinator.v1.Holder
+	(*Queues)(nil),                 // 65: teahouse.coordinator.v1.Queues
+	(*Match)(nil),                  // 66: teahouse.coordinator.v1.Match
+	(*Created)(nil),                // 67: teahouse.coordinator.v1.Created
+	(*Ended)(nil),                  // 68: teahouse.coordinator.v1.Ended
+	(*Replace)(nil),                // 69: teahouse.coordinator.v1.Replace
+	(*Level)(nil),                  // 70: teahouse.coordinator.v1.Level
+	(*Replaced)(nil),               // 71: teahouse.coordinator.v1.Replaced
+	(*Settings)(nil),               // 72: teahouse.coordinator.v1.Settings
+	(*Declaration)(nil),            // 73: teahouse.coordinator.v1.Declaration
+	(*Queue)(nil),                  // 74: teahouse.coordinator.v1.Queue
+	(*Mode)(nil),                   // 75: teahouse.coordinator.v1.Mode
+	(*Snapshot)(nil),               // 76: teahouse.coordinator.v1.Snapshot
+	(*Room)(nil),                   // 77: teahouse.coordinator.v1.Room
+	(*RoomListing)(nil),            // 78: teahouse.coordinator.v1.RoomListing
+	(*RoomClaim)(nil),              // 79: teahouse.coordinator.v1.RoomClaim
+	(*RoomRemoval)(nil),            // 80: teahouse.coordinator.v1.RoomRemoval
+	(*RoomMember)(nil),             // 81: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),             // 82: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),                  // 83: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),            // 84: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),                // 85: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),                 // 86: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),                  // 87: teahouse.coordinator.v1.Table
+	(*Leaver)(nil),                 // 88: teahouse.coordinator.v1.Leaver
+	(*Player)(nil),                 // 89: teahouse.coordinator.v1.Player
+	(*Played)(nil),                 // 90: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                   // 91: teahouse.coordinator.v1.Pair
+	(*View)(nil),                   // 92: teahouse.coordinator.v1.View
+	(*Fetch)(nil),                  // 93: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),             // 94: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                    // 95: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),               // 96: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),               // 97: teahouse.coordinator.v1.KeptView
+	(*AbortedRound)(nil),           // 98: teahouse.coordinator.v1.AbortedRound
+	(*TransferStep_Begin)(nil),     // 99: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil),    // 100: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),        // 101: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),     // 102: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),     // 103: teahouse.link.v1.MatchClocks
+	(*linkpb.Member)(nil),          // 104: teahouse.link.v1.Member
+	(*linkpb.DrainedGateway)(nil),  // 105: teahouse.link.v1.DrainedGateway
+	(*linkpb.CreateTable)(nil),     // 106: teahouse.link.v1.CreateTable
+	(*linkpb.Attendance)(nil),      // 107: teahouse.link.v1.Attendance
+	(*linkpb.ChallengeFilter)(nil), // 108: teahouse.link.v1.ChallengeFilter
+	(*linkpb.Timers)(nil),          // 109: teahouse.link.v1.Timers
+	(*linkpb.Position)(nil),        // 110: teahouse.link.v1.Position
+	(*wirepb.RoundResult)(nil),     // 111: teahouse.v1.RoundResult
+	(*linkpb.Versions)(nil),        // 112: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),         // 113: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil),    // 114: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
-	40,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
-	41,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
-	43,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
-	44,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
-	56,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
-	57,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
-	58,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
-	62,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
-	63,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
-	64,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
-	65,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
-	67,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
-	66,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
-	59,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
-	61,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
-	55,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	98,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
-	37,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
-	38,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
-	39,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
-	45,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
-	51,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
-	46,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	47,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
-	48,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
-	15,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
-	16,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
-	17,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
-	18,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	99,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	19,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
-	14,  // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
-	9,   // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
-	26,  // 34: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
-	30,  // 35: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
-	28,  // 36: teahouse.coordinator.v1.Command.block:type_name -> teahouse.coordinator.v1.Block
-	29,  // 37: teahouse.coordinator.v1.Command.withdraw_challenges:type_name -> teahouse.coordinator.v1.WithdrawChallenges
-	13,  // 38: teahouse.coordinator.v1.Command.gateway_drain:type_name -> teahouse.coordinator.v1.GatewayDrain
-	5,   // 39: teahouse.coordinator.v1.Command.headroom:type_name -> teahouse.coordinator.v1.Headroom
-	6,   // 40: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
-	7,   // 41: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
-	100, // 42: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
-	11,  // 43: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	101, // 44: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
-	100, // 45: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	95,  // 46: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	96,  // 47: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	20,  // 48: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	21,  // 49: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	24,  // 50: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	31,  // 51: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
-	0,   // 52: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
-	27,  // 53: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	102, // 54: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
-	1,   // 55: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
-	32,  // 56: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
-	53,  // 57: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	31,  // 58: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	31,  // 59: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
-	34,  // 60: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	33,  // 61: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
-	36,  // 62: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	103, // 63: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	68,  // 64: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	42,  // 65: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	42,  // 66: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	53,  // 67: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	54,  // 68: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	53,  // 69: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	54,  // 70: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	53,  // 71: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	53,  // 72: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	52,  // 73: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	54,  // 74: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	104, // 75: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	49,  // 76: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	60,  // 77: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	60,  // 78: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	60,  // 79: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	60,  // 80: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	70,  // 81: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	101, // 82: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
-	105, // 83: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
-	106, // 84: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
-	107, // 85: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	70,  // 86: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	69,  // 87: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	71,  // 88: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	104, // 89: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	68,  // 90: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	108, // 91: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	79,  // 92: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	85,  // 93: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	82,  // 94: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	83,  // 95: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	80,  // 96: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	78,  // 97: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	73,  // 98: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	46,  // 99: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	50,  // 100: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	23,  // 101: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	82,  // 102: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	99,  // 103: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	22,  // 104: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	35,  // 105: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	5,   // 106: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
-	8,   // 107: teahouse.coordinator.v1.Snapshot.backend_turns:type_name -> teahouse.coordinator.v1.BackendTurn
-	77,  // 108: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	53,  // 109: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	12,  // 110: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
-	74,  // 111: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
-	75,  // 112: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
-	81,  // 113: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 114: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	100, // 115: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	82,  // 116: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	53,  // 117: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	24,  // 118: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	10,  // 119: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	84,  // 120: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
-	42,  // 121: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	87,  // 122: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	86,  // 123: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	25,  // 124: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	94,  // 125: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
-	76,  // 126: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
-	106, // 127: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
-	12,  // 128: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	108, // 129: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	79,  // 130: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	80,  // 131: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	99,  // 132: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	88,  // 133: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	109, // 134: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	97,  // 135: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	88,  // 136: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	105, // 137: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
-	20,  // 138: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	139, // [139:139] is the sub-list for method output_type
-	139, // [139:139] is the sub-list for method input_type
-	139, // [139:139] is the sub-list for extension type_name
-	139, // [139:139] is the sub-list for extension extendee
-	0,   // [0:139] is the sub-list for field type_name
+	44,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
+	45,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
+	47,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
+	48,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
+	60,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
+	61,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
+	62,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
+	66,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
+	67,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
+	68,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
+	69,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
+	71,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
+	70,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
+	63,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
+	65,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
+	59,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
+	102, // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	41,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
+	42,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
+	43,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
+	49,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
+	55,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
+	50,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	51,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
+	52,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
+	19,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
+	20,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
+	21,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
+	22,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
+	103, // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	23,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
+	18,  // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
+	13,  // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
+	30,  // 34: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
+	34,  // 35: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
+	32,  // 36: teahouse.coordinator.v1.Command.block:type_name -> teahouse.coordinator.v1.Block
+	33,  // 37: teahouse.coordinator.v1.Command.withdraw_challenges:type_name -> teahouse.coordinator.v1.WithdrawChallenges
+	17,  // 38: teahouse.coordinator.v1.Command.gateway_drain:type_name -> teahouse.coordinator.v1.GatewayDrain
+	9,   // 39: teahouse.coordinator.v1.Command.headroom:type_name -> teahouse.coordinator.v1.Headroom
+	8,   // 40: teahouse.coordinator.v1.Command.carry:type_name -> teahouse.coordinator.v1.Carry
+	6,   // 41: teahouse.coordinator.v1.Carried.settings:type_name -> teahouse.coordinator.v1.CarriedSettings
+	35,  // 42: teahouse.coordinator.v1.Carried.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	38,  // 43: teahouse.coordinator.v1.Carried.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	86,  // 44: teahouse.coordinator.v1.Carried.ticket:type_name -> teahouse.coordinator.v1.Ticket
+	7,   // 45: teahouse.coordinator.v1.Carried.penalty:type_name -> teahouse.coordinator.v1.Penalty
+	74,  // 46: teahouse.coordinator.v1.CarriedSettings.queues:type_name -> teahouse.coordinator.v1.Queue
+	50,  // 47: teahouse.coordinator.v1.CarriedSettings.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	104, // 48: teahouse.coordinator.v1.CarriedSettings.nodes:type_name -> teahouse.link.v1.Member
+	105, // 49: teahouse.coordinator.v1.CarriedSettings.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
+	5,   // 50: teahouse.coordinator.v1.Carry.records:type_name -> teahouse.coordinator.v1.Carried
+	31,  // 51: teahouse.coordinator.v1.Carry.players:type_name -> teahouse.coordinator.v1.ChallengeParty
+	10,  // 52: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
+	11,  // 53: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
+	106, // 54: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	15,  // 55: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
+	107, // 56: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	106, // 57: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	99,  // 58: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	100, // 59: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	24,  // 60: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	25,  // 61: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	28,  // 62: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	35,  // 63: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 64: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	31,  // 65: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	108, // 66: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
+	1,   // 67: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	36,  // 68: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	57,  // 69: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	35,  // 70: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	35,  // 71: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	38,  // 72: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	37,  // 73: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	40,  // 74: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	104, // 75: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	72,  // 76: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	46,  // 77: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	46,  // 78: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	57,  // 79: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	58,  // 80: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	57,  // 81: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	58,  // 82: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	57,  // 83: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	57,  // 84: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	56,  // 85: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	58,  // 86: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	109, // 87: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	53,  // 88: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	64,  // 89: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	64,  // 90: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	64,  // 91: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	64,  // 92: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	74,  // 93: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	107, // 94: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	110, // 95: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	111, // 96: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
+	112, // 97: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	74,  // 98: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	73,  // 99: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	75,  // 100: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	109, // 101: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	72,  // 102: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	113, // 103: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	83,  // 104: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	89,  // 105: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	86,  // 106: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	87,  // 107: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	84,  // 108: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	82,  // 109: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	77,  // 110: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	50,  // 111: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	54,  // 112: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	27,  // 113: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	86,  // 114: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	103, // 115: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	26,  // 116: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	39,  // 117: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	9,   // 118: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
+	12,  // 119: teahouse.coordinator.v1.Snapshot.backend_turns:type_name -> teahouse.coordinator.v1.BackendTurn
+	81,  // 120: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	57,  // 121: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	16,  // 122: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	78,  // 123: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
+	79,  // 124: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
+	85,  // 125: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 126: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	106, // 127: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	86,  // 128: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	57,  // 129: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	28,  // 130: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	14,  // 131: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	88,  // 132: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
+	46,  // 133: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	91,  // 134: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	90,  // 135: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	29,  // 136: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	98,  // 137: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	80,  // 138: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
+	111, // 139: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
+	16,  // 140: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	113, // 141: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	83,  // 142: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	84,  // 143: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	103, // 144: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	92,  // 145: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	114, // 146: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	101, // 147: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	92,  // 148: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	110, // 149: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	24,  // 150: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	151, // [151:151] is the sub-list for method output_type
+	151, // [151:151] is the sub-list for method input_type
+	151, // [151:151] is the sub-list for extension type_name
+	151, // [151:151] is the sub-list for extension extendee
+	0,   // [0:151] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -10182,14 +10596,22 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*Command_WithdrawChallenges)(nil),
 		(*Command_GatewayDrain)(nil),
 		(*Command_Headroom)(nil),
+		(*Command_Carry)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[16].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[2].OneofWrappers = []any{
+		(*Carried_Settings)(nil),
+		(*Carried_Challenge)(nil),
+		(*Carried_Rated)(nil),
+		(*Carried_Ticket)(nil),
+		(*Carried_Penalty)(nil),
+	}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[20].OneofWrappers = []any{
 		(*TransferStep_Begin_)(nil),
 		(*TransferStep_Decide_)(nil),
 		(*TransferStep_Finished)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[36].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[48].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[40].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[52].OneofWrappers = []any{
 		(*RoomAct_Create)(nil),
 		(*RoomAct_Enter)(nil),
 		(*RoomAct_Leave)(nil),
@@ -10202,16 +10624,16 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Sit)(nil),
 		(*RoomAct_Publish)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[50].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[53].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[67].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[54].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[57].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[71].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   95,
+			NumMessages:   99,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -407,7 +407,7 @@ func TestBackendSeatsOnce(t *testing.T) {
 	c.at(1, 0)
 	seats("b", 1, wirepb.Code_ALREADY_DECIDED)
 	seats("c", 2, wirepb.Code_TABLE_GONE)
-	if r, confirmed := c.Receipt([]byte("b")); !confirmed || r.Table != uint64(table) || !item.Arrival.Fresh {
+	if r, confirmed := c.Receipt([]byte("b"), ""); !confirmed || r.Table != uint64(table) || !item.Arrival.Fresh {
 		t.Errorf("the receipt is %v, confirmed %v", r, confirmed)
 	}
 }

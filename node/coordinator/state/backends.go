@@ -11,6 +11,7 @@ import (
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -44,16 +45,36 @@ func (s *State) BackendKey(id game.TableID) string {
 	return ""
 }
 
-// Receipt returns the receipt for an idempotency key, or nil, and whether the shard has confirmed the receipt's table.
-func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
-	if m := s.matches.ByKey(key); m != nil {
-		return m.Receipt(s.now), s.outboxes.Find(m.ID()) == nil
+// OwnerAt returns the Order.Owner for a new table at a cluster level. A token with full rights may have no name.
+func OwnerAt(level uint32, m *linkpb.OpenTable) string {
+	switch {
+	case m.GetOwner() != "":
+		return m.Owner
+	case versions.OwnKeys.At(level):
+		return receipts.Admin + " " + m.GetTokenName()
 	}
-	if r := s.receipts.ByKey(key); r != nil {
-		return r, true
+	return receipts.Admin
+}
+
+// SameBackend reports whether two owners may be the same backend.
+func SameBackend(a, b string) bool { return receipts.SameBackend(a, b) }
+
+// Receipt returns the receipt for an owner's idempotency key, or nil, and whether the shard has confirmed the receipt's table. Below
+// level 17 all owners share their keys, so the receipt may be another's.
+func (s *State) Receipt(key []byte, owner string) (r *coordpb.Receipt, confirmed bool) {
+	counts := func(other string) bool { return !s.env.Allows(versions.OwnKeys) || SameBackend(owner, other) }
+	for _, id := range s.matches.ByKey(key) {
+		if m := s.matches.Get(id); counts(m.Owner()) {
+			return m.Receipt(s.now), s.outboxes.Find(id) == nil
+		}
+	}
+	for _, r := range s.receipts.ByKey(key) {
+		if counts(r.Owner) {
+			return r, true
+		}
 	}
 	for item := range s.outboxes.All {
-		if r := receiptOf(item, s.now); r != nil && bytes.Equal(r.GetKey(), key) {
+		if r := receiptOf(item, s.now); r != nil && bytes.Equal(r.Key, key) && counts(r.Owner) {
 			return r, false
 		}
 	}
@@ -176,7 +197,7 @@ func (s *State) order(m *coordpb.OpenTable, e *Effects) game.Code {
 		return wirepb.Code_BAD_REQUEST
 	}
 	s.receipts.Expire(s.now)
-	if r, _ := s.Receipt(order.GetKey()); r != nil {
+	if r, _ := s.Receipt(order.GetKey(), order.GetOwner()); r != nil {
 		return wirepb.Code_ALREADY_DECIDED
 	}
 	if err := s.RefusePlay(play); err != nil {

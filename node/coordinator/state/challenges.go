@@ -291,13 +291,17 @@ func (s *State) refuseRated(c *coordpb.Challenge, a *coordpb.ChallengeAct) error
 
 // startChallenge turns a challenge that all seats have accepted into a ticket.
 func (s *State) startChallenge(c *coordpb.Challenge) {
+	s.addMatchTicket(challengeTicket(c)) // add the ticket first, so that the players never count as idle and cannot be evicted
+	s.repin(c, s.challenges.Start(c))
+}
+
+func challengeTicket(c *coordpb.Challenge) *tickets.Ticket {
 	t := tickets.Private(c.Play)
 	t.ID, t.JoinedMs = c.Id, c.ChangedUnixMs
 	for _, seat := range c.Seats {
 		t.AddSeat(&coordpb.MatchSeat{Player: seat.Player, Origin: seat.Origin, Rating: seat.Rating, Chosen: seat.Chosen})
 	}
-	s.addMatchTicket(t) // add the ticket first, so that the players never count as idle and cannot be evicted
-	s.repin(c, s.challenges.Start(c))
+	return t
 }
 
 // leaveChallenge takes a player out of a waiting challenge. That ends the challenge, unless the player joined through its invitation

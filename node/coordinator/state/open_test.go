@@ -41,7 +41,7 @@ func TestOrderedTables(t *testing.T) {
 
 	refused := w.unconfirmed()[0].ID()
 	expect("a refusal by the shard", created(refused, true), wirepb.Code_OK)
-	if r, _ := w.Receipt([]byte("k")); r != nil || w.live.Waiting() != 0 || w.live.Len() != 0 {
+	if r, _ := w.Receipt([]byte("k"), ""); r != nil || w.live.Waiting() != 0 || w.live.Len() != 0 {
 		t.Fatalf("after a refusal: receipt %v, %d tickets, %d waiting", r, w.live.Len(), w.live.Waiting())
 	}
 	expect("the order again", order("k", b, 0, a, 0), wirepb.Code_OK)
@@ -51,7 +51,7 @@ func TestOrderedTables(t *testing.T) {
 	}
 	table := game.TableID(create.Table)
 	expect("the confirmation", created(table, false), wirepb.Code_OK)
-	if r, confirmed := w.Receipt([]byte("k")); !confirmed || r.Table != create.Table || len(w.Reminders(r)) != 2 {
+	if r, confirmed := w.Receipt([]byte("k"), ""); !confirmed || r.Table != create.Table || len(w.Reminders(r)) != 2 {
 		t.Fatalf("receipt %v, confirmed %t", r, confirmed)
 	}
 	expect("a seated player", order("other", a, c), wirepb.Code_AT_TABLE)

@@ -193,7 +193,7 @@ func TestRemindersReachOnlyTheSeatedSession(t *testing.T) {
 	player := c.all[2].Player
 	c.expect(seatOrder("key", table, player), ok)
 	c.confirm(c.item())
-	receipt, _ := c.Receipt([]byte("key"))
+	receipt, _ := c.Receipt([]byte("key"), "")
 	if got := c.Reminders(receipt); len(got) != 1 || got[0].Push.Epoch != c.all[2].Epoch {
 		t.Errorf("the backend's order reminds %v", got)
 	}

@@ -73,7 +73,7 @@ func (s *State) reopenMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 func (s *State) recallMatch(id uint64, spec *linkpb.CreateTable) *matches.Match {
 	mode := s.config.ModeOfGame(spec.GetQueue(), spec.GetGame())
 	record := &coordpb.OpenMatch{Id: id, Queue: mode.Queue, Mode: mode.Mode, Owner: spec.GetOwner(), Key: spec.GetKey()}
-	if taken, _ := s.Receipt(KeyHash(record.Key)); taken != nil && taken.GetTable() != id { // the backend has used the key again
+	if taken, _ := s.Receipt(KeyHash(record.Key), record.Owner); taken != nil && taken.GetTable() != id { // the backend has used the key again
 		record.Key = ""
 	}
 	for _, seat := range spec.GetSeats() {

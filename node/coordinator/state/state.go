@@ -47,6 +47,7 @@ type State struct {
 	lastID       uint64               // last id of the sequence that tickets, challenges and stays share
 	maintenance  *coordpb.Maintenance // planned or running maintenance, or nil; never modified
 	matchesFound bool                 // a restored cluster has found all its saved correspondence matches and assigned them to their players
+	carried      uint64               // number of the records that a restored cluster has got back
 
 	// These are in no snapshot, and decide nothing that is replicated.
 	forfeitChanges uint64 // rises whenever Forfeits may list more seats of matches
@@ -161,6 +162,8 @@ func (s *State) command(c *coordpb.Command, r *Result, e *Effects) {
 		r.Ticket = uint64(s.withdrawChallenges(c.WithdrawChallenges, e)) // read through Result.Withdrawn
 	case *coordpb.Command_Restore:
 		r.Code = s.restoreMatch(c.Restore, e)
+	case *coordpb.Command_Carry:
+		r.Code = s.carry(c.Carry, e)
 	case *coordpb.Command_Transfer:
 		r.Code = s.transferStep(c.Transfer, e)
 	case *coordpb.Command_MatchClocks:

@@ -72,7 +72,7 @@ func TestTransferRebindsAMatch(t *testing.T) {
 	if got := w.PlayerMatches(a.Player, today).Matches; len(got) != 1 || got[0].Id != uint64(id) || got[0].Table != uint64(now) {
 		t.Errorf("the player's matches are %v, want table %v", got, now)
 	}
-	if r, confirmed := w.Receipt(KeyHash("key")); r.GetTable() != uint64(id) || !confirmed {
+	if r, confirmed := w.Receipt(KeyHash("key"), ""); r.GetTable() != uint64(id) || !confirmed {
 		t.Errorf("the backend's receipt is %v", r)
 	}
 	for i, table := range tables {

@@ -21,7 +21,6 @@ var (
 	DailyHand      = Job{"daily hand", usual}
 	DatabaseStamp  = Job{"database stamp", usual}
 	DiskCheck      = Job{"disk check", usual}
-	Interrupted    = Job{"restore cleanup", usual}
 	Leaderboards   = Job{"leaderboards", usual}
 	MatchRestore   = Job{"match restore", 0}
 	Mutes          = Job{"mutes", usual}

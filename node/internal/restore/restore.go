@@ -69,13 +69,15 @@ type Coordinator interface {
 	RestoreMatch(context.Context, *coordpb.RestoreMatch) error
 }
 
-// Config describes a Restorer. All fields are required.
+// Config describes a Restorer. All fields but Carry are required.
 type Config struct {
 	Cluster     string
 	Store       Store
 	Coordinator Coordinator
 	Leads       func() bool // whether this node serves the coordinator as its leader
 	Logger      *slog.Logger
+	// Carry restores the tickets and challenges, as the last step of the search for checkpoints. It must be idempotent.
+	Carry func(context.Context) error
 }
 
 // Restorer restores matches while its node leads the coordinator. It is safe for concurrent use.
@@ -136,6 +138,9 @@ func (r *Restorer) search(ctx context.Context) error {
 			return nil
 		})
 	})
+	if err == nil && r.cfg.Carry != nil {
+		err = r.cfg.Carry(ctx)
+	}
 	if err != nil {
 		return err
 	}

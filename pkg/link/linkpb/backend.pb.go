@@ -54,6 +54,7 @@ type OpenTable struct {
 	// adds the codes BANNED, TABLE_FULL and TABLE_GONE.
 	Table         uint64 `protobuf:"varint,21,opt,name=table,proto3" json:"table,omitempty"`
 	TimeCredit    *bool  `protobuf:"varint,22,opt,name=time_credit,json=timeCredit,proto3,oneof" json:"time_credit,omitempty"` // needs cluster level 15; false sets Timers.no_time_credit
+	TokenName     string `protobuf:"bytes,23,opt,name=token_name,json=tokenName,proto3" json:"token_name,omitempty"`           // the name of the caller's token; from level 17 on, each name has its own idempotency keys
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -240,6 +241,13 @@ func (x *OpenTable) GetTimeCredit() bool {
 		return *x.TimeCredit
 	}
 	return false
+}
+
+func (x *OpenTable) GetTokenName() string {
+	if x != nil {
+		return x.TokenName
+	}
+	return ""
 }
 
 // RemovePlayer is cluster.remove-player: a player leaves a backend's open table. Codes: OK, BAD_REQUEST, NOT_FOUND, UNAVAILABLE,
@@ -1016,7 +1024,7 @@ var File_pkg_link_linkpb_backend_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_backend_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/link/linkpb/backend.proto\x12\x10teahouse.link.v1\"\xf3\x05\n" +
+	"\x1dpkg/link/linkpb/backend.proto\x12\x10teahouse.link.v1\"\x92\x06\n" +
 	"\tOpenTable\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\tR\aplayers\x12\x12\n" +
@@ -1045,7 +1053,9 @@ const file_pkg_link_linkpb_backend_proto_rawDesc = "" +
 	"\x05seats\x18\x14 \x01(\rR\x05seats\x12\x14\n" +
 	"\x05table\x18\x15 \x01(\x04R\x05table\x12$\n" +
 	"\vtime_credit\x18\x16 \x01(\bH\aR\n" +
-	"timeCredit\x88\x01\x01B\n" +
+	"timeCredit\x88\x01\x01\x12\x1d\n" +
+	"\n" +
+	"token_name\x18\x17 \x01(\tR\ttokenNameB\n" +
 	"\n" +
 	"\b_turn_msB\r\n" +
 	"\v_reserve_msB\x0f\n" +

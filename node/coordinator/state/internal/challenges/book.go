@@ -128,7 +128,7 @@ type ratedPair struct {
 }
 
 func (b *Book) listOf(c *coordpb.Challenge) *[]*coordpb.Challenge {
-	if c.Stage <= coordpb.Challenge_STARTING {
+	if Open(c) {
 		return &b.open
 	}
 	return &b.closed
@@ -139,6 +139,12 @@ func (b *Book) Create(c *coordpb.Challenge) {
 	b.add(c)
 	b.addEvent(c, 0)
 }
+
+// Recall records a challenge from before a restore, whose webhooks are in the database.
+func (b *Book) Recall(c *coordpb.Challenge) { b.add(c) }
+
+// RecallRated counts rated challenges from before a restore, which come oldest first and before any new one.
+func (b *Book) RecallRated(r *coordpb.RatedChallenge) { b.addRated(r) }
 
 // Replace replaces a record by its next version.
 func (b *Book) Replace(old, next *coordpb.Challenge) {
@@ -319,7 +325,7 @@ func (b *Book) NextDue() uint64 {
 
 // Message returns the book for a snapshot; nil = no challenge has ever been sent.
 func (b *Book) Message() *coordpb.Challenges {
-	if b.lastEvent == 0 {
+	if b.lastEvent == 0 && len(b.byID) == 0 && len(b.rated) == 0 {
 		return nil
 	}
 	return &coordpb.Challenges{Challenges: slices.Concat(b.open, b.closed), Rated: slices.Clip(b.rated), Events: slices.Clip(b.events), LastEvent: b.lastEvent}

@@ -13,6 +13,9 @@ import (
 // Waiting reports whether the challenge still waits for a player to accept.
 func Waiting(c *coordpb.Challenge) bool { return c.GetStage() == coordpb.Challenge_WAITING }
 
+// Open reports whether a challenge has no outcome yet.
+func Open(c *coordpb.Challenge) bool { return c.GetStage() <= coordpb.Challenge_STARTING }
+
 // Accepted reports whether all seats of a challenge have accepted, and its match has not failed to start.
 func Accepted(c *coordpb.Challenge) bool {
 	return c.GetStage() == coordpb.Challenge_STARTING || c.GetStage() == coordpb.Challenge_STARTED

@@ -24,7 +24,7 @@ type Directory struct {
 
 	byTable    map[game.TableID]game.TableID // match ids by current table; a match without a table is in stranded
 	byFormer   map[game.TableID]game.TableID // match ids by earlier table, except the first, whose id is the match's
-	byKey      map[[16]byte]game.TableID
+	byKey      map[[16]byte][]game.TableID   // sorted match ids by the hash of their idempotency key
 	stranded   map[game.TableID]bool
 	forfeiting map[game.TableID]bool // matches with a seat that the leader must resign
 
@@ -38,7 +38,7 @@ type Directory struct {
 // NewDirectory returns a directory without matches.
 func NewDirectory() *Directory {
 	return &Directory{
-		byTable: make(map[game.TableID]game.TableID), byFormer: make(map[game.TableID]game.TableID), byKey: make(map[[16]byte]game.TableID),
+		byTable: make(map[game.TableID]game.TableID), byFormer: make(map[game.TableID]game.TableID), byKey: make(map[[16]byte][]game.TableID),
 		stranded: make(map[game.TableID]bool), forfeiting: make(map[game.TableID]bool),
 		onShard: make(map[game.GroupID]int), seated: make(map[queueconfig.ModeKey]int), origins: make(map[uint64]int),
 	}
@@ -50,12 +50,12 @@ func (d *Directory) Get(id game.TableID) *Match { return d.all.Get(id) }
 // At returns the match that is played at a table, or nil.
 func (d *Directory) At(table game.TableID) *Match { return d.Get(d.byTable[table]) }
 
-// ByKey returns the match whose idempotency key has this receipts.Hash, or nil.
-func (d *Directory) ByKey(hash []byte) *Match {
+// ByKey lists the matches whose idempotency key has this receipts.Hash. The caller must not change the list.
+func (d *Directory) ByKey(hash []byte) []game.TableID {
 	if len(hash) != 16 {
 		return nil
 	}
-	return d.Get(d.byKey[[16]byte(hash)])
+	return d.byKey[[16]byte(hash)]
 }
 
 func (d *Directory) Len() int                                    { return d.all.Len() }
@@ -85,6 +85,9 @@ func (d *Directory) List(group game.GroupID) (ids []game.TableID) {
 // Add records a match. It may replace one that has neither players nor a table.
 func (d *Directory) Add(in *coordpb.OpenMatch) *Match {
 	m := fromMessage(in)
+	if old := d.Get(m.id); old != nil {
+		d.forgetKey(old)
+	}
 	d.all.Put(m.id, m)
 	if in.Table == 0 {
 		d.stranded[m.id] = true
@@ -92,7 +95,8 @@ func (d *Directory) Add(in *coordpb.OpenMatch) *Match {
 		d.SetTable(m, game.TableID(in.Table))
 	}
 	if m.key != "" {
-		d.byKey[receipts.Hash(m.key)] = m.id
+		hash := receipts.Hash(m.key)
+		d.byKey[hash] = records.With(d.byKey[hash], m.id)
 	}
 	for _, s := range m.seats {
 		d.count(m, s, 1)
@@ -177,8 +181,16 @@ func (d *Directory) Release(m *Match, id game.PlayerID) {
 func (d *Directory) Remove(m *Match) {
 	d.all.Delete(m.id)
 	delete(d.stranded, m.id)
-	delete(d.byKey, receipts.Hash(m.key))
+	d.forgetKey(m)
 	d.changes++
+}
+
+func (d *Directory) forgetKey(m *Match) {
+	hash := receipts.Hash(m.key)
+	d.byKey[hash] = records.Without(d.byKey[hash], m.id)
+	if d.byKey[hash] == nil {
+		delete(d.byKey, hash)
+	}
 }
 
 // Freeze takes a snapshot in constant time. It yields the matches by id, on any goroutine.

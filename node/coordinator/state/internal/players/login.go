@@ -88,7 +88,7 @@ func (r *Registry) Login(p *Player, at *coordpb.Place, family uint64) {
 		p.seen = r.env.Now()
 	}
 	if p.Name == "" {
-		p.Name = r.guestName(p.ID)
+		p.Name = r.GuestName(p.ID)
 	}
 	r.unlist(p)
 	p.gateway, p.session, p.origin, p.OpenTables = at.GetGateway(), at.GetSession(), at.GetOrigin(), at.GetOpenTables()
@@ -96,8 +96,8 @@ func (r *Registry) Login(p *Player, at *coordpb.Place, family uint64) {
 	r.Touch(p)
 }
 
-// guestName returns the name of a player that has none. Levels 3 to 9 shorten the id, so their names are not unique.
-func (r *Registry) guestName(id game.PlayerID) string {
+// GuestName returns the name of a player that has none. Levels 3 to 9 shorten the id, so their names are not unique.
+func (r *Registry) GuestName(id game.PlayerID) string {
 	n := uint64(id)
 	if r.env.Allows(versions.Presence) && !r.env.Allows(versions.OpenGames) {
 		n = n/env.IDsPerMs%100_000 + 1

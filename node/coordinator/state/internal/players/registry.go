@@ -2,6 +2,7 @@ package players
 
 import (
 	"container/list"
+	"maps"
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
@@ -29,8 +30,9 @@ type Registry struct {
 	origins   map[uint64]*group // players by address and by network; no group is empty, and origin 0 has none
 	lastOrder uint64            // highest listing.order issued
 
-	barredUntil uint64            // log time at which the last queue penalty of any player ends
-	revocations token.Revocations // revoked logins; each is dropped when its tokens have expired, or earlier to make room
+	barredUntil uint64                   // log time at which the last queue penalty of any player ends
+	barred      map[game.PlayerID]uint64 // Player.barredUntil of those that have had a penalty
+	revocations token.Revocations        // revoked logins; each is dropped when its tokens have expired, or earlier to make room
 }
 
 // idleLists hold the ids of idle players, least recently used first. Newcomers have their own list and limit, so that a flood of
@@ -61,7 +63,9 @@ type listing struct {
 }
 
 // NewRegistry returns a registry without players.
-func NewRegistry(e *env.Env) *Registry { return &Registry{env: e, origins: make(map[uint64]*group)} }
+func NewRegistry(e *env.Env) *Registry {
+	return &Registry{env: e, origins: make(map[uint64]*group), barred: make(map[game.PlayerID]uint64)}
+}
 
 // Get returns a player, or nil.
 func (r *Registry) Get(id game.PlayerID) *Player { return r.all.Get(id) }
@@ -244,6 +248,7 @@ func (r *Registry) oldest(l *list.List) *Player { return r.Get(l.Front().Value.(
 func (r *Registry) forget(p *Player) {
 	r.unlist(p)
 	r.all.Delete(p.ID)
+	delete(r.barred, p.ID)
 }
 
 // Recall returns a player, and recreates a forgotten one without a session. The caller must then call Touch.
@@ -279,10 +284,24 @@ func (r *Registry) Judge(p *Player, q *coordpb.Queue, end *coordpb.Ended) {
 	default:
 		p.abandoned++
 		if p.abandoned >= limit {
-			p.barredUntil = r.env.Now() + uint64(q.GetAbandonWaitMs())
-			r.barredUntil = max(r.barredUntil, p.barredUntil)
+			r.Bar(p, r.env.Now()+uint64(q.GetAbandonWaitMs()))
 		}
 	}
+}
+
+// Bar keeps a player out of the queues until a log time.
+func (r *Registry) Bar(p *Player, until uint64) {
+	p.barredUntil, r.barredUntil = until, max(r.barredUntil, until)
+	if until != 0 {
+		r.barred[p.ID] = until
+	}
+}
+
+// Barred returns the log times at which the running penalties end.
+func (r *Registry) Barred() map[game.PlayerID]uint64 {
+	running := maps.Clone(r.barred)
+	maps.DeleteFunc(running, func(_ game.PlayerID, until uint64) bool { return until <= r.env.Now() })
+	return running
 }
 
 // AnyBarred reports whether a player may still be barred from the queues.

@@ -143,7 +143,7 @@ func (r *Registry) Loader() func(*coordpb.Player) error {
 		} else if own != nil {
 			lineups[own.Table] = own
 		}
-		r.barredUntil = max(r.barredUntil, p.barredUntil)
+		r.Bar(p, p.barredUntil)
 		r.all.Put(p.ID, p)
 		return nil
 	}
