@@ -26,6 +26,7 @@ type State struct {
 	Supervisor  int    `json:"supervisor"` // pid
 	Database    string `json:"database"`   // DSN
 	Data        string `json:"data"`       // directory
+	Archive     string `json:"archive"`    // as Config.Archive
 	Sync        bool   `json:"sync"`
 	Services    string `json:"services"`       // prefix of the names in the registry
 	Insecure    bool   `json:"insecure_peers"` // the processes use no mutual TLS

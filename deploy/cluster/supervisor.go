@@ -413,7 +413,7 @@ func (s *Supervisor) stateLocked() State {
 	state := State{
 		Binary:  absolute(s.cfg.Executable),
 		Address: s.listen, Control: s.control.address(), Token: s.control.token, StatusToken: s.statusToken,
-		Supervisor: os.Getpid(), Database: s.dsn(), Data: s.data, Sync: s.cfg.Sync, Services: s.services, Insecure: s.cfg.InsecurePeers,
+		Supervisor: os.Getpid(), Database: s.dsn(), Data: s.data, Archive: s.cfg.Archive, Sync: s.cfg.Sync, Services: s.services, Insecure: s.cfg.InsecurePeers,
 		Authority: s.authority(),
 	}
 	for _, c := range s.children {

@@ -126,6 +126,7 @@ directory, unless --log-file is set.`,
 	flags.BoolVar(&helpAll, process.HelpAll, false, "help with a description of every flag")
 	state := &cfg.State
 	cli.Group(root, "Manage the running cluster", psCommand(state), statusCommand(state), cli.New(own(state)), revokeCommand(state), stopCommand(state))
+	cli.Group(root, "Back up and restore", backupCommand(state), restoreCommand())
 	cli.Group(root, "Scale and upgrade", addCommand(state), drainCommand(state), scaleCommand(state), upgradeCommand(state))
 	cli.Group(root, "Inject faults", killCommand(state), startCommand(state), wipeCommand(state))
 	cli.Group(root, "Develop a game", newCommand(), withProjectFlag(testCommand()))

@@ -29,8 +29,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestDumpsOfDifferentAges loads three dumps into MariaDB, one of them twice, under a gateway that keeps running. After each restore,
-// the receiver in the manual must have the cluster's results.
+// TestDumpsOfDifferentAges restores two backups, one of them twice, and a dump in SQL into MariaDB, under a gateway that keeps running.
+// After each restore, the receiver in the manual must have the cluster's results.
 func TestDumpsOfDifferentAges(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -39,7 +39,7 @@ func TestDumpsOfDifferentAges(t *testing.T) {
 	early, flipped, ivys := r.start(ada, gus), r.start(ada, gus), r.start(ada, ivy)
 	r.finish(early)
 	r.play(flipped, 2)
-	older := r.dump()
+	older := r.dumpAsSQL()
 
 	between, straddling := r.start(ada, gus), r.start(ada, gus)
 	r.finish(between)
@@ -167,13 +167,24 @@ func (r *dumping) run(input []byte, program string, args ...string) []byte {
 }
 
 type dump struct {
-	sql   []byte
+	path  string
 	ended time.Time
 }
 
 func (r *dumping) dump() dump {
 	r.awaitCheckpoints()
-	return dump{r.run(nil, "mariadb-dump", "--no-defaults", "--socket", r.db.Socket(), "--user=root", "--single-transaction", "--hex-blob", "teahouse"), time.Now()}
+	dir := filepath.Join(r.TempDir(), "backups")
+	r.backUp(dir)
+	return dump{dir, time.Now()}
+}
+
+// dumpAsSQL is the nightly backup of release 0.9.0.
+func (r *dumping) dumpAsSQL() dump {
+	r.awaitCheckpoints()
+	file := filepath.Join(r.TempDir(), "1.sql")
+	r.run(nil, "mariadb-dump", "--no-defaults", "--socket", r.db.Socket(), "--user=root", "--single-transaction", "--no-tablespaces", "--skip-add-locks",
+		"--hex-blob", "--result-file="+file, "teahouse")
+	return dump{file, time.Now()}
 }
 
 // stop signals a process and waits for its end.
@@ -196,10 +207,11 @@ func (r *dumping) restore(d dump) {
 		if node.Runs() {
 			r.stop(node.Name, syscall.SIGKILL)
 		}
-		r.must(os.RemoveAll(filepath.Join(r.state.Data, node.Name)))
 	}
-	r.run(d.sql, "mariadb", "--no-defaults", "--socket", r.db.Socket(), "--user=root", "teahouse")
-	r.node("database", "renew", "--db", r.db.DSN("teahouse"), "--all-nodes-have-ended")
+	r.node("restore", d.path, "--replace", "--db", r.db.DSN("teahouse"), "--data", filepath.Join(r.state.Data, nodes[0].Name))
+	for _, node := range nodes[1:] {
+		r.node("restore", "--only", "data", "--replace", "--data", filepath.Join(r.state.Data, node.Name))
+	}
 	var starting errgroup.Group
 	for _, node := range nodes {
 		starting.Go(func() error { return r.Start(r.ctx, node.Name) })

@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
+	"teahouse/node/backup"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/client"
@@ -32,13 +33,13 @@ import (
 // Started as nodeProgram, the test binary acts as the node command. Started as withQuiz, it is a cluster process with the quiz game.
 const nodeProgram, withQuiz = "teahouse-node", "with-quiz"
 
-// TestMatchesSurviveRenewal backs up, plays on, destroys all node disks, and restores by the manual on fewer nodes, which at first
-// lack one game.
-func TestMatchesSurviveRenewal(t *testing.T) {
+// TestABackupRestoresTheCluster fills every store, backs up, plays on, and loses everything but the backup. It restores into a new
+// directory, with fewer nodes, which at first lack one game.
+func TestABackupRestoresTheCluster(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	data := t.TempDir()
-	r := newRestoring(t, cluster.Config{Nodes: 3, Data: data, Executable: alias(t, withQuiz)})
+	r := newRestoring(t, cluster.Config{Nodes: 3, Data: data, ArchiveAfter: time.Millisecond, Executable: alias(t, withQuiz)})
 	ada, gus, eve := r.player("Ada", "a long secret"), r.player("Gus", ""), r.player("Eve", "")
 	board, quiz, short, deserted := r.open("gomoku", 1, ada, gus), r.open("quiz", 3, ada, gus), r.open("quiz", 1, ada, gus), r.open("gomoku", 1, ada, eve)
 	r.play(board, 5)
@@ -47,10 +48,18 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 	r.play(deserted, 2)
 	_, err := ada.SayInMatch(r.ctx, board.id, "before the dump")
 	r.must(err)
-	dump, began := filepath.Join(t.TempDir(), "copy.db"), time.Now()
+	ended := r.open("gomoku", 1, ada, gus)
+	r.finish(ended)
+	stores := r.fill(ada, gus, ended)
+	backups, began := filepath.Join(t.TempDir(), "backups"), time.Now()
 	r.awaitCheckpoints()
-	r.exec(filepath.Join(data, "teahouse.db"), "VACUUM INTO '"+dump+"'")
-	r.must(os.Chmod(dump, 0o600))
+	r.backUp(backups) // as a machine does that has none of the objects
+	var report strings.Builder
+	r.must(r.state.Backup(r.ctx, backups, 1, &report))
+	if !strings.Contains(report.String(), "objects, 0 of them new") {
+		t.Errorf("a second backup: %s", &report)
+	}
+	shown := r.show(stores)
 	saved := map[*pairing][]string{board: r.positions(board), quiz: r.positions(quiz), short: r.positions(short)}
 
 	r.play(board, 3)
@@ -60,14 +69,12 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.must(r.Stop(r.ctx))
-	lost, _ := filepath.Glob(filepath.Join(data, "node*")) // includes nodes.json
-	files, _ := filepath.Glob(filepath.Join(data, "teahouse.db*"))
-	for _, path := range slices.Concat(lost, files) {
-		r.must(os.RemoveAll(path))
-	}
-	r.must(os.Rename(dump, filepath.Join(data, "teahouse.db")))
+	r.must(os.RemoveAll(data))
+	data = filepath.Join(t.TempDir(), "new")
+	b, err := backup.Open(r.ctx, backups, "")
+	r.must(err)
+	r.must(cluster.Restore(r.ctx, b, cluster.Config{Data: data, Nodes: 1}, backup.Target{Out: t.Output()}))
 	r.exec(filepath.Join(data, "teahouse.db"), fmt.Sprintf("INSERT INTO erasures VALUES (%d, 'deleted', 0, 0)", eve.Player()))
-	r.node("database", "renew", "--db", "sqlite:"+filepath.Join(data, "teahouse.db"), "--all-nodes-have-ended")
 
 	r = newRestoring(t, cluster.Config{Nodes: 1, Data: data})
 	eventually(t, "the report of the missing game", func() bool {
@@ -76,6 +83,7 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 	})
 	r.login(ada)
 	r.login(gus)
+	r.wantShown(stores, shown)
 	if m := r.listed(gus, quiz); m.GetState() != wirepb.Match_UNREACHABLE {
 		t.Errorf("a match without its game is listed as %v", m)
 	}
@@ -100,7 +108,7 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 		r.wantRestored(m, saved[m], began)
 		r.finish(m)
 	}
-	r.wantSettledOnce(ada, board, quiz, short, deserted)
+	r.wantSettledOnce(ada, board, quiz, short, deserted, ended)
 	if out := r.admin("members"); strings.Contains(out, "restor") {
 		t.Errorf("after the restore:\n%s", out)
 	}

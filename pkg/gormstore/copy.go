@@ -74,6 +74,8 @@ func resolveDSN(dsn string) (string, error) {
 	return dsn, nil
 }
 
+var errInUse = errors.New("stop the node first")
+
 // openExclusive opens a SQLite database with one connection, which locks out all other processes until Close. The result serves
 // migrations and plain SQL only.
 func openExclusive(ctx context.Context, dsn string) (*Store, error) {
@@ -100,7 +102,7 @@ func openExclusive(ctx context.Context, dsn string) (*Store, error) {
 	case err == nil:
 		return &Store{cfg: Config{Logger: log}, dialect: newSQLite(path), sql: db}, nil
 	case errors.Is(err, sqlite3.BUSY):
-		err = fmt.Errorf("another process has %s open; stop the node first", path)
+		err = fmt.Errorf("another process has %s open; %w", path, errInUse)
 	case errors.Is(err, sqlite3.ERROR), errors.Is(err, sqlite3.NOTADB):
 		err = fmt.Errorf("%s is not a Teahouse database: %w", path, err)
 	}
@@ -250,7 +252,7 @@ func (c *copier) copyTables(ctx context.Context) error {
 
 // discover lists the tables that both databases have, and counts their rows.
 func (c *copier) discover(ctx context.Context) (all []*tableCopy, err error) {
-	names, err := column(ctx, c.source.sql, "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name <> ? ORDER BY name", goose.DefaultTablename)
+	names, err := sqliteTables(ctx, c.source.sql)
 	if err != nil {
 		return nil, err
 	}

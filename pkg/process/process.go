@@ -136,7 +136,7 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		isServer := p.Role != "" && cmd == root
 		p.isTool.Store(!isServer && cmd.Annotations[ServerAnnotation] == "")
-		if isServer {
+		if isServer || cmd.Annotations[SettingsAnnotation] != "" {
 			if err := p.settings.settle(os.Environ()); err != nil {
 				return usageError{err}
 			}

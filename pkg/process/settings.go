@@ -28,6 +28,10 @@ const (
 	forAll     = "all" // the section of a configuration file that every program reads
 )
 
+// SettingsAnnotation is the key of a cobra annotation for a server's subcommand that reads the server's settings, from the same sources.
+// Its value names those that the subcommand also takes as flags, separated by spaces.
+const SettingsAnnotation = "settings"
+
 // settings records each flag's value and source. In order of precedence, the sources are the command line, the environment,
 // the configuration file and the default.
 type settings struct {
@@ -46,6 +50,15 @@ func (p *Process) readSettings(root *cobra.Command) {
 	f := root.Flags()
 	f.String(configFlag, "", "YAML `FILE` in the format of --"+printFlag+"; environment variables ("+envPrefix+"LOG_LEVEL for --log-level) override it, and flags override both")
 	f.Bool(printFlag, false, "print every setting with its source, without secrets, and exit")
+	for _, sub := range root.Commands() {
+		shared := sub.Annotations[SettingsAnnotation]
+		if shared == "" {
+			continue
+		}
+		for name := range strings.FieldsSeq(configFlag + " " + shared) {
+			sub.Flags().AddFlag(f.Lookup(name))
+		}
+	}
 	run := root.RunE
 	root.RunE = func(cmd *cobra.Command, args []string) error {
 		if only, _ := f.GetBool(printFlag); only {
@@ -66,7 +79,11 @@ func isSetting(f *pflag.Flag) bool {
 func (s *settings) settle(environment []string) error {
 	s.from, s.hold = make(map[string]string), make(map[string]string)
 	defer s.flags.VisitAll(func(f *pflag.Flag) { s.hold[f.Name] = plain(f) })
-	s.flags.Visit(func(f *pflag.Flag) { s.from[f.Name] = "command line" })
+	s.flags.VisitAll(func(f *pflag.Flag) {
+		if f.Changed { // also by a subcommand that shares the flag
+			s.from[f.Name] = "command line"
+		}
+	})
 	variables := make(map[string]string)
 	for _, one := range environment {
 		if name, text, _ := strings.Cut(one, "="); strings.HasPrefix(name, envPrefix) {

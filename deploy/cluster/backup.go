@@ -1,0 +1,155 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"teahouse/node/backup"
+	"teahouse/pkg/daemon"
+	"teahouse/pkg/durable"
+	"teahouse/pkg/keyfile"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/token"
+)
+
+// savedKeysFolder is the subdirectory of a backup with the keys that a local cluster cannot make again: saved logins depend on them.
+const savedKeysFolder = "keys"
+
+// copyKeys copies the keys that a backup holds. The CA goes last, because it marks a directory that has keys.
+func copyKeys(from, to string) error {
+	if err := keyfile.Folder(to); err != nil {
+		return err
+	}
+	for _, name := range []string{token.SecretFile, token.PublicFile, peer.AuthorityFile} {
+		text, err := os.ReadFile(filepath.Join(from, name))
+		if err == nil {
+			err = durable.Replace(filepath.Join(to, name), text, 0o600)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// nodeFolders returns the data directories of all nodes that have run in data, beginning with the first node's, which may not exist.
+func nodeFolders(data string) ([]string, error) {
+	folders := []string{filepath.Join(data, nodeName(0))}
+	entries, err := os.ReadDir(data)
+	for _, e := range entries {
+		isNode, _ := filepath.Match(roleNode+"-*", e.Name()) // the pattern is valid
+		folder := filepath.Join(data, e.Name())
+		if isNode && e.IsDir() && !slices.Contains(folders, folder) {
+			folders = append(folders, folder)
+		}
+	}
+	return folders, err
+}
+
+// Backup adds a backup of the running cluster, with its keys, to a directory; see backup.Take.
+func (s State) Backup(ctx context.Context, dir string, days int, out io.Writer) error {
+	authority, err := peer.LoadAuthority(s.Data)
+	if err != nil {
+		return err
+	}
+	folders, err := nodeFolders(s.Data)
+	if err != nil {
+		return err
+	}
+	archive, err := backup.Locate(s.Archive, authority.Cluster(), folders, nil)
+	if err != nil {
+		return err
+	}
+	return backup.Take(ctx, backup.Config{
+		Dir: dir, Database: s.Database, Cluster: authority.Cluster(), Archive: archive, Days: days, Out: out,
+		Also: func() error { return copyKeys(s.Data, filepath.Join(dir, savedKeysFolder)) },
+	})
+}
+
+// Restore puts a backup into the data directory of a cluster that does not run. It reads Data, Database, Archive and Nodes of cfg, and
+// Replace, AcceptMissing and Out of target.
+func Restore(ctx context.Context, b *backup.Backup, cfg Config, target backup.Target) error {
+	if cfg.Nodes > MaxNodes {
+		return fmt.Errorf("%d nodes: want at most %d", cfg.Nodes, MaxNodes)
+	}
+	data, err := filepath.Abs(cfg.Data)
+	if err != nil {
+		return err
+	}
+	if err := keyfile.Folder(data); err != nil {
+		return err
+	}
+	lock, err := takeFolder(data, stopGrace)
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	authority, err := peer.LoadAuthority(data)
+	hasKeys := !errors.Is(err, os.ErrNotExist)
+	if hasKeys && err != nil {
+		return err
+	}
+	if hasKeys && authority.Cluster() != b.Cluster {
+		return fmt.Errorf("%s holds another cluster than the backup; name a new directory with --data", data)
+	}
+	if cfg.Nodes == 0 {
+		before, err := readRoster(data, 0)
+		if err != nil {
+			return fmt.Errorf("%w; set --nodes", err)
+		}
+		cfg.Nodes = len(before.Nodes)
+	}
+	if cfg.Database == MariaDB {
+		db, err := daemon.StartMariaDB(ctx, filepath.Join(data, MariaDB))
+		if err != nil {
+			return err
+		}
+		defer db.Stop()
+		if err := db.CreateDatabase(ctx, database); err != nil {
+			return err
+		}
+	}
+
+	target.Database, target.Objects = (&Supervisor{cfg: cfg, data: data}).dsn(), true
+	target.Data, err = nodeFolders(data)
+	if err != nil {
+		return err
+	}
+	target.Archive, err = backup.Locate(cfg.Archive, b.Cluster, target.Data, nil)
+	if err != nil {
+		return err
+	}
+	plan, err := backup.NewPlan(ctx, b, target)
+	if err != nil {
+		return err
+	}
+	if !hasKeys {
+		if err := restoreKeys(b, data, target.Out); err != nil {
+			return err
+		}
+	}
+	if err := plan.Run(ctx); err != nil {
+		return err
+	}
+	return newRoster(cfg.Nodes).write(data)
+}
+
+// restoreKeys gives a data directory the backup's keys, or else a new CA for the backup's cluster.
+func restoreKeys(b *backup.Backup, data string, out io.Writer) error {
+	saved := filepath.Join(filepath.Dir(b.File), savedKeysFolder)
+	if _, err := os.Stat(saved); !errors.Is(err, os.ErrNotExist) {
+		return copyKeys(saved, data)
+	}
+	fmt.Fprintf(out, "the backup has no keys; unless you copy the cluster's %s and %s into %s, players must log in again and guests lose their progress\n",
+		token.SecretFile, token.PublicFile, data)
+	authority, err := peer.NewAuthority(b.Cluster)
+	if err != nil {
+		return err
+	}
+	return authority.Create(data)
+}

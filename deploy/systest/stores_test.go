@@ -1,0 +1,141 @@
+package systest
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"teahouse/deploy/cluster"
+	"teahouse/pkg/blobstore"
+	"teahouse/pkg/game"
+	"teahouse/pkg/operator"
+	"teahouse/pkg/peer"
+)
+
+// backUp runs the node's backup command with a configuration file that names no data directory, so all objects come over the links.
+func (r *restoring) backUp(dir string) {
+	r.Helper()
+	keys := cluster.Keys(r.state.Data)
+	registry := r.state.Processes[slices.IndexFunc(r.state.Processes, func(p cluster.Process) bool { return p.Role == "registry" })]
+	r.must(keys.Issue(peer.RoleNode, "teahouse-backup", peer.Life))
+	settings, err := json.Marshal(map[string]any{"node": map[string]any{
+		"certs": keys.Certs("node-1"), "db": r.state.Database, "expect": 1, "min-free": 1,
+		"registry": "teahouse://" + strings.TrimPrefix(registry.Addresses["registry"], "teahouse://"), "registry-token-file": keys.Registry(),
+	}})
+	r.must(err)
+	file := filepath.Join(r.TempDir(), "teahouse.yaml")
+	r.must(os.WriteFile(file, settings, 0o600))
+	r.Log(r.node("backup", dir, "--config", file, "--backup-certs", keys.Certs("teahouse-backup")))
+}
+
+// stores says where to find what fill has stored.
+type stores struct {
+	owner, friend *correspondent
+	replayed      *pairing
+	key           game.BucketKey
+	clip          string
+}
+
+// fill stores something of every kind that an operator or a player can store. replayed must have ended.
+func (r *restoring) fill(owner, friend *correspondent, replayed *pairing) (s stores) {
+	r.Helper()
+	s = stores{owner: owner, friend: friend, replayed: replayed}
+	queues := filepath.Join(r.TempDir(), "queues.json")
+	r.must(os.WriteFile(queues, []byte(`{"queues": [{"name": "league", "correspondence": true, "modes": [{"name": "small", "game": "gomoku"}]}]}`), 0o600))
+	r.admin("queues", "set", queues)
+	r.must(owner.AddFriend(r.ctx, friend.Player()))
+	r.must(friend.AddFriend(r.ctx, owner.Player()))
+
+	r.admin("objects", "bucket", "set", "films", "--owner", "studio", "--quota", "1GB")
+	var err error
+	s.key, err = operator.Buckets{Ask: operate(r.T, r.state).Objects}.MakeKey(r.ctx, "studio", false)
+	r.must(err)
+	for seed, name := range map[int]string{1: "small", 7: "in parts"} {
+		data := clip(seed)
+		_, err := r.s3(s).PutObject(r.ctx, "films", name, bytes.NewReader(data), int64(len(data)), minio.PutObjectOptions{ContentType: "video/webm", PartSize: 5 << 20})
+		r.must(err)
+	}
+	var stored struct{ ID string }
+	r.must(json.Unmarshal(r.web(owner, http.MethodPost, "/clips/?title=opening", "\x00\x00\x00\x14ftypisom\x00\x00\x02\x00avc1 and more"), &stored))
+	s.clip = stored.ID
+
+	db := r.database(filepath.Join(r.state.Data, "teahouse.db"))
+	defer db.Close()
+	eventually(r.T, "the replay's move to the object store", func() (moved bool) {
+		r.must(db.QueryRowContext(r.ctx, "SELECT COUNT(*) = 0 FROM archives WHERE pack = 0").Scan(&moved))
+		return moved
+	})
+	return s
+}
+
+func (r *restoring) s3(s stores) *minio.Client {
+	c, err := minio.New(r.state.Address, &minio.Options{Creds: credentials.NewStaticV4(s.key.Access, s.key.Secret, "")})
+	r.must(err)
+	return c
+}
+
+func (r *restoring) web(p *correspondent, method, path, body string) []byte {
+	r.Helper()
+	req, err := http.NewRequestWithContext(r.ctx, method, "http://"+r.state.Address+path, strings.NewReader(body))
+	r.must(err)
+	req.Header.Set("Authorization", "Bearer "+p.Token())
+	req.Close = true
+	resp, err := http.DefaultClient.Do(req)
+	r.must(err)
+	defer resp.Body.Close()
+	text, err := io.ReadAll(resp.Body)
+	if r.must(err); resp.StatusCode/100 != 2 {
+		r.Fatalf("%s %s: %s: %s", method, path, resp.Status, text)
+	}
+	return text
+}
+
+// show returns what the APIs show of the stores, by subject.
+func (r *restoring) show(s stores) map[string]string {
+	r.Helper()
+	shown := map[string]string{
+		"queues":  r.admin("queues"),
+		"buckets": r.admin("objects", "bucket"),
+		"keys":    r.admin("objects", "key"),
+		"clips":   string(r.web(s.owner, http.MethodGet, "/clips/", "")),
+		"clip":    string(r.web(s.friend, http.MethodGet, "/clips/"+s.clip, "")),
+	}
+	replay, err := s.owner.Archive(r.ctx, game.TableID(s.replayed.id), 1)
+	r.must(err)
+	shown["replay"] = blobstore.Sum(replay).String()
+	friends, err := s.owner.Friends(r.ctx)
+	r.must(err)
+	for _, f := range friends {
+		shown["friends"] += fmt.Sprintln(f.GetPlayer(), f.GetName())
+	}
+	for o := range r.s3(s).ListObjects(r.ctx, "films", minio.ListObjectsOptions{}) {
+		r.must(o.Err)
+		file, err := r.s3(s).GetObject(r.ctx, "films", o.Key, minio.GetObjectOptions{})
+		r.must(err)
+		content, err := io.ReadAll(file)
+		r.must(err)
+		r.must(file.Close())
+		shown["file "+o.Key] = fmt.Sprint(o.ETag, o.LastModified, blobstore.Sum(content))
+	}
+	return shown
+}
+
+func (r *restoring) wantShown(s stores, want map[string]string) {
+	r.Helper()
+	got := r.show(s)
+	for _, subject := range slices.Sorted(maps.Keys(want)) {
+		if got[subject] != want[subject] || want[subject] == "" {
+			r.Errorf("%s: after the restore\n%s\nand before\n%s", subject, got[subject], want[subject])
+		}
+	}
+}

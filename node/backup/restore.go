@@ -1,0 +1,233 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"teahouse/node/internal/watermark"
+	"teahouse/pkg/blobstore"
+	"teahouse/pkg/blobstore/folder"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/keyfile"
+	"teahouse/pkg/raftgroup/store"
+)
+
+// asidePrefix begins the names of the directories that hold what a restore has replaced.
+const asidePrefix = "before-restore-"
+
+// Target says what a restore replaces.
+type Target struct {
+	Database string // DSN; "" = the database stays
+	Archive  Archive
+	Objects  bool     // add the backup's objects to Archive
+	Data     []string // the data directories to empty
+	// Home is the directory in which a replaced MySQL database is set aside; "" = the first of Data, or else the backup's.
+	Home string
+	// Stay lists paths that may be inside a data directory, and must remain there.
+	Stay []string
+
+	Replace       bool // the operator has confirmed that there may be data
+	AcceptMissing bool // objects may be missing or damaged
+	Out           io.Writer
+}
+
+// Plan is a restore that has been checked.
+type Plan struct {
+	Target
+	backup   *Backup
+	database *gormstore.Replacement // nil = the database stays
+	used     []string               // those of Data that a node has used
+	missing  map[blobstore.ID]bool
+}
+
+// NewPlan checks that a backup can be restored, and reads all its objects. It changes nothing. b may be nil if only Data is set.
+func NewPlan(ctx context.Context, b *Backup, t Target) (p *Plan, err error) {
+	p = &Plan{Target: t, backup: b}
+	for _, dir := range t.Data {
+		used, err := store.Used(dir)
+		if err != nil {
+			return nil, err
+		}
+		if used {
+			p.used = append(p.used, dir)
+		}
+	}
+	occupied := slices.Clone(p.used)
+	if t.Database != "" {
+		p.database, err = gormstore.NewReplacement(ctx, b.Saved, t.Database)
+		if err != nil {
+			return nil, err
+		}
+		if p.database.Used {
+			occupied = append(occupied, "the database")
+		}
+	}
+	if len(occupied) > 0 && !t.Replace {
+		return nil, fmt.Errorf("there is data in %s; to set it aside, which ends all live rounds, add --replace", strings.Join(occupied, " and "))
+	}
+	for _, place := range occupied {
+		fmt.Fprintf(t.Out, "there is data in %s, which the restore sets aside\n", place)
+	}
+	if b == nil {
+		return p, nil
+	}
+	return p, p.checkObjects(ctx)
+}
+
+// source is where a restore looks for an object: in the backup, and then in what is left of the cluster's store.
+func (p *Plan) source() Archive {
+	return Archive{Dirs: slices.Concat(p.backup.dirs, p.Archive.Dirs), Remote: p.Archive.Remote}
+}
+
+func (p *Plan) checkObjects(ctx context.Context) error {
+	b, source := p.backup, p.source()
+	o, err := each(ctx, b.Objects, func(ctx context.Context, id blobstore.ID) (bool, error) {
+		return false, source.first(func(from blobstore.Store) error { return verify(ctx, from, id) })
+	})
+	if err != nil {
+		return err
+	}
+	p.missing = o.failed
+	if len(p.missing) > 0 && (!p.AcceptMissing || !isLoss(o.why)) {
+		return fmt.Errorf("%s lacks %d of its %d objects, such as %w. Copy the whole backup, or name a directory of objects with --objects; "+
+			"--accept-missing restores without the replays and files that are lost", b.File, len(p.missing), len(b.Objects), o.why)
+	}
+	if p.Objects && len(b.Objects) > len(p.missing) && len(p.Archive.Dirs) == 0 && p.Archive.Remote == nil {
+		return errors.New("the backup has objects, but the settings name no store for them; set --archive and --data as for the node")
+	}
+	fmt.Fprintf(p.Out, "checked %s: cluster %s, %d objects, %d missing\n", b.File, b.Cluster, len(b.Objects), len(p.missing))
+	if b.SQL {
+		fmt.Fprintln(p.Out, "a dump in SQL does not show which objects it needs; the nodes will report any that are missing")
+	}
+	return nil
+}
+
+// Run restores. It deletes nothing, and can be repeated after an interruption. The objects come first, since adding them disturbs nothing.
+// The database comes before the data directories, which nodes refuse once it is renewed.
+func (p *Plan) Run(ctx context.Context) error {
+	for _, dir := range p.Data {
+		if err := keyfile.Folder(dir); err != nil {
+			return err
+		}
+		held, err := store.Hold(dir)
+		if err != nil {
+			return err
+		}
+		defer held.Close()
+	}
+	if p.database != nil {
+		if err := p.database.CheckUnused(ctx, watermark.AnswersWithin); err != nil {
+			return fmt.Errorf("nothing was changed: %w", err)
+		}
+	}
+	aside := asidePrefix + time.Now().UTC().Format(timeLayout)
+	if p.Objects {
+		if err := p.restoreObjects(ctx); err != nil {
+			return err
+		}
+	}
+	if p.database != nil {
+		if err := p.database.Run(ctx, filepath.Join(p.databaseHome(), aside), p.Out); err != nil {
+			return err
+		}
+		fmt.Fprintln(p.Out, "restored the database; new nodes will bootstrap the cluster from it")
+	}
+	for _, dir := range p.used {
+		if err := p.vacate(ctx, dir, filepath.Join(dir, aside)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// databaseHome returns the directory in which the replaced database is set aside.
+func (p *Plan) databaseHome() string {
+	switch {
+	case p.database.File() != "":
+		return filepath.Dir(p.database.File())
+	case p.Home != "":
+		return p.Home
+	case len(p.Data) > 0:
+		return p.Data[0]
+	}
+	return filepath.Dir(p.backup.File)
+}
+
+func (p *Plan) restoreObjects(ctx context.Context) (err error) {
+	ids := slices.DeleteFunc(slices.Clone(p.backup.Objects), func(id [32]byte) bool { return p.missing[id] })
+	if len(ids) == 0 {
+		return nil
+	}
+	var to blobstore.Store
+	if len(p.Archive.Dirs) > 0 {
+		to, err = folder.Open(folder.Config{Dir: p.Archive.Dirs[0]})
+	} else {
+		to, err = p.Archive.Remote()
+	}
+	if err != nil {
+		return err
+	}
+	source := p.source()
+	o, err := each(ctx, ids, func(ctx context.Context, id blobstore.ID) (bool, error) { return transfer(ctx, source, to, id) })
+	if err != nil {
+		return err
+	}
+	if len(o.failed) > 0 {
+		return fmt.Errorf("%d objects were not restored, such as %w; correct the cause and repeat the command", len(o.failed), o.why)
+	}
+	fmt.Fprintf(p.Out, "restored %d objects; the store had the other %d\n", o.copied, len(ids)-o.copied)
+	return nil
+}
+
+// vacate sets a node's data aside. Its objects stay in service. They also get hard links in aside, because the restored cluster deletes
+// those that it does not know, which the replaced database needs.
+func (p *Plan) vacate(ctx context.Context, dir, aside string) error {
+	links, err := folder.Open(folder.Config{Dir: filepath.Join(aside, blobsDir)})
+	if err != nil {
+		return err
+	}
+	for _, objects := range p.Archive.Dirs {
+		isAnothers := slices.ContainsFunc(p.Data, func(other string) bool { return other != dir && contains(other, objects) })
+		if isAnothers {
+			continue
+		}
+		if _, err := links.Adopt(ctx, objects, false); err != nil && !isLoss(err) {
+			return err
+		}
+	}
+	stay := slices.Concat(p.Stay, p.Archive.Dirs)
+	if p.backup != nil {
+		stay = append(append(stay, p.backup.File), p.backup.dirs...)
+	}
+	err = store.Vacate(dir, aside, func(name string) bool {
+		isNamed := slices.ContainsFunc(stay, func(path string) bool { return contains(filepath.Join(dir, name), path) })
+		return isNamed || name == ringDir || name == "lost+found" || strings.HasPrefix(name, asidePrefix)
+	})
+	if err == nil {
+		fmt.Fprintf(p.Out, "the node's previous data is in %s\n", aside)
+	}
+	return err
+}
+
+// contains reports whether path is outer, or below it.
+func contains(outer, path string) bool {
+	info, err := os.Stat(outer)
+	if err != nil || path == "" {
+		return false
+	}
+	path, err = filepath.Abs(path)
+	for ; err == nil && path != filepath.Dir(path); path = filepath.Dir(path) {
+		step, err := os.Stat(path)
+		if err == nil && os.SameFile(info, step) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,232 @@
+package program
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"teahouse/node/backup"
+	"teahouse/node/host"
+	"teahouse/pkg/blobstore"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/process"
+)
+
+// backupSettings are the node's settings that say where its data is.
+const backupSettings = "certs db data archive registry registry-token-file"
+
+func backupCommand(p *process.Process, node *host.Config) *cobra.Command {
+	var days int
+	var id identity
+	cmd := &cobra.Command{
+		Use: "backup DIRECTORY", Short: "Back up the database and all objects while the cluster runs", Args: cobra.ExactArgs(1),
+		Long: `Adds a backup to a private directory: the whole database, and the replays, clips and files of buckets that the directory does not
+have yet. It verifies those that it has. Then it deletes expired backups. The cluster's keys are not included.
+
+Run it with a node's settings, as that node's user. It fetches the objects of other machines from their nodes, which needs
+--backup-certs. If it cannot get every object, it keeps the backup as TIME-SUM.incomplete.db, and fails.`,
+		Example:     "  node backup /var/lib/teahouse-backup --config /etc/teahouse/teahouse.yaml",
+		Annotations: map[string]string{process.SettingsAnnotation: backupSettings + " min-free"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if node.Database == "" || node.Certs+id.dir == "" {
+				return errors.New("--db and --certs are required: give the node's, or its --config")
+			}
+			ctx, cancel := context.WithCancel(cmd.Context())
+			defer cancel()
+			cluster, err := id.cluster(p, node)
+			if err != nil {
+				return err
+			}
+			archive, err := backup.Locate(node.Archive, cluster, dataOf(node), id.nodes(ctx, p, node))
+			if err != nil {
+				return err
+			}
+			return backup.Take(ctx, backup.Config{
+				Dir: args[0], Database: node.Database, Cluster: cluster, Archive: archive, Days: days, Out: cmd.OutOrStdout(),
+				MinFree: 3 * uint64(node.MinFree), // on a node's disk, its tables and its own objects come first
+			})
+		},
+	}
+	cmd.Flags().IntVar(&days, "days", backup.DefaultDays, "keep the latest day's backups, and the last of each earlier day that has one, for this `NUMBER` of days")
+	id.addFlag(cmd)
+	return cmd
+}
+
+func dataOf(node *host.Config) []string {
+	if node.Data == "" {
+		return nil
+	}
+	return []string{node.Data}
+}
+
+// identity is the certificate with which a backup or restore calls the running nodes. It cannot be a node's own: a link under that name
+// would replace the node's.
+type identity struct{ dir string }
+
+func (id *identity) addFlag(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&id.dir, "backup-certs", "", "`DIRECTORY` with a node certificate that no node uses, for reaching the objects on other machines (default: backup in --certs)")
+}
+
+// cluster returns the ID in the node's certificate, or else in the backup's.
+func (id *identity) cluster(p *process.Process, node *host.Config) (string, error) {
+	creds, err := peer.Load(cmp.Or(node.Certs, id.dir), p.Logger())
+	if err != nil {
+		return "", err
+	}
+	return creds.Self().Cluster, nil
+}
+
+// nodes connects to the running nodes when its result is first called.
+func (id *identity) nodes(ctx context.Context, p *process.Process, node *host.Config) func() (blobstore.Store, error) {
+	return sync.OnceValues(func() (_ blobstore.Store, err error) {
+		dir := cmp.Or(id.dir, filepath.Join(node.Certs, "backup"))
+		registry := node.Registry
+		registry.Insecure, registry.Logger = node.InsecurePeers, p.Logger()
+		registry.Credentials, err = peer.Load(dir, p.Logger())
+		if err != nil {
+			return nil, fmt.Errorf("it is not on this machine, and asking other nodes needs a certificate (teahouse-local provision --from KEYS --to %s node/teahouse-backup): %w", dir, err)
+		}
+		return backup.DialNodes(ctx, registry)
+	})
+}
+
+// clusterCommand prints the ID of the cluster in the database that the parent command's --db names.
+func clusterCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
+	return &cobra.Command{
+		Use: "cluster", Short: "Print the ID of the database's cluster, as keygen --cluster takes it", Args: process.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
+				cluster, err := store.Cluster(ctx)
+				if err == nil {
+					_, err = fmt.Fprintln(cmd.OutOrStdout(), cluster)
+				}
+				return err
+			})
+		},
+	}
+}
+
+// The parts of a restore.
+const (
+	partDatabase = "database"
+	partObjects  = "objects"
+	partData     = "data"
+)
+
+// restoreFlags are the flags of the restore command, besides the node's settings.
+type restoreFlags struct {
+	id      identity
+	target  backup.Target
+	parts   []string
+	objects string
+	dryRun  bool
+}
+
+func restoreCommand(p *process.Process, node *host.Config) *cobra.Command {
+	var r restoreFlags
+	cmd := &cobra.Command{
+		Use: "restore [BACKUP]", Short: "Restore the database and all objects, for new nodes to start on", Args: cobra.MaximumNArgs(1),
+		Long: `Restores a cluster from a directory of backups, which stands for its newest, or from one database file. It first checks the
+database and every object. It deletes nothing: what it replaces goes into a directory before-restore-TIME.
+
+Stop all nodes, and run it with one node's settings, as that node's user. For MySQL, --db needs the migration account. On every other
+node that still has data, run it with --only data. Then start the nodes as for a new cluster. Gateways may keep running.
+
+The parts are "database"; "objects", which a running cluster can take too, and through its nodes if --data is not set; and "data",
+which sets the node's Raft data aside and needs no BACKUP.`,
+		Example:     "  node restore /var/lib/teahouse-backup --config /etc/teahouse/teahouse.yaml --replace\n  node restore --only data --config /etc/teahouse/teahouse.yaml --replace",
+		Annotations: map[string]string{process.SettingsAnnotation: backupSettings},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			ctx, cancel := context.WithCancel(cmd.Context())
+			defer cancel()
+			r.target.Out = cmd.OutOrStdout()
+			plan, err := r.plan(ctx, p, node, args)
+			if err != nil {
+				return fmt.Errorf("nothing was changed: %w", err)
+			}
+			if r.dryRun {
+				return nil
+			}
+			return plan.Run(ctx)
+		},
+	}
+	r.id.addFlag(cmd)
+	f := cmd.Flags()
+	f.StringSliceVar(&r.parts, "only", []string{partDatabase, partObjects, partData}, "the `PARTS` to restore, separated by commas")
+	f.StringVar(&r.objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
+	f.BoolVar(&r.target.Replace, "replace", false, "confirm that the database or the data directory may have data, which is set aside; this ends all live rounds")
+	f.BoolVar(&r.target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
+	f.BoolVar(&r.dryRun, "dry-run", false, "check the backup and the target, and change nothing; nodes may keep running")
+	return cmd
+}
+
+// selectParts fills the target with the parts that --only names.
+func (r *restoreFlags) selectParts(node *host.Config, hasBackup bool) error {
+	if len(r.parts) == 0 {
+		return errors.New("--only names no part")
+	}
+	for _, part := range r.parts {
+		switch part = strings.TrimSpace(part); {
+		case !slices.Contains([]string{partDatabase, partObjects, partData}, part):
+			return fmt.Errorf("--only %q: use database, objects or data", part)
+		case part != partData && !hasBackup:
+			return errors.New("name the backup: its directory, or a database file")
+		case part == partDatabase && node.Database == "":
+			return errors.New("--db is required: give the node's, or its --config")
+		case part == partData && node.Data == "":
+			return errors.New("--data is required: give the node's, or its --config")
+		case part == partDatabase:
+			r.target.Database = node.Database
+		case part == partObjects:
+			r.target.Objects = true
+		default:
+			r.target.Data = dataOf(node)
+		}
+	}
+	_, database, _ := strings.Cut(node.Database, ":") // the file of SQLite, or that with the DSN
+	r.target.Home = node.Data
+	r.target.Stay = []string{database, node.Certs, r.id.dir, node.TokenKeyFile, node.Registry.TokenFile, node.Queues}
+	return nil
+}
+
+func (r *restoreFlags) plan(ctx context.Context, p *process.Process, node *host.Config, args []string) (_ *backup.Plan, err error) {
+	if err := r.selectParts(node, len(args) > 0); err != nil {
+		return nil, err
+	}
+	var b *backup.Backup
+	var cluster string
+	if len(args) > 0 {
+		b, err = backup.Open(ctx, args[0], r.objects)
+		if err != nil {
+			return nil, err
+		}
+		cluster = b.Cluster
+	}
+	var nodes func() (blobstore.Store, error)
+	if node.Certs+r.id.dir != "" {
+		cluster, err = r.id.cluster(p, node)
+		if err != nil {
+			return nil, err
+		}
+		if b != nil && b.Cluster != cluster {
+			return nil, fmt.Errorf("the backup is of cluster %s, but the certificate of %s; install that cluster's keys, or if they are lost, "+
+				"make new ones, which ends all logins: teahouse-local keygen --cluster %[1]s", b.Cluster, cluster)
+		}
+		if r.target.Database == "" && r.target.Data == nil { // otherwise no node runs
+			nodes = r.id.nodes(ctx, p, node)
+		}
+	}
+	r.target.Archive, err = backup.Locate(node.Archive, cluster, dataOf(node), nodes)
+	if err != nil {
+		return nil, err
+	}
+	return backup.NewPlan(ctx, b, r.target)
+}
