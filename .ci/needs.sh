@@ -26,7 +26,7 @@ needs() {
   lossy) echo $browser iproute2 nftables ;;
   doors) echo $scripts $doors ;;
   containers | kubernetes) echo $hosts prometheus iptables conntrack dmsetup ;;
-  machines) echo $hosts nftables sqlite3 openssh-client ansible-core ansible-lint ;;
+  machines) echo $hosts nftables sqlite3 rsync openssh-client ansible-core ansible-lint ;;
   crowd | wide | figures | ceiling | lobby) echo $stores haproxy nginx procps jq ;;
   sleeping) echo mysql ;;
   aged) echo mariadb-server ;;

@@ -3,7 +3,6 @@
 PLAN is the result of planner/restore.py, as JSON. Either step can be repeated after an interruption.
 """
 
-import contextlib
 import json
 import os
 import shutil
@@ -11,18 +10,13 @@ import sys
 import tarfile
 import tempfile
 from pathlib import Path
+from typing import Any
 
 from planner import credentials, database
 
-Plan = dict[str, str]
+Plan = dict[str, Any]
 
-# As in templates/backup-mariadb.conf.
-DUMP_FLAGS = ("--single-transaction", "--no-tablespaces", "--skip-add-locks", "--hex-blob")
 SCRATCH_PREFIX = "restoring-"
-
-
-def renew(plan: Plan, dsn: str) -> None:
-    database.run(plan["node"], "database", "renew", "--db", dsn, "--all-nodes-have-ended")
 
 
 def private(entry: tarfile.TarInfo) -> tarfile.TarInfo:
@@ -37,13 +31,17 @@ def pack(plan: Plan) -> None:
     for leftover in target.parent.glob(f"{SCRATCH_PREFIX}*"):  # from a run that was killed
         shutil.rmtree(leftover)
     with tarfile.open(target, "w", dereference=True) as archive:
-        if plan["objects"]:
-            archive.add(plan["objects"], "objects", filter=private)
-        if not plan["database"]:
+        if plan["restore"]:
             with tempfile.TemporaryDirectory(prefix=SCRATCH_PREFIX, dir=target.parent) as scratch:
-                copy = shutil.copyfile(plan["dump"], f"{scratch}/teahouse.db")
-                renew(plan, f"sqlite:{copy}")
+                database.run(
+                    *plan["restore"],
+                    "--only=objects" if plan["database"] else "--only=objects,database",
+                    f"--db=sqlite:{scratch}/teahouse.db",
+                    f"--archive=folder:{scratch}/objects",
+                )
                 archive.add(scratch, ".", filter=private)
+        elif plan["objects"]:
+            archive.add(plan["objects"], "objects", filter=private)
 
 
 def location(dsn: Path) -> dict[str, str]:
@@ -54,42 +52,29 @@ def location(dsn: Path) -> dict[str, str]:
 
 
 def load(plan: Plan) -> None:
-    """Save what MySQL holds, load the dump, and prepare the database for new nodes."""
-    dsn, kept = Path(plan["database"]), Path(plan["kept_here"])
+    """Replace or renew what MySQL holds, and create the accounts."""
+    dsn, accounts = Path(plan["database"]), Path(plan["accounts"])
+    if plan["restore"]:
+        command = [*plan["restore"], "--only=database", "--replace", f"--data={plan['home']}"]
+    else:
+        command = [plan["node"], "database", "renew", "--all-nodes-have-ended"]
     unfinished = Path(plan["unfinished"])
-    if plan["dump"] and database.tables(dsn):
-        kept.mkdir(exist_ok=True)
-        database.client("mariadb-dump", dsn, *DUMP_FLAGS, f"--result-file={kept}/database.sql")
-        print(f"The previous database is in {kept}/database.sql.")
-
-    # Renewing fails while a node outside the inventory uses the database. A resumed run skips it:
-    # it has already passed once, and would now fail on the half-loaded dump.
-    target = json.dumps(location(dsn))
-    is_resumed = unfinished.exists() and unfinished.read_text() == target
-    if not is_resumed and database.cluster_on_server(dsn):
-        renew(plan, f"file:{dsn}")
-    unfinished.write_text(target)
+    is_resumed = unfinished.exists()
+    unfinished.touch()
     try:
-        replace(plan)
-    finally:
-        # Without the checksums, a repeated restore only asks for a confirmation.
-        with contextlib.suppress(database.Error, OSError):
-            Path(plan["loaded"]).write_text(database.checksums(dsn))
-
-
-def replace(plan: Plan) -> None:
-    """Load the dump over the database, and create the accounts."""
-    dsn, kept, accounts = Path(plan["database"]), Path(plan["kept_here"]), Path(plan["accounts"])
-    if plan["dump"]:
-        with open(plan["dump"], "rb") as dump:
-            database.client("mariadb", dsn, "--binary-mode", "--max-allowed-packet=1G", stdin=dump)
+        print(database.run(*command, f"--db=file:{dsn}"), end="")
+    except database.Error as error:
+        is_untouched = any(text in str(error) for text in ("nothing was changed", "not renewed"))
+        if is_untouched and not is_resumed:  # site.yml may start the old nodes again
+            unfinished.unlink()
+        raise
 
     if any(location(file) != location(dsn) for file in accounts.glob("*.dsn")):
+        kept = Path(plan["kept_here"])
         kept.mkdir(exist_ok=True)
         accounts.rename(kept / "accounts")
         print(f"The accounts are new, because the database has moved. The old ones are in {kept}.")
-    database.run(plan["node"], "database", "accounts", "--db", f"file:{dsn}", "--dir", accounts)
-    renew(plan, f"file:{dsn}")
+    database.run(plan["node"], "database", "accounts", f"--db=file:{dsn}", f"--dir={accounts}")
 
 
 if __name__ == "__main__":

@@ -61,7 +61,7 @@
       changed_when: true
       when: restore.stop[inventory_hostname] | length > 0
 
-    - name: Save the database, and load the dump
+    - name: Save the database, and load the backup
       ansible.builtin.command:
         argv: "{{ [ansible_playbook_python, playbook_dir ~ '/load_backup.py', 'load', restore | to_json] }}"
       delegate_to: localhost
@@ -159,4 +159,4 @@
 
         - name: Say what is left to do
           ansible.builtin.debug:
-            msg: The service is restored. Repeat admin queues set, and the deletions and bans since the dump; see deploy/docs/en/guides/recovery.md.
+            msg: The service is restored. Repeat the deletions and bans since the backup; see deploy/docs/en/guides/recovery.md.

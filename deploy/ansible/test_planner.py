@@ -557,32 +557,14 @@ class HiddenFailures(unittest.TestCase):
 
 
 class Formats(Case):
-    def test_backup_options(self):
+    def test_dsn(self):
         for dsn in (
             b'mysql:u:a"@b\\@tcp(db:3306)/x?ssl-ca=/c.pem\n',
             b"\xef\xbb\xbfmysql://u:a%22%40b%5C@db/x?ssl-ca=/c.pem\r\n",
         ):
             self.write("x.dsn", dsn)
-            options = credentials.client_options(self.home / "x.dsn").decode().split()
-            want = ['user="u"', 'password="a\\"@b\\\\"', 'host="db"', 'port="3306"']
-            self.assertEqual(options[1:], [*want, 'ssl-ca="/c.pem"', "ssl-verify-server-cert=1"])
-
-    def test_backup_verifies_only_if_the_dsn_does(self):
-        verified = ["db/x", "10.0.0.9/x?timeout=1s", "localhost/x?tls=1"]
-        others = ["localhost/x", "[::1]/x", "db/x?ssl-mode=required", "db/x?tls=false"]
-        for query in verified + others:
-            want = int(query in verified)
-            self.write("x.dsn", f"mysql://u:p@{query}".encode())
-            options = credentials.client_options(self.home / "x.dsn").decode().split()
-            self.assertIn(f"ssl-verify-server-cert={want}", options, query)
-
-    def test_backup_pins_a_certificate_without_a_host_name(self):
-        self.shared["database"] = "admin.dsn"
-        pinned = "=bash /etc/teahouse/verify-ca.sh db:3306 /c.pem mariadb-dump "
-        for mode, want in [("VERIFY_CA", pinned), ("VERIFY_IDENTITY", "=mariadb-dump ")]:
-            dsn = f"mysql:u:p@tcp(db:3306)/x?ssl-ca=%2Fc.pem&ssl-mode={mode}"
-            self.write("accounts/service.dsn", dsn.encode())
-            self.assertIn(want, files.backup(self.cluster())[-1].text)
+            parts = credentials.parse_dsn(self.home / "x.dsn")
+            self.assertEqual(list(parts.values()), ["/c.pem", "u", 'a"@b\\', "db", "3306", "x"])
 
     def test_urls_with_secrets(self):
         self.assertTrue(settings.may_hold_secret("https://u:p@example.org/"))

@@ -4,7 +4,6 @@ import contextlib
 import io
 import os
 import shutil
-import sqlite3
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -16,15 +15,31 @@ from library import teahouse_state
 from planner import database, files, plan, recover, restore, takeover
 from test_planner import CA, Case, certificate
 
-DUMP = b"INSERT INTO `births` VALUES\n(1,'C','[]',5);\n\n-- Dump completed on 2027-01-10\n"
-
 
 class Restore(Case):
     def setUp(self):
         super().setUp()
         self.write("keys/authority.pem", CA.encode())
         self.write("objects/0a/0a1b", b"")
-        self.shared |= {"dump": "dump", "objects": "objects"}
+        self.write("backup/1.db", b"")
+        self.shared["dump"] = "backup"
+        self.saved, self.is_used, self.steps, self.failing = "C", False, [], {}
+        self.enterContext(mock.patch.object(database, "run", self.run_node))
+        self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+
+    def run_node(self, _program, *arguments):
+        """Stand in for teahouse-node. deploy/ship/machines runs the real one."""
+        step = arguments[1] if arguments[0] == "database" else "restore"
+        step = "check" if "--dry-run" in arguments else step
+        if step in self.failing:
+            raise database.Error(self.failing[step])
+        if step == "check":
+            used = "there is data in the database, which the restore sets aside\n" * self.is_used
+            return f"{used}checked /a: b/1.db: cluster {self.saved}, 3 objects, 0 missing\n"
+        if step == "cluster":
+            return f"{self.saved}\n"
+        self.steps.append(step)
+        return ""
 
     def refused(self, text):
         self.assertIn(text, "\n".join(restore.problems(self.cluster())))
@@ -36,28 +51,18 @@ class Restore(Case):
 
 
 class RestoreServer(Restore):
-    def setUp(self):
-        super().setUp()
-        self.sql("CREATE TABLE births AS SELECT 'C' AS cluster")
-
-    def sql(self, script):
-        with contextlib.closing(sqlite3.connect(self.home / "dump")) as db:
-            db.executescript(script)
-
     def test_arguments(self):
+        self.assertEqual(self.plan()["restore"][1:], ["restore", f"{self.home}/backup"])
         self.write("single/C/0a/0a1b", b"")
         self.shared["objects"] = "single"
-        self.plan()
-        self.write("dump.sql", DUMP)
-        self.write("cut", (self.home / "dump").read_bytes()[:4096])
+        self.assertIn(f"--objects={self.home}/single", self.plan()["restore"])
+        self.shared["objects"] = "false"
+        self.assertIn("--accept-missing", self.plan()["restore"])
         for name, value, text in [
-            ("dump", "", "add -e teahouse_dump=FILE"),
+            ("dump", "", "add -e teahouse_dump=BACKUP"),
             ("dump", "false", "SQLite needs"),
-            ("dump", "typo", f"teahouse_dump: there is no file {self.home}/typo"),
-            ("dump", "objects", "relative to the inventory"),
-            ("objects", "typo", "teahouse_objects: there is no directory"),
-            ("dump", "dump.sql", "not a SQLite file"),
-            ("dump", "cut", "is damaged"),
+            ("dump", "typo", f"teahouse_dump: there is no {self.home}/typo"),
+            ("objects", "typo", "relative to the inventory"),
             ("objects", "", "add -e teahouse_objects"),
             ("objects", ".", "not a copy of this cluster's"),
             ("replace", "no", "must be true or false"),
@@ -66,14 +71,12 @@ class RestoreServer(Restore):
                 self.refused(text)
 
     def test_wrong_data(self):
-        self.sql("UPDATE births SET cluster = 'D'")
+        self.saved = "D"
         self.refused("the data is of cluster D")
         shutil.rmtree(self.home / "keys")
         self.refused("--cluster D")
-        self.sql("UPDATE births SET cluster = 'copied:C'")
-        self.refused("moved to MySQL")
-        self.write("dump-wal", b"commits")
-        self.refused("has a part of the data")
+        self.failing = {"check": "it lacks objects; --accept-missing restores"}
+        self.refused("it lacks objects; -e teahouse_accept_missing=true restores")
 
     def test_data_needs_a_confirmation(self):
         self.install()
@@ -106,63 +109,25 @@ class RestoreCluster(Restore):
     def setUp(self):
         super().setUp()
         self.add(2, 3)
-        self.write("dump", DUMP)
-        self.tables, self.steps, self.failing = "", [], None
-        self.checksums = "teahouse.births 1"
-        self.enterContext(mock.patch.object(shutil, "which"))
-        self.enterContext(mock.patch.object(database, "run", self.run_program))
-        self.enterContext(contextlib.redirect_stdout(io.StringIO()))
-
-    def run_program(self, program, *arguments, stdin=None, fds=()):
-        if "--execute=CHECKSUM TABLE `births`" in arguments:
-            return self.checksums
-        if "--skip-column-names" in arguments:
-            return self.tables if "--execute=SHOW TABLES" in arguments else "C"
-        self.steps.append({"mariadb": "load", "mariadb-dump": "save"}.get(program, arguments[1]))
-        if self.steps[-1] == self.failing:
-            raise database.Error(self.failing)
-        return ""
 
     def occupy(self):
         self.install()
-        self.tables = "births"
+        self.is_used = True
         self.shared["replace"] = True
-
-    def test_dumps(self):
-        for dump in (DUMP, DUMP.replace(b"VALUES\n", b"VALUES "), DUMP.replace(b"\n", b"\r\n")):
-            self.write("dump", dump)
-            self.plan()
-        for dump, text in [
-            (DUMP + b"INSERT INTO", "cut off"),
-            (b"USE `other`;\n" + DUMP, "without --databases"),
-            (b"\x1f\x8b", "uncompressed"),
-            (b"SQLite format 3\0", "run grow.yml"),
-        ]:
-            self.write("dump", dump)
-            self.refused(text)
 
     def test_surviving_database(self):
         self.shared["dump"] = "false"
-        self.refused("the database holds no cluster")
-        self.tables = "births"
+        self.refused("add -e teahouse_objects")
+        self.shared["objects"] = "objects"
         self.refused("there is data on the database teahouse at 10.0.0.9")
         self.shared["replace"] = True
         load_backup.load(self.plan())
-        self.assertEqual(self.steps, ["renew", "accounts", "renew"])
+        self.assertEqual(self.steps, ["renew", "accounts"])
 
-    def test_own_load_needs_no_confirmation_until_it_changes(self):
-        for self.failing in ("load", None):
-            self.tables = ""
-            work = self.plan()
-            load_backup.pack(work)
-            self.tables = "births"
-            with mock.patch.object(load_backup, "renew"), contextlib.suppress(database.Error):
-                load_backup.load(work)
-            self.plan()
-            with mock.patch.dict(self.state(2), has_data=True):
-                self.refused("there is data on node-2. ")
-            self.checksums += "0"
-            self.refused("there is data on the database")
+    def test_used_database_needs_a_confirmation(self):
+        self.plan()
+        self.is_used = True
+        self.refused("there is data on the database")
 
     def test_every_running_node_is_listed(self):
         self.add(4)
@@ -172,31 +137,27 @@ class RestoreCluster(Restore):
         del self.hosts["node-4"]
         self.refused("node-4 still runs")
 
-    def test_nothing_is_loaded_unless_the_database_is_saved_and_unused(self):
+    def test_refused_load_leaves_the_cluster_as_it_was(self):
         self.occupy()
-        for self.failing in ("save", "renew"):
-            self.assertRaises(database.Error, load_backup.load, self.plan())
-            self.assertNotIn("load", self.steps)
-            self.assertEqual(plan.preparation(self.cluster())["problems"], [])
+        self.failing = {"restore": "nothing was changed: a node is still running"}
+        self.assertRaises(database.Error, load_backup.load, self.plan())
+        self.assertEqual(plan.preparation(self.cluster())["problems"], [])
 
     def test_interrupted_load(self):
         self.occupy()
-        self.failing = "load"
-        self.assertRaises(database.Error, load_backup.load, self.plan())
-        self.assertIn("run restore.yml again", plan.preparation(self.cluster())["problems"][0])
-        self.steps, self.failing = [], None
+        for reason in ("lost connection", "nothing was changed"):
+            self.failing = {"restore": reason}
+            self.assertRaises(database.Error, load_backup.load, self.plan())
+            self.assertIn("run restore.yml again", plan.preparation(self.cluster())["problems"][0])
+        self.failing = {}
         load_backup.load(self.plan())
-        self.assertEqual(self.steps, ["save", "load", "accounts", "renew"])
+        self.assertEqual(self.steps, ["restore", "accounts"])
         self.assertTrue((self.home / "accounts/service.dsn").exists())
-        self.write("admin.dsn", b"mysql://boss:tea@10.0.0.9/other")  # which nodes may be using
-        self.steps = []
-        load_backup.load(self.plan())
-        self.assertEqual(self.steps[:3], ["save", "renew", "load"])
 
     def test_accounts_follow_the_database(self):
         self.occupy()
         self.write("admin.dsn", b"mysql://boss:tea@10.0.0.8/teahouse")
-        self.failing = "accounts"
+        self.failing = {"accounts": "denied"}
         work = self.plan()
         self.assertRaises(database.Error, load_backup.load, work)
         self.assertFalse((self.home / "accounts").exists())
@@ -233,7 +194,7 @@ class Recover(Case):
         super().refused("or run recover.yml")
         rotation = self.recover()
         self.assertEqual((rotation["problems"], rotation["cluster"]), ([], "C"))
-        self.assertEqual(len(rotation["certificates"]), 9)
+        self.assertEqual(len(rotation["certificates"]), 10)
         self.assertEqual((self.home / "keys/session.key").read_bytes(), b"key")
         self.assertEqual((self.home / "hook.secret").read_bytes(), b"whsec")
         self.write("keys/authority.pem", CA.encode())
@@ -246,7 +207,7 @@ class Recover(Case):
         for name in ("node-2", "gateway-2", "operator"):
             self.write(f"keys/next/certs/{name}/ca.crt", b"new")
         for step, want in [("trust_both", b"both"), ("trust_new", b"new")]:
-            self.assertEqual([files.File(**file).content() for file in steps[step]], [want] * 3)
+            self.assertEqual([files.File(**file).content() for file in steps[step]], [want] * 4)
 
     def test_inventory_must_be_complete(self):
         with mock.patch.dict(self.shared, settings={}, firewall_rules=[]):

@@ -15,7 +15,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-not-found]
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # systemd's
-COMMANDS = ("nft", "sqlite3", "mariadb-dump", "openssl")
+COMMANDS = ("nft", "rsync")
 CHECKSUMS = (
     "etc/teahouse/**/*",
     "etc/consul.d/*",

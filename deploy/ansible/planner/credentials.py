@@ -1,6 +1,5 @@
 """Certificates and database credentials."""
 
-import ipaddress
 import re
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
@@ -12,13 +11,8 @@ from .inventory import Cluster, Machine
 
 RENEW_WITHIN = timedelta(days=90)
 TICKET_KEY_LIFE = timedelta(days=1)
-# The values of the driver's parameter tls that do not verify the server.
-DRIVER_MODES = {
-    "false": "DISABLED",
-    "0": "DISABLED",
-    "preferred": "PREFERRED",
-    "skip-verify": "REQUIRED",
-}
+# The node certificate with which a backup fetches other machines' objects, and where it looks for it.
+BACKUP_NAME, BACKUP_DIRECTORY = "teahouse-backup", "/etc/teahouse/node/backup"
 
 
 def certificates(text: str) -> list[str]:
@@ -72,6 +66,8 @@ def is_due(file: Path) -> bool:
 def due(cluster: Cluster) -> list[str]:
     """Return the certificates to issue, as ROLE/NAME."""
     every = {pair for m in cluster.staying for pair in identities(cluster, m).items()}
+    if not cluster.single:
+        every.add(("node", BACKUP_NAME))
     certs = cluster.keys / "certs"
     return sorted(f"{role}/{name}" for role, name in every if is_due(certs / name / "tls.crt"))
 
@@ -86,7 +82,7 @@ def needs_ticket_key(cluster: Cluster) -> bool:
 
 
 def parse_dsn(file: Path) -> dict[str, str]:
-    """Return a MySQL DSN's parts under the names of the client's options, or none if it is not one."""
+    """Return a MySQL DSN's parts, or none if it is not one."""
     lines = file.read_text(encoding="utf-8-sig", errors="replace").splitlines()
     dsn = next((line.strip() for line in lines if line.strip()[:1] not in ("", "#")), "")
     literal = re.fullmatch(r"mysql:(?!//)([^:]*):?(.*)@tcp\((.*)\)(/.*)", dsn)
@@ -104,40 +100,3 @@ def parse_dsn(file: Path) -> dict[str, str]:
         "port": str(port),
         "database": url.path[1:],
     }
-
-
-def tls_mode(parts: dict[str, str]) -> str:
-    """Return the ssl-mode that a DSN names or implies, as a node reads it."""
-    try:
-        is_local = ipaddress.ip_address(parts["host"]).is_loopback
-    except ValueError:
-        is_local = parts["host"] == "localhost"
-    names_tls = parts.get("tls") or any(name.startswith("ssl-") for name in parts)
-    implied = "PREFERRED" if is_local and not names_tls else "VERIFY_IDENTITY"
-    implied = DRIVER_MODES.get(parts.get("tls", "").lower(), implied)
-    return (parts.get("ssl-mode") or implied).upper()
-
-
-def verifier(dsn_file: Path, script: Path | str) -> list[str]:
-    """Return what runs a client through templates/verify-ca.sh, if the DSN needs that."""
-    parts = parse_dsn(dsn_file)
-    if "ssl-ca" not in parts or tls_mode(parts) == "VERIFY_IDENTITY":
-        return []
-    host = f"[{parts['host']}]" if ":" in parts["host"] else parts["host"]
-    return ["bash", str(script), f"{host}:{parts['port']}", parts["ssl-ca"]]
-
-
-def client_options(dsn_file: Path) -> bytes:
-    """Return the option file with which MariaDB's clients use a DSN."""
-    parts = parse_dsn(dsn_file)
-    lines = ["[client]"]
-    for name in ("user", "password", "host", "port", "ssl-ca", "ssl-cert", "ssl-key"):
-        if name in parts:
-            escaped = parts[name].replace("\\", "\\\\").replace('"', '\\"')
-            lines.append(f'{name}="{escaped}"')
-    # The client's default differs between versions, so the file always decides.
-    mode = tls_mode(parts)
-    lines.append(f"ssl-verify-server-cert={int(mode == 'VERIFY_IDENTITY')}")
-    if mode == "DISABLED":
-        lines.append("skip-ssl")
-    return "".join(line + "\n" for line in lines).encode()

@@ -2,7 +2,6 @@
 
 import hashlib
 import json
-import shlex
 from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
@@ -17,8 +16,8 @@ SOCKET, TIMER = "teahouse-gateway.socket", "teahouse-backup.timer"
 RELOAD = "reload"  # stands for the gateway's hot restart in a list of units to restart
 PROGRAMS = {"node": NODE, "gateway": RELOAD, "local": REGISTRY, "bench": ""}
 ROOT_TOKEN = "/etc/teahouse/admin.token"  # for the admin commands that an operator types
+CERTIFICATE = ("ca.crt", "tls.key", "tls.crt")
 TEMPLATES = DEPLOY / "ansible/templates"
-VERIFY_CA = TEMPLATES / "verify-ca.sh"
 # By default a Consul server refuses its own data after a week offline. Older ones refuse this key.
 REJOIN_KEY = "server_rejoin_age_max"
 
@@ -46,8 +45,6 @@ class File:
         source = Path(self.source)
         if not source.exists():  # --check has not made it
             return b""
-        if self.path.endswith("/backup.cnf") and source.name == "service.dsn":
-            return credentials.client_options(source)
         return source.read_bytes()
 
     def is_on(self, machine: Machine) -> bool:
@@ -84,11 +81,14 @@ def secrets(cluster: Cluster, machine: Machine) -> list[File]:
     }
     files = []
     for role, name in credentials.identities(cluster, machine).items():
-        sources = [cluster.keys / "certs" / name / f for f in ("ca.crt", "tls.key", "tls.crt")]
+        sources = [cluster.keys / "certs" / name / f for f in CERTIFICATE]
         sources += [cluster.keys / f for f in keys.get(role, []) if (cluster.keys / f).exists()]
         files += [secret(f"{own[role]}/{source.name}", source) for source in sources]
         if role != "admin":
             files.append(secret(f"{own[role]}/registry.token", registry_token(cluster)))
+    if not cluster.single:
+        issued = cluster.keys / "certs" / credentials.BACKUP_NAME
+        files += [secret(f"{credentials.BACKUP_DIRECTORY}/{f}", issued / f) for f in CERTIFICATE]
     if (cluster.keys / "admin.token").exists():  # a program reads only its own user's secrets
         files.append(replace(secret(ROOT_TOKEN, cluster.keys / "admin.token"), owner="root"))
     if cluster.shared("database"):
@@ -98,23 +98,6 @@ def secrets(cluster: Cluster, machine: Machine) -> list[File]:
     for path, source in machine.variables.get("files", {}).items():
         files.append(secret(path, cluster.path(source)))
     return files
-
-
-def backup(cluster: Cluster) -> list[File]:
-    """Return the files of the nightly backup."""
-    files = [unit("teahouse-backup.service"), unit(TIMER)]
-    if not cluster.shared("database"):
-        return files
-    dsn = cluster.home / "accounts/service.dsn"
-    options = secret(f"{settings.directories(cluster)['node']}/backup.cnf", dsn)
-    database = credentials.parse_dsn(dsn)["database"] if dsn.exists() else "DATABASE"
-    text = (TEMPLATES / "backup-mariadb.conf").read_text()
-    text = text.replace("OPTIONS", options.path).replace("DATABASE", database)
-    script = File("/etc/teahouse/verify-ca.sh", VERIFY_CA.read_text())
-    if dsn.exists() and (verifier := credentials.verifier(dsn, script.path)):
-        files.append(script)
-        text = text.replace("=mariadb-dump", f"={shlex.join(verifier)} mariadb-dump")
-    return [*files, options, File(f"{UNITS}/teahouse-backup.service.d/mariadb.conf", text)]
 
 
 def consul_name(machine: Machine) -> str:

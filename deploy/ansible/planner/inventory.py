@@ -24,6 +24,7 @@ ARGUMENTS: Types = {  # of one run, given with -e
     "accept_paused": (bool,),
     "dump": (str, bool),
     "objects": (str, bool),
+    "accept_missing": (bool,),
     "replace": (bool,),
 }
 SHARED: Types = ARGUMENTS | {

@@ -9,12 +9,7 @@ from .inventory import SETTINGS_FILE, Cluster, Machine, as_list, parse_settings
 
 # Lists the restarts that a rollout has not done yet, so that the next run does them.
 PENDING_FILE = "/etc/teahouse/pending"
-PACKAGES = {
-    "nft": "nftables",
-    "sqlite3": "sqlite3",
-    "mariadb-dump": "mariadb-client",
-    "openssl": "openssl",
-}
+PACKAGES = {"nft": "nftables", "rsync": "rsync"}
 
 Plan = dict[str, Any]
 
@@ -92,9 +87,9 @@ def setup(cluster: Cluster, machine: Machine) -> Plan:
     enabled = ["nftables.service"] if commands else []
     makes_backups = machine is cluster.backup_machine
     if makes_backups:
-        commands += ["mariadb-dump", "openssl"] if cluster.shared("database") else ["sqlite3"]
-        if not is_growing(cluster, machine):  # its last backup is still of SQLite
-            wanted += files.backup(cluster)
+        commands += ["rsync"]  # with which the operator copies the backups
+        if not is_growing(cluster, machine):  # the installed release takes its last backup
+            wanted += [files.unit("teahouse-backup.service"), files.unit(TIMER)]
     starts_consul = cluster.own_consul and not machine.runs(CONSUL)
     users = ["teahouse", "consul"] if cluster.own_consul else ["teahouse"]
     changed = outdated(machine, wanted)
@@ -135,7 +130,7 @@ def obsolete(cluster: Cluster, machine: Machine) -> list[str]:
     paths = []
     if not cluster.single:
         paths += [f"/etc/teahouse/{name}" for name in ("node-1", "gateway-1", "operator")]
-        paths.append("/etc/teahouse/backup.cnf")
+        paths += [f"/etc/teahouse/{f}" for f in ("backup.cnf", "node/backup.cnf", "verify-ca.sh")]
     if not cluster.hosts_registry(machine):
         paths.append("/etc/teahouse/registry")
     there = list(machine.state["files"])

@@ -16,6 +16,7 @@ def directories(machine: Machine) -> dict[str, str]:
     named = {
         f"node/{machine.name}": str(node.get("certs")),
         f"gateway/{machine.gateway}": str(gateway.get("certs")),
+        f"node/{credentials.BACKUP_NAME}": credentials.BACKUP_DIRECTORY,
         "admin/operator": str(gateway.get("admin-cert")),
         "registry/registry": "/etc/teahouse/registry",
     }

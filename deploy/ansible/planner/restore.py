@@ -1,6 +1,6 @@
 """What restore.yml refuses, and what it has to do."""
 
-import shutil
+import re
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
@@ -12,8 +12,11 @@ from .inventory import PREFIX, Cluster
 
 # This file exists beside the inventory while the database and the nodes' data may not match.
 UNFINISHED_FILE = "restore-unfinished"
-# The checksums of the tables as the last restore left them.
-LOADED_FILE = "build/restore.checksums"
+# The playbook's names for the flags that the messages of teahouse-node restore suggest.
+VARIABLES = {
+    "--objects": f"-e {PREFIX}objects=DIRECTORY",
+    "--accept-missing": f"-e {PREFIX}accept_missing=true",
+}
 
 
 def given(cluster: Cluster, name: str) -> Path | None:
@@ -21,29 +24,23 @@ def given(cluster: Cluster, name: str) -> Path | None:
 
 
 def arguments(cluster: Cluster) -> Problems:
-    """Check that the operator has decided on each part of the backup."""
-    for name, usage in (
-        ("dump", "FILE, or =false if MySQL has the data already"),
-        ("objects", "DIRECTORY, or =false if you have none to restore"),
-    ):
-        if cluster.shared(name) in (None, True, ""):
-            yield f"add -e {PREFIX}{name}={usage}"
-    if not cluster.shared("database") and cluster.shared("dump") is False:
-        yield f"a server with SQLite needs -e {PREFIX}dump=FILE"
-    if cluster.shared("database") and not all(map(shutil.which, database.CLIENTS)):
-        yield "this computer needs mariadb and mariadb-dump: apt install mariadb-client"
+    """Check that the operator has named a backup."""
+    if cluster.shared("dump") in (None, True, ""):
+        yield f"add -e {PREFIX}dump=BACKUP, or =false if MySQL has the data already"
+    if cluster.shared("dump") is False and not cluster.shared("database"):
+        yield f"a server with SQLite needs -e {PREFIX}dump=BACKUP"
+    objects = cluster.shared("objects")
+    if objects in (True, "") or (objects is None and cluster.shared("dump") is False):
+        yield f"add -e {PREFIX}objects=DIRECTORY, or =false if you have none to restore"
 
 
 def paths(cluster: Cluster) -> Problems:
     """Check that the parts of the backup exist."""
-    for name, kind, exists in (
-        ("dump", "file", Path.is_file),
-        ("objects", "directory", Path.is_dir),
-    ):
+    for name, exists in (("dump", Path.exists), ("objects", Path.is_dir)):
         path = given(cluster, name)
         if path and not exists(path):
             yield (
-                f"{PREFIX}{name}: there is no {kind} {path}. "
+                f"{PREFIX}{name}: there is no {path}. "
                 f"The path is relative to the inventory's directory, {cluster.home}"
             )
 
@@ -67,23 +64,34 @@ def keys(cluster: Cluster) -> Problems:
     return takeover.foreign_keys(cluster) if is_resumed else takeover.keys(cluster)
 
 
-def saved_cluster(cluster: Cluster) -> str:
-    """Return the ID of the cluster whose data is to be restored."""
-    dump, dsn = given(cluster, "dump"), given(cluster, "database")
+def restore_command(cluster: Cluster) -> list[str]:
+    """Return how a command that restores the backup begins, or [] if MySQL has the data already."""
+    dump, objects = given(cluster, "dump"), given(cluster, "objects")
     if dump is None:
-        if found := dsn and database.cluster_on_server(dsn):
-            return found
-        raise database.Error(f"the database holds no cluster; add -e {PREFIX}dump=FILE")
-    if dsn and database.is_sqlite(dump):
-        raise database.Error(f"{dump} is of SQLite; restore one server, and then run grow.yml")
-    if not dsn and not database.is_sqlite(dump):
-        raise database.Error(f"{dump} is not a SQLite file; a MySQL dump needs {PREFIX}database")
-    return database.cluster_in_sql(dump) if dsn else database.cluster_in_sqlite(dump)
+        return []
+    command = [str(cluster.tools / "teahouse-node"), "restore", str(dump)]
+    if objects:
+        command.append(f"--objects={objects}")
+    if cluster.shared("accept_missing") or cluster.shared("objects") is False:
+        command.append("--accept-missing")
+    return command
 
 
-def backup(cluster: Cluster) -> Problems:
-    """Check that the backup is whole, and belongs to the keys."""
-    saved, objects = saved_cluster(cluster), given(cluster, "objects")
+def inspect(cluster: Cluster) -> tuple[str, bool]:
+    """Check the backup. Return its cluster's ID, and whether MySQL has data that a node has used."""
+    dsn, command = given(cluster, "database"), restore_command(cluster)
+    target = f"--db=file:{dsn}" if dsn else f"--db=sqlite:{cluster.home}/build/none.db"
+    if not command:
+        node = cluster.tools / "teahouse-node"
+        return database.run(node, "database", "cluster", target).strip(), True
+    report = database.run(*command, target, "--only=database", "--replace", "--dry-run")
+    (saved,) = re.findall(r"^checked .*: cluster (\S+), \d+ objects", report, re.MULTILINE)
+    return saved, "there is data in the database" in report
+
+
+def backup(cluster: Cluster, saved: str) -> Problems:
+    """Check that the objects and the keys are those of the saved cluster."""
+    objects = given(cluster, "objects")
     # A store has the directories 00 to ff. Those of a single server are below the cluster's ID.
     if objects and not any(any(store.glob("[0-9a-f]" * 2)) for store in (objects, objects / saved)):
         yield f"{objects} is not a copy of this cluster's /var/lib/teahouse-node/objects"
@@ -98,21 +106,13 @@ def backup(cluster: Cluster) -> Problems:
         yield f"the data is of cluster {saved}, but the keys in {cluster.keys} are of another"
 
 
-def database_has_data(cluster: Cluster, dsn: Path) -> bool:
-    """Return whether the database holds more than what the last restore left in it."""
-    if not database.tables(dsn):
-        return False
-    loaded = cluster.home / LOADED_FILE
-    return not loaded.exists() or loaded.read_text() != database.checksums(dsn)
-
-
-def confirmation(cluster: Cluster) -> Problems:
+def confirmation(cluster: Cluster, is_database_used: bool) -> Problems:
     """Check that only an unused restore is replaced, unless the operator has said otherwise."""
     if cluster.shared("replace"):
         return
     occupied = [m.name for m in cluster.machines if m.state["has_data"]]
     dsn = given(cluster, "database")
-    if dsn and database_has_data(cluster, dsn):
+    if dsn and is_database_used:
         occupied.append("the database {database} at {host}".format(**credentials.parse_dsn(dsn)))
     if occupied:
         yield (
@@ -123,13 +123,14 @@ def confirmation(cluster: Cluster) -> Problems:
 
 def problems(cluster: Cluster) -> list[str]:
     try:
-        return (
-            checks.first_problems(cluster, [checks.variables], [arguments, machines], [paths])
-            or checks.problems(cluster, keys=keys)
-            or checks.first_problems(cluster, [backup], [confirmation])
-        )
+        found = checks.first_problems(cluster, [checks.variables], [arguments, machines], [paths])
+        found = found or checks.problems(cluster, keys=keys)
+        if found:
+            return found
+        saved, is_database_used = inspect(cluster)
+        return list(backup(cluster, saved)) or list(confirmation(cluster, is_database_used))
     except (database.Error, OSError) as error:
-        return [str(error)]
+        return [re.sub("|".join(VARIABLES), lambda flag: VARIABLES[flag[0]], str(error))]
 
 
 def plan(cluster: Cluster) -> dict[str, Any]:
@@ -141,12 +142,13 @@ def plan(cluster: Cluster) -> dict[str, Any]:
     units = [NODE, TIMER, CONSUL] if cluster.own_consul else [NODE, TIMER]
     return {
         "problems": [],
-        **{part: str(given(cluster, part) or "") for part in ("dump", "objects", "database")},
+        **{part: str(given(cluster, part) or "") for part in ("objects", "database")},
+        "restore": restore_command(cluster),
+        "home": str(cluster.home),
         "node": str(cluster.tools / "teahouse-node"),
         "accounts": str(cluster.home / "accounts"),
         "archive": str(cluster.home / "build/restore.tar"),
         "unfinished": str(cluster.home / UNFINISHED_FILE),
-        "loaded": str(cluster.home / LOADED_FILE),
         "kept_here": str(cluster.home / name),
         "kept_there": f"/var/lib/teahouse-{name}",
         "replaced": ["/var/lib/teahouse-node"] + (["/opt/consul"] if cluster.own_consul else []),

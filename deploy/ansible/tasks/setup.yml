@@ -36,6 +36,12 @@
   ansible.builtin.include_tasks: consul.yml
   when: prepared.own_consul
 
+- name: Remove the drop-in with which releases up to 0.9.0 ran mariadb-dump
+  ansible.builtin.file:
+    path: /etc/systemd/system/teahouse-backup.service.d/mariadb.conf
+    state: absent
+  when: plan.setup.starts_timer
+
 - name: Write the credentials and the backup's units
   ansible.builtin.import_tasks: write.yml
   vars:

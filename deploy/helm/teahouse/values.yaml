@@ -51,6 +51,12 @@ registry:
   resources: {} # replaces the default: 10m CPU and 32Mi, limited to 500m and 128Mi
   serviceAnnotations: {}
 
+# The backup, to the claim teahouse-backup. It has the nodes' environment, volumes, --archive, --db and --registry.
+backup:
+  schedule: "30 4 * * *"
+  suspend: false
+  resources: {} # replaces the default: 100m CPU and 128Mi, limited to 1Gi
+
 # The Service to which clients connect.
 service:
   type: "" # LoadBalancer with tls.secret or plaintext, otherwise ClusterIP

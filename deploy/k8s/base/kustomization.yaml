@@ -1,7 +1,7 @@
-# Three nodes, two gateways and the embedded registry. Needs a database and the cluster's Secret; see ../README.md.
+# Three nodes, two gateways, the embedded registry and a nightly backup. Needs a database and the cluster's Secret; see ../README.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [registry.yaml, nodes.yaml, gateways.yaml, network.yaml, guard.yaml]
+resources: [registry.yaml, nodes.yaml, gateways.yaml, backup.yaml, network.yaml, guard.yaml]
 replicas:
   - {name: teahouse-node, count: 3} # the only place to change the node count; do not use kubectl scale
 labels:

@@ -6,7 +6,7 @@ spec:
   podSelector: {matchLabels: {app: teahouse-node}}
   policyTypes: [Ingress]
   ingress:
-    - from: [{podSelector: {matchLabels: {app: teahouse-node}}}, {podSelector: {matchLabels: {app: teahouse-gateway}}}]
+    - from: [{podSelector: {matchLabels: {app: teahouse-node}}}, {podSelector: {matchLabels: {app: teahouse-gateway}}}, {podSelector: {matchLabels: {app: teahouse-backup}}}]
       ports: [{port: link}]
     - ports: [{port: status}] # everything except the probes requires a token
 ---
@@ -17,7 +17,7 @@ spec:
   podSelector: {matchLabels: {app: teahouse-registry}}
   policyTypes: [Ingress]
   ingress:
-    - from: [{podSelector: {matchLabels: {app: teahouse-node}}}, {podSelector: {matchLabels: {app: teahouse-gateway}}}]
+    - from: [{podSelector: {matchLabels: {app: teahouse-node}}}, {podSelector: {matchLabels: {app: teahouse-gateway}}}, {podSelector: {matchLabels: {app: teahouse-backup}}}]
       ports: [{port: registry}]
 ---
 apiVersion: networking.k8s.io/v1

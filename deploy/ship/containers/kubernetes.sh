@@ -42,6 +42,7 @@ uninstall_chart() {
   [ -n "$installed" ] || return 0
   kubernetes_guide Uninstall 1
   kubernetes_guide Uninstall 3
+  kubectl delete pvc teahouse-backup
   installed=
   await prints '^0$' count_pods app
   prints '^\[\]$' kubectl get statefulsets,deployments,pvc,secrets -o 'jsonpath={.items}'
@@ -67,7 +68,7 @@ scenario_manifests() { # the chart equals the manifests, follows its values, and
     kubectl kustomize "deploy/k8s/${pair%%:*}" | normalized | diff "$box/chart.yaml" -
     "${validate[@]}" -f "$box/chart.yaml"
   done
-  "${validate[@]}" -f deploy/k8s/renew.yaml
+  "${validate[@]}" -f deploy/k8s/backup-volume.yaml
 
   helm template teahouse $chart -f deploy/ship/containers/everything.yaml --set nodes.serviceAnnotations.extra=x |
     "${validate[@]}" -f - -o json | jq -s '[.[] | .items[]? // .]' >"$box/everything.json"
@@ -80,6 +81,8 @@ scenario_manifests() { # the chart equals the manifests, follows its values, and
         and .topologySpreadConstraints[0].topologyKey == "extra" and .securityContext.runAsUser == null and .volumes[-1].name == "extra"
         and (.initContainers + .containers | all(.imagePullPolicy == "Never" and .resources.limits.cpu and .securityContext.readOnlyRootFilesystem))
         and (.containers[0] | .command[-1] == "--log-level=debug" and .env[-1].name == "EXTRA" and .envFrom and .volumeMounts[-1].name == "extra"))))' "$box/everything.json"
+  helm template teahouse $chart -s templates/backup.yaml --set 'nodes.flags={--archive,s3://b,--archive-after=1s,--db=file:x}' >"$box/chart.yaml"
+  [ "$(grep -o '".*"$' "$box/chart.yaml" | tail -n +2 | paste -sd' ')" = '"--archive" "s3://b" "--db=file:x"' ]
   prints 'release.*prometheus' helm template teahouse $chart --set monitor.enabled=true,monitor.labels.release=prometheus
 
   helm template teahouse $chart -f - <<<'{nodes: {replicas: "3", expect: "3", scaleDownFrom: "0"}, service: {port: "7700"},
@@ -102,7 +105,7 @@ scenario_manifests() { # the chart equals the manifests, follows its values, and
   prints '^1$' grep -cE -- '--tls-(only|tickets)' "$box/chart.yaml"
 }
 
-scenario_chart() { # the guide with Helm, under a quota, and a deleted pod
+scenario_chart() { # the guide with Helm, under a quota, a deleted pod, and a backup
   install_chart
   check_admin
   refused 'names no image' helm upgrade teahouse $chart --set gateways.replicas=3
@@ -114,6 +117,7 @@ scenario_chart() { # the guide with Helm, under a quota, and a deleted pod
   audit
   # The new pod has a new address, and no DNS cache stands between it and its peers.
   prints "link=$(pod 1 .status.podIP):7701" kubectl logs teahouse-node-1 -c node
+  back_up_bucket
   uninstall_chart
 }
 
@@ -262,32 +266,42 @@ scenario_game() { # an author's JavaScript game is added to a running cluster
   play_game "$(service_address teahouse):7700"
 }
 
-scenario_backup() { # the database and a bucket are saved, and restored on new nodes
-  local hands gateways
+# back_up_bucket stores a file, which the backup's pod must fetch from the nodes.
+back_up_bucket() {
+  admin objects bucket set saves --owner studio
+  s3 -T deploy/k8s/job.sh
+  kubernetes_guide "Back up and restore" 1 >"$box/backup"
+  grep -E 'backed up the database and [1-9][0-9]* objects' "$box/backup"
+}
+
+scenario_backup() { # a restore after two nodes have lost their volumes, which deletes nothing on the third
+  local hands gateways volume
   install_chart
   play
-  admin objects bucket set saves --owner studio
-  s3 -T deploy/k8s/renew.yaml
-  admin objects backup saves - >"$box/saves.tar"
   admin queues | jq '.queues += [.queues[0] | .name = "kept"]' | admin queues set - >/dev/null
-  kubernetes_guide "Back up and restore" 1
+  back_up_bucket
   hands=$(count_hands)
   play
   [ "$(count_hands)" -gt "$hands" ]
   gateways=$(kubectl get pods -l app=teahouse-gateway -o name)
+  volume=$(kubectl get pv "$(kubectl get pvc data-teahouse-node-0 -o 'jsonpath={.spec.volumeName}')" -o 'jsonpath={.spec.local.path}')
+  kubectl delete statefulset teahouse-node --cascade=foreground
+  kubectl delete pvc data-teahouse-node-{1,2}
+  find "$volume/node/objects" -type f -delete
 
   kubernetes_guide "Back up and restore" 2
   settle
   [ "$(count_hands)" = "$hands" ]
   [ "$(kubectl get pods -l app=teahouse-gateway -o name)" = "$gateways" ]
+  test -s "$volume"/node/before-restore-*/disk.json
   prints '"kept"' admin queues
-  admin objects bucket set saves --owner studio
-  admin objects restore saves - <"$box/saves.tar"
-  s3 | cmp - deploy/k8s/renew.yaml
+  s3 | cmp - deploy/k8s/job.sh
   play
 }
 
-count_hands() { database mariadb -Ne 'SELECT count(*) FROM settlements'; }
+count_hands() {
+  kubectl exec statefulset/teahouse-database -- sh -c 'MYSQL_PWD=$MARIADB_PASSWORD mariadb -h127.0.0.1 -uteahouse teahouse -Ne "SELECT count(*) FROM settlements"'
+}
 
 # s3 CURL-FLAGS... reads or writes one object, with a new key.
 s3() {
@@ -338,4 +352,5 @@ scenario_kustomize() { # the guide with kustomize: three nodes to five and back,
   play
   kubernetes_guide Uninstall 2
   kubernetes_guide Uninstall 3
+  kubectl delete pvc teahouse-backup
 }

@@ -143,9 +143,7 @@ scenario_cluster() { # the Ansible guide with a JavaScript game: one server, an 
 
   step "back up and restore"
   on 1 systemctl start teahouse-backup
-  sql -e 'CREATE DATABASE restored'
-  on 1 'cat /var/lib/teahouse-backup/[1-7].sql' | sql restored
-  [ "$(sql -e 'SELECT count(*) FROM restored.accounts')" = 2 ]
+  [ "$(on 1 'sqlite3 "$(ls /var/lib/teahouse-backup/*Z-*.db | tail -1)" "SELECT count(*) FROM accounts"')" = 2 ]
   visit after
   inventory "Three machines"
   check_restore
@@ -171,8 +169,8 @@ check_restore() {
   keys=$(admin 1 objects key make us 2>/dev/null | sed -n 's/^AWS_[A-Z_]*KEY[A-Z_]*=//p' | paste -sd:)
   s3() { curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 --user "$keys" -H x-amz-content-sha256:UNSIGNED-PAYLOAD "$@" --connect-to ::10.0.0.3: https://play.example.org/objects/notes/page; }
   eventually s3 -T $guide
-  back_up 1 2 3
-  playbook restore -e teahouse_dump=false -e teahouse_objects=backup/objects -e teahouse_replace=true
+  back_up
+  playbook restore -e teahouse_dump=false -e teahouse_objects=backup/blobs -e teahouse_replace=true
   eventually s3 -o "$box/page"
   cmp "$box/page" $guide
   quietly bin/teahouse-bench swarm --addr wss://play.example.org --mode quiz --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 5s

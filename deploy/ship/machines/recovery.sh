@@ -13,7 +13,7 @@ open_matches() {
   visit before
 }
 
-back_up() { MACHINES=$(printf '10.0.0.%s ' "$@") type_recovery "Back up"; }
+back_up() { type_recovery "Back up"; }
 
 # check_refused_release N... deploys ~/broken, which has renamed a field of the state. No process may restart.
 check_refused_release() {
@@ -52,7 +52,7 @@ scenario_matches() { # one server with a release that pauses a match, its rollba
 }
 
 check_forced_release() {
-  local restore=(restore -e teahouse_dump=backup/dump -e teahouse_objects=false)
+  local restore=(restore -e teahouse_dump=backup)
   step "the same release without check-matches"
   refused 'quiz.*teahouse_accept_paused' -e teahouse_game=../broken -e teahouse_check_matches=false
   refused 'quiz.*teahouse_accept_paused' -e teahouse_game=../broken
@@ -61,7 +61,7 @@ check_forced_release() {
   [ "$(admin 1 games --json | jq '[.games[].paused_matches // 0 | tonumber] | add')" = 0 ]
 
   step "a restore over the server's data"
-  back_up 1
+  back_up
   fails playbook "${restore[@]}" >/dev/null
   said 'there is data on node-1.*teahouse_replace=true'
   playbook "${restore[@]}" -e teahouse_replace=true
@@ -118,25 +118,25 @@ interrupt_restore() {
 
 check_blank_cluster() {
   step "a restore onto blank machines and another database"
-  back_up 1 2 3
+  back_up
   wipe 1 2 3
   sql -e 'DROP DATABASE teahouse; CREATE DATABASE second'
   sed -i 's#/teahouse$#/second#' ~/teahouse/admin.dsn
   interrupt_restore 1 2 3
   type_recovery Restore
-  rm ~/teahouse/before-restore-*/database.sql # check_lost_quorum expects its own
+  rm ~/teahouse/before-restore-*/teahouse.db # check_lost_quorum expects its own
   has_members 1 2 3
   visit restored
 }
 
 check_lost_quorum() {
-  local restore=(restore -e teahouse_dump=backup/dump -e teahouse_objects=backup/objects)
+  local restore=(restore -e teahouse_dump=backup)
   step "a restore onto one old machine and two blank ones"
   wipe 2 3
   fails playbook "${restore[@]}" >/dev/null
   said 'there is data on node-1, the database second'
   playbook "${restore[@]}" -e teahouse_replace=true
-  grep -q '^-- Dump completed' ~/teahouse/before-restore-*/database.sql
+  test -s ~/teahouse/before-restore-*/teahouse.db
   on 1 'test -s /var/lib/teahouse-before-restore-*/teahouse-node/disk.json'
   visit restored
 }

@@ -33,7 +33,7 @@ scenario_server() { # the one-server guide; a reload, a typo and a reboot under 
   type_recovery "Lost directory" 1
   check_unchanged 1
   check_refused_release 1
-  back_up 1
+  back_up
   check_backup_of_nothing
   [ "$(grep -c 'Added order' "$log/pebble")" = 1 ]
 
@@ -105,6 +105,6 @@ rm teahouse.db*
 if systemctl start teahouse-backup || [ -e teahouse.db ]; then exit 1; fi
 install -o teahouse /dev/null teahouse.db
 if systemctl start teahouse-backup; then exit 1; fi
-for saved in ../teahouse-backup/[1-7].db; do [ "$(sqlite3 "$saved" 'SELECT count(*) FROM births')" = 1 ]; done
+for saved in ../teahouse-backup/*.db; do [ "$(sqlite3 "$saved" 'SELECT count(*) FROM births')" = 1 ]; done
 END
 }
