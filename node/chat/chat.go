@@ -68,6 +68,11 @@ type Config struct {
 	ComplainNearby func(context.Context, game.NearbyComplaint) error
 	// Enforce applies a stored block to pending challenges. After an error the player is asked to retry. Optional.
 	Enforce func(ctx context.Context, player, other game.PlayerID) error
+	// BlockChanged and MuteChanged are told of each block or mute that is stored or lifted. They must not block. Optional.
+	BlockChanged func(b game.Block, on bool)
+	MuteChanged  func(player game.PlayerID, on bool)
+	// File keeps the mutes and the limit on public chat across a restart. Default: they apply once the database has answered.
+	File string
 	// Words returns the chat blocklist. It is called for each message. Default: none.
 	Words func() *chat.Words
 	// Tell sends a notice to the players that are online. Publish sends one to all subscribers of a topic, and must not block.
@@ -131,6 +136,7 @@ func New(cfg Config) (*Service, error) {
 	}
 	s := &Service{cfg: cfg, calls: calls, speakers: newLimiters(), sitters: newLimiters()}
 	s.lobby = newLobby(s)
+	s.lobby.load()
 	return s, nil
 }
 
@@ -374,6 +380,9 @@ func (s *Service) block(ctx context.Context, player game.PlayerID, want *wirepb.
 	err := s.cfg.Blocks.Block(ctx, player, game.PlayerID(want.Player), !want.Undo, maxBlocked, s.cfg.Now())
 	if errors.Is(err, game.ErrFull) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d players can be blocked", maxBlocked)
+	}
+	if err == nil && s.cfg.BlockChanged != nil {
+		s.cfg.BlockChanged(game.Block{Player: player, Other: game.PlayerID(want.Player)}, !want.Undo)
 	}
 	if err == nil && !want.Undo && s.cfg.Enforce != nil {
 		err = s.cfg.Enforce(ctx, player, game.PlayerID(want.Player))

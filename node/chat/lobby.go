@@ -40,6 +40,7 @@ type lobby struct {
 	waiting      chan queuedMessage
 	lobbyLimiter *rate.Limiter
 	databaseDown atomic.Bool // the database is unreachable
+	saved        []byte      // the content of Config.File; used only by watch
 
 	mu     sync.Mutex
 	newest *wirepb.EnterChatReply // cached briefly, because all clients of a failed gateway enter at once
@@ -193,7 +194,6 @@ func (l *lobby) lost(err error) {
 func (l *lobby) watch(ctx context.Context) {
 	for {
 		muted, err := l.mutes(ctx)
-		duty.Mutes.End(ctx, err)
 		pause := mutesEvery
 		switch {
 		case ctx.Err() != nil:
@@ -210,6 +210,7 @@ func (l *lobby) watch(ctx context.Context) {
 			}
 			l.s.admission(ctx) // called only to refresh the cached limit on public chat
 		}
+		duty.Mutes.End(ctx, cmp.Or(err, l.save()))
 		if !retry.Sleep(ctx, pause) {
 			return
 		}

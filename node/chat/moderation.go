@@ -24,11 +24,27 @@ func (s *Service) Mute(ctx context.Context, player game.PlayerID, until time.Tim
 	if err := s.cfg.Talks.Mute(ctx, player, until); err != nil {
 		return err
 	}
+	on := until.After(s.cfg.Now())
+	s.NoteMute(player, on)
+	if s.cfg.MuteChanged != nil {
+		s.cfg.MuteChanged(player, on)
+	}
 	ctx, cancel := context.WithTimeout(ctx, tellWithin)
 	defer cancel()
 	action := &wirepb.Moderated{Action: &wirepb.Moderated_MutedUntilMs{MutedUntilMs: s.wireEnd(until)}}
 	s.cfg.Tell(ctx, []game.PlayerID{player}, &wirepb.Notice{Body: &wirepb.Notice_Moderated{Moderated: action}})
 	return nil
+}
+
+// NoteMute applies a stored mute, or its end, before this node reads it: the database may fail first.
+func (s *Service) NoteMute(player game.PlayerID, on bool) {
+	s.lobby.mu.Lock()
+	defer s.lobby.mu.Unlock()
+	if on {
+		s.lobby.muted[player] = true
+	} else {
+		delete(s.lobby.muted, player)
+	}
 }
 
 // wireEnd converts a mute's end to Moderated.muted_until_ms. An indefinite mute is stored as lasting a century.

@@ -2,7 +2,10 @@ package chat
 
 import (
 	"context"
+	"errors"
+	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/pkg/game"
@@ -34,6 +37,37 @@ func (mutedInPages) MutedAfter(_ context.Context, _ time.Time, after game.Player
 		return players, 0, nil
 	}
 	return players, players[limit-1], nil
+}
+
+func TestLastKnownMutesOutlastARestart(t *testing.T) {
+	r := newRig(t, nil)
+	cfg := r.cfg
+	cfg.File = filepath.Join(t.TempDir(), "mutes.json")
+	s, err := New(cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	later := time.Now().Add(time.Hour)
+	if err := errors.Join(s.Mute(t.Context(), 1, later), s.Mute(t.Context(), 2, later), s.Mute(t.Context(), 2, time.Time{})); err != nil {
+		t.Fatal(err)
+	}
+	s.limit.Store(int64(game.ChatForAccounts))
+	for _, when := range []string{"before", "after"} {
+		synctest.Test(t, func(t *testing.T) {
+			s.cfg.Talks = refusing{} // the database fails before the mutes are read
+			go s.lobby.watch(t.Context())
+			synctest.Wait()
+			for player, want := range map[game.PlayerID]bool{1: true, 2: false} {
+				if _, err := s.Line(player, "hello", 0); (err != nil) != want {
+					t.Errorf("%s a restart, player %d gets %v", when, player, err)
+				}
+			}
+			if s.admission(t.Context(), 2)(2) == nil {
+				t.Errorf("%s a restart, a guest may post to public chat", when)
+			}
+		})
+		s, _ = New(cfg)
+	}
 }
 
 func TestEveryMuteIsEnforcedAtTables(t *testing.T) {

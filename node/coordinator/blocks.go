@@ -15,7 +15,10 @@ import (
 )
 
 // Blocks between players are stored in the database. The leader looks them up for each challenge, rematch and listed room, and
-// learns of a new block through cluster.block.
+// learns of a new block through cluster.block. If a lookup fails, rooms and links keep working by the last known blocks, which
+// Config.Challenges returns with the error.
+
+var errBlocksUnknown = game.Errorf(wirepb.Code_UNAVAILABLE, "the database is needed to check blocks and does not answer; retry later")
 
 // maxRecentBlocks limits the blocks that recentBlocks keeps. It is far more than can arrive during one database lookup.
 const maxRecentBlocks = 1024
@@ -122,7 +125,7 @@ func (c call) putEnter(r request, lookups int) {
 }
 
 // putWithAvoids queues a room command, with Avoids set to those of others that have blocked the caller or that the caller has
-// blocked. Live play continues during a database outage, so a failed lookup counts as finding no block.
+// blocked.
 func (c call) putWithAvoids(r request, others []game.PlayerID) {
 	act := r.command.GetRoom()
 	if len(others) == 0 || c.cfg.Challenges == nil || !c.allows(versions.Returns) || !c.leads() {
@@ -131,8 +134,9 @@ func (c call) putWithAvoids(r request, others []game.PlayerID) {
 	}
 	mark := c.blocks.mark()
 	c.cfg.Challenges.Parties(game.PlayerID(act.Player), others, nil, func(parties []*coordpb.ChallengeParty, err error) {
-		if err != nil {
-			c.cfg.Logger.Debug("cannot look up the blocks for a room", "error", err)
+		if err != nil && parties == nil {
+			r.answer(refusal(errBlocksUnknown))
+			return
 		}
 		c.putAfterLookup(mark, parties, func() request {
 			for _, party := range parties {
@@ -156,7 +160,11 @@ func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
 		c.reply(&linkpb.Response{Code: code})
 		return nil
 	}
-	notify := func(parties []*coordpb.ChallengeParty, _ error) { // as in putWithAvoids, a lookup that fails finds no block
+	notify := func(parties []*coordpb.ChallengeParty, err error) {
+		if err != nil && parties == nil {
+			c.reply(refusal(errBlocksUnknown))
+			return
+		}
 		for _, party := range parties {
 			if party.Blocks {
 				others = slices.DeleteFunc(others, func(other game.PlayerID) bool { return uint64(other) == party.Player })
@@ -189,10 +197,13 @@ func (c *challengeCall) showUnlessBlocked(shown *wirepb.Challenge) {
 		c.reply(answer)
 		return
 	}
-	c.cfg.Challenges.Parties(c.player(), others, nil, func(parties []*coordpb.ChallengeParty, _ error) { // errors are ignored, so that links work during an outage
-		if slices.ContainsFunc(parties, (*coordpb.ChallengeParty).GetBlocks) {
+	c.cfg.Challenges.Parties(c.player(), others, nil, func(parties []*coordpb.ChallengeParty, err error) {
+		switch {
+		case err != nil && parties == nil:
+			c.refuse(errBlocksUnknown)
+		case slices.ContainsFunc(parties, (*coordpb.ChallengeParty).GetBlocks):
 			c.refuse(errChallengeGone)
-		} else {
+		default:
 			c.reply(answer)
 		}
 	})

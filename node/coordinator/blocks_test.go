@@ -86,6 +86,38 @@ func TestRematchLooksUpBlocks(t *testing.T) {
 	}
 }
 
+// withoutBlocks is a database that is down, on a node that has no copy of the blocks.
+type withoutBlocks struct{ *fakeChallenges }
+
+func (withoutBlocks) Parties(_ game.PlayerID, _ []game.PlayerID, _ []string, done func([]*coordpb.ChallengeParty, error)) {
+	done(nil, errTest)
+}
+
+func TestBlocksDoNotLapseWithTheDatabase(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, db *fakeChallenges) {
+		r := cl.nodes[0]
+		ann, pest, other := r.guest(t), r.guest(t), r.guest(t)
+		sent := r.challenge(t, "challenge.send", ann, &wirepb.ChallengeSendRequest{Key: 1, LinkSeats: 1, Play: &wirepb.RoomPlay{Game: "gomoku"}}, wirepb.Code_OK)
+		var listed wirepb.RoomReply
+		r.do(t, requestOf("room.create", ann, &wirepb.RoomCreateRequest{Number: 1, Play: &wirepb.RoomPlay{Game: "cards"}}), nil)
+		r.do(t, requestOf("room.publish", ann, &wirepb.RoomPublishRequest{Number: 2, Listed: true}), &listed)
+		tries := func(p *wirepb.LoginReply, number uint64, enter, show game.Code) {
+			t.Helper()
+			r.challenge(t, "challenge.show", p, &wirepb.ChallengeRequest{Link: sent.Link}, show)
+			if got := r.do(t, requestOf("room.enter", p, &wirepb.RoomEnterRequest{Number: number, Code: listed.Room.GetCode(), Listed: true}), nil); got != enter {
+				t.Errorf("entering gets %v, want %v", got, enter)
+			}
+		}
+		r.c.cfg.Challenges = withoutBlocks{db}
+		tries(pest, 1, wirepb.Code_UNAVAILABLE, wirepb.Code_UNAVAILABLE)
+		r.c.cfg.Challenges = db
+		db.change(func() { db.down = true })
+		db.edit = func(p []*coordpb.ChallengeParty) { p[1].Blocks = p[0].Player == pest.Player }
+		tries(pest, 2, wirepb.Code_ROOM_GONE, wirepb.Code_CHALLENGE_GONE)
+		tries(other, 1, wirepb.Code_OK, wirepb.Code_OK)
+	})
+}
+
 func TestRematchWithoutADatabase(t *testing.T) {
 	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
 		r := cl.nodes[0]

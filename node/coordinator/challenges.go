@@ -128,8 +128,8 @@ func (c *Coordinator) readChallenge(m *wirepb.RoomPlay, players int) (*coordpb.C
 // readQueuePlay returns the settings of a challenge that names a correspondence queue.
 func (c *Coordinator) readQueuePlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 	times := m.TurnMs != nil || m.ReserveMs != nil || m.IncrementMs != nil || m.GetUntimed()
-	if times || len(m.Rules)+len(m.Data) > 0 {
-		return nil, invalid("a challenge that names a queue has that queue's rules and times, and no data")
+	if times || len(m.Rules)+len(m.Data) > 0 || m.WatchS != 0 || m.Unwatched {
+		return nil, invalid("a challenge that names a queue has that queue's rules, times and spectators, and no data")
 	}
 	c.mu.Lock()
 	play, code := c.state.MatchPlay(m.Queue, m.Mode, m.Hands)

@@ -58,7 +58,8 @@ type Config struct {
 	// Challenges is the database's part in challenges. Each method must call done exactly once, soon and from any goroutine. It needs
 	// Play. Default: challenges are refused.
 	Challenges interface {
-		// Parties describes the caller, the other players, and the accounts with the given names, in this order.
+		// Parties describes the caller, the other players, and the accounts with the given names, in this order. With an error it
+		// returns the caller and the others with only their last known blocks, or nil if those are unknown.
 		Parties(caller game.PlayerID, others []game.PlayerID, names []string, done func([]*coordpb.ChallengeParty, error))
 		// Finished returns the Players, Summary and Settings of a player's finished match, or game.ErrNotFound.
 		Finished(player game.PlayerID, match game.TableID, done func(game.MatchResult, error))

@@ -62,6 +62,12 @@ func (n *node) stale(c service.Call[linkpb.Stale]) {
 	for _, p := range c.Body.Players {
 		n.cached.known.Forget(game.PlayerID(p))
 	}
+	if c.Body.Blocker != 0 {
+		n.blocks.Note(game.Block{Player: game.PlayerID(c.Body.Blocker), Other: game.PlayerID(c.Body.Blocked)}, !c.Body.Unblocked)
+	}
+	if c.Body.Muted != 0 {
+		n.chat.NoteMute(game.PlayerID(c.Body.Muted), !c.Body.Unmuted)
+	}
 	if c.Body.Removed != nil {
 		n.lookup.Submit(func() { n.forgetContent(c.Body) }) // if the pool is full, the message is dropped as if it were lost
 	}

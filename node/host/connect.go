@@ -161,7 +161,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		SendForfeit: sender.Forfeit,
 		Identify:    players.Identify,
 		Broadcast:   func(p *linkpb.Push) { n.in.Broadcast(p) },
-		Challenges:  directory.Challenges{Store: n.store, Cluster: n.birth.Cluster, Pool: n.talks, Remembered: players.Remembered, Find: n.accounts.Find},
+		Challenges:  directory.Challenges{Store: n.store, Known: n.blocks, Cluster: n.birth.Cluster, Pool: n.talks, Remembered: players.Remembered, Find: n.accounts.Find},
 		Renewed:     n.birth.Log > 0,
 		IsGuest:     players.IsGuest, IsCreditedGuest: players.IsCreditedGuest,
 		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // n.restorer is set below

@@ -19,6 +19,7 @@ import (
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/catalog"
 	"teahouse/node/internal/dbpath"
+	"teahouse/node/internal/directory"
 	"teahouse/node/internal/diskspace"
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/inventory"
@@ -59,6 +60,8 @@ import (
 const (
 	knownFile    = "known-nodes.json" // the nodes' last addresses
 	gatewaysFile = "gateways.pb"      // the gateways that the node expects to hear
+	blocksFile   = "blocks.bin"       // the last known blocks between players
+	mutesFile    = "mutes.json"       // the last known mutes and limit on public chat
 	viewFile     = "view.pb"          // the roster's cached copy of the cluster's members and shards
 )
 
@@ -98,6 +101,7 @@ type node struct {
 	topics      *topic.Topics
 	talks       *workers.Pool
 	chat        *chat.Service
+	blocks      *directory.KnownBlocks
 	people      *people.Service
 	words       wordlist.List
 	games       map[string]game.Game

@@ -2,11 +2,13 @@ package host
 
 import (
 	"context"
+	"path/filepath"
 
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/chat"
 	"teahouse/node/home"
+	"teahouse/node/internal/directory"
 	"teahouse/node/people"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
@@ -27,9 +29,11 @@ func (n *node) remembered(ctx context.Context, players ...game.PlayerID) map[gam
 // makePeople creates the services for chat, friends and announcements.
 func (n *node) makePeople() (err error) {
 	names := n.names()
+	n.blocks = directory.NewKnownBlocks(n.store, filepath.Join(n.cfg.Data, blocksFile))
 	n.chat, err = chat.New(chat.Config{
 		Talks: n.store, Restrictions: n.store, ComplainNearby: n.store.ComplainNearby, Blocks: n.store, Pool: n.talks, Names: names, Words: n.words.Words,
 		Tell: n.topics.Tell, Publish: n.topics.Publish, Enforce: n.enforceBlock, Logger: n.log,
+		BlockChanged: n.blockChanged, MuteChanged: n.muteChanged, File: filepath.Join(n.cfg.Data, mutesFile),
 	})
 	if err != nil {
 		return err
@@ -52,6 +56,17 @@ func (n *node) makePeople() (err error) {
 		Publish: n.topics.Publish,
 	})
 	return err
+}
+
+// blockChanged updates every node's copy of the blocks.
+func (n *node) blockChanged(b game.Block, on bool) {
+	n.blocks.Note(b, on)
+	n.broadcastStale(&linkpb.Stale{Blocker: uint64(b.Player), Blocked: uint64(b.Other), Unblocked: !on})
+}
+
+// muteChanged updates the other nodes' copies of the mutes.
+func (n *node) muteChanged(player game.PlayerID, on bool) {
+	n.broadcastStale(&linkpb.Stale{Muted: uint64(player), Unmuted: !on})
 }
 
 // enforceBlock reports a new block to the coordinator's leader.

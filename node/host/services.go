@@ -92,7 +92,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "leaderboard updates", Off: n.boards.Keeper == nil, Run: n.boards.Keeper.Run},
 		{Name: "daily", Off: n.off("daily"), Methods: service.Methods{wirepb.MethodDailyGet: n.daily.Get, wirepb.MethodDailyPlay: n.daily.Play}, Run: n.daily.Run},
 		{Name: "ladder", Off: n.off("ladder"), Methods: service.Methods{wirepb.MethodLadderShow: bots.Show, wirepb.MethodLadderPlay: bots.Play}},
-		{Name: "blocks", Methods: blocks},
+		{Name: "blocks", Methods: blocks, Run: n.blocks.Run},
 		{Name: "chat", Off: n.off("chat"), Methods: messages, Run: n.chat.Run, Status: func(s *Status) { s.Chat = n.chat.Stats() }},
 		{Name: "blocklist", Run: n.words.Run},
 		{Name: "people", Methods: others},

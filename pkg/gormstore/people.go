@@ -282,6 +282,26 @@ func (s *Store) Blocked(ctx context.Context, player game.PlayerID) ([]game.Playe
 	return ids, nil
 }
 
+// BlocksAfter returns up to limit blocks that follow after, in order of player and other.
+func (s *Store) BlocksAfter(ctx context.Context, after game.Block, limit int) ([]game.Block, error) {
+	var rest, later []block
+	err := s.read(ctx, func(db *gorm.DB) error { // two queries, so that each is one range of the primary key
+		err := db.Where("player = ? AND other > ?", int64(after.Player), int64(after.Other)).Order("other").Limit(limit).Find(&rest).Error
+		if err != nil {
+			return err
+		}
+		return db.Where("player > ?", int64(after.Player)).Order("player, other").Limit(limit).Find(&later).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: blocks: %w", err)
+	}
+	var all []game.Block
+	for _, row := range append(rest, later...) {
+		all = append(all, game.Block{Player: game.PlayerID(row.Player), Other: game.PlayerID(row.Other)})
+	}
+	return all[:min(len(all), limit)], nil
+}
+
 // blocks reports whether player has blocked other.
 func blocks(db *gorm.DB, player, other game.PlayerID) (bool, error) {
 	var n int64

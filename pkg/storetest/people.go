@@ -155,6 +155,17 @@ func testBlocks(t *testing.T, open Opener) {
 	if got, err := s.Blocked(ctx, 1); err != nil || fmt.Sprint(got) != "[2 3]" {
 		t.Errorf("blocked: %v, %v", got, err)
 	}
+	if paged, ok := s.(interface {
+		BlocksAfter(context.Context, game.Block, int) ([]game.Block, error)
+	}); ok {
+		block(5, 1, true)
+		block(6, 1, true)
+		for after, want := range map[game.Block]string{game.FirstBlock: "[{1 2} {1 3}]", {Player: 1, Other: 2}: "[{1 3} {5 1}]", {Player: 6, Other: 1}: "[]"} {
+			if got, err := paged.BlocksAfter(ctx, after, 2); err != nil || fmt.Sprint(got) != want {
+				t.Errorf("after %v: %v, %v", after, got, err)
+			}
+		}
+	}
 	block(1, 2, false)
 	ask(t, s, 1, 2, game.Friends, true) // 2's earlier request is still open
 	if err := s.Block(ctx, 1, 1, true, 9, finished); err == nil {

@@ -28,13 +28,15 @@ type Challenges struct {
 		FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (game.MatchResult, error)
 		SaveChallengeEvents(ctx context.Context, cluster string, events []game.ChallengeEvent) error
 	}
+	Known      *KnownBlocks
 	Cluster    string
 	Pool       home.Pool
 	Remembered func(game.PlayerID) string                           // the name that the coordinator has for a player; "" = none
 	Find       func(context.Context, string) (game.PlayerID, error) // the account with a name, or game.ErrNotFound
 }
 
-// Parties describes the caller, the other players, and the accounts with the given names, in this order.
+// Parties describes the caller, the other players, and the accounts with the given names, in this order. If the lookup fails,
+// done gets the error together with lastKnown.
 func (d Challenges) Parties(caller game.PlayerID, others []game.PlayerID, names []string, done func([]*coordpb.ChallengeParty, error)) {
 	workers.Within(d.Pool, identifyWithin, func(ctx context.Context) ([]*coordpb.ChallengeParty, error) {
 		players := append([]game.PlayerID{caller}, others...)
@@ -48,7 +50,25 @@ func (d Challenges) Parties(caller game.PlayerID, others []game.PlayerID, names 
 			players = append(players, id)
 		}
 		return d.describe(ctx, players)
-	}, done)
+	}, func(parties []*coordpb.ChallengeParty, err error) {
+		if err != nil {
+			parties = d.lastKnown(caller, others)
+		}
+		done(parties, err)
+	})
+}
+
+// lastKnown describes the caller and the others by their last known blocks alone. It returns nil if this node knows none.
+func (d Challenges) lastKnown(caller game.PlayerID, others []game.PlayerID) (parties []*coordpb.ChallengeParty) {
+	for _, id := range append([]game.PlayerID{caller}, others...) {
+		blocks, _ := d.Known.Has(game.Block{Player: id, Other: caller})
+		blocked, known := d.Known.Has(game.Block{Player: caller, Other: id})
+		if !known {
+			return nil
+		}
+		parties = append(parties, &coordpb.ChallengeParty{Player: uint64(id), Blocks: blocks, Blocked: blocked})
+	}
+	return parties
 }
 
 // describe looks up players, and their relations to the first one.

@@ -16,6 +16,7 @@ const usual = 15 * time.Minute
 var (
 	AuditLog       = Job{"audit log", usual}
 	BanExpiry      = Job{"ban expiry", usual}
+	Blocks         = Job{"blocks", usual}
 	Carryover      = Job{"carryover", usual}
 	Cleanups       = Job{"history cleanup", usual}
 	DailyHand      = Job{"daily hand", usual}

@@ -6088,9 +6088,16 @@ func (x *Tell) GetId() uint64 {
 
 // Stale invalidates the cached ratings, scores and names of these players. No decision depends on it, so it may be lost.
 type Stale struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Players       []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"`
-	Removed       *wirepb.Removed        `protobuf:"bytes,2,opt,name=removed,proto3" json:"removed,omitempty"` // content to drop from memory
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Players []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"`
+	Removed *wirepb.Removed        `protobuf:"bytes,2,opt,name=removed,proto3" json:"removed,omitempty"` // content to drop from memory
+	// A player has set or lifted a block.
+	Blocker   uint64 `protobuf:"varint,3,opt,name=blocker,proto3" json:"blocker,omitempty"`
+	Blocked   uint64 `protobuf:"varint,4,opt,name=blocked,proto3" json:"blocked,omitempty"`
+	Unblocked bool   `protobuf:"varint,5,opt,name=unblocked,proto3" json:"unblocked,omitempty"`
+	// An operator has muted or unmuted a player.
+	Muted         uint64 `protobuf:"varint,6,opt,name=muted,proto3" json:"muted,omitempty"`
+	Unmuted       bool   `protobuf:"varint,7,opt,name=unmuted,proto3" json:"unmuted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6137,6 +6144,41 @@ func (x *Stale) GetRemoved() *wirepb.Removed {
 		return x.Removed
 	}
 	return nil
+}
+
+func (x *Stale) GetBlocker() uint64 {
+	if x != nil {
+		return x.Blocker
+	}
+	return 0
+}
+
+func (x *Stale) GetBlocked() uint64 {
+	if x != nil {
+		return x.Blocked
+	}
+	return 0
+}
+
+func (x *Stale) GetUnblocked() bool {
+	if x != nil {
+		return x.Unblocked
+	}
+	return false
+}
+
+func (x *Stale) GetMuted() uint64 {
+	if x != nil {
+		return x.Muted
+	}
+	return 0
+}
+
+func (x *Stale) GetUnmuted() bool {
+	if x != nil {
+		return x.Unmuted
+	}
+	return false
 }
 
 type TellReply struct {
@@ -7976,10 +8018,15 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x16\n" +
 	"\x06notice\x18\x02 \x01(\fR\x06notice\x12\x0e\n" +
 	"\x02to\x18\x03 \x01(\tR\x02to\x12\x0e\n" +
-	"\x02id\x18\x04 \x01(\x06R\x02id\"Q\n" +
+	"\x02id\x18\x04 \x01(\x06R\x02id\"\xd3\x01\n" +
 	"\x05Stale\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12.\n" +
-	"\aremoved\x18\x02 \x01(\v2\x14.teahouse.v1.RemovedR\aremoved\"U\n" +
+	"\aremoved\x18\x02 \x01(\v2\x14.teahouse.v1.RemovedR\aremoved\x12\x18\n" +
+	"\ablocker\x18\x03 \x01(\x04R\ablocker\x12\x18\n" +
+	"\ablocked\x18\x04 \x01(\x04R\ablocked\x12\x1c\n" +
+	"\tunblocked\x18\x05 \x01(\bR\tunblocked\x12\x14\n" +
+	"\x05muted\x18\x06 \x01(\x04R\x05muted\x12\x18\n" +
+	"\aunmuted\x18\a \x01(\bR\aunmuted\"U\n" +
 	"\tTellReply\x12.\n" +
 	"\x04here\x18\x01 \x03(\v2\x1a.teahouse.link.v1.FollowerR\x04here\x12\x18\n" +
 	"\arelayed\x18\x02 \x01(\bR\arelayed\"\xf3\x01\n" +
