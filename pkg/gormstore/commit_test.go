@@ -44,7 +44,7 @@ func testUnanswered(t *testing.T, dsn string) {
 	if err := open(t, dsn).Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: strings.Replace(dsn, "@unix(", "@fading(", 1), Pool: gormstore.Pool{Timeout: 2 * time.Second}})
+	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: strings.Replace(dsn, "@unix(", "@fading(", 1) + "?ssl-mode=DISABLED", Pool: gormstore.Pool{Timeout: 2 * time.Second}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,6 +23,7 @@ func testEarlierDumps(t *testing.T, dsn string) {
 		version int
 		lacks   []string
 	}{
+		{33, []string{"carryover"}},
 		{32, []string{"cleanups"}},
 		{30, []string{"inventories"}},
 		{29, []string{"unpaired_events"}},
