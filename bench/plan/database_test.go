@@ -28,13 +28,8 @@ func TestDatabaseSize(t *testing.T) {
 }
 
 func TestDatabaseSizeAssumesTheDefaultRetention(t *testing.T) {
-	k, err := retention.New(retention.Config{
-		Store: struct{ game.Retention }{}, Leads: func() (uint64, bool) { return 0, false }, Known: func(game.PlayerID) bool { return false },
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if hands, records := k.Days(game.OldHands), k.Days(game.OldArchives); hands != handDays || records != recordDays {
+	days := retention.Defaults().Days
+	if hands, records := days[game.OldHands], days[game.OldArchives]; hands != handDays || records != recordDays {
 		t.Errorf("nodes keep hands for %d days and records for %d", hands, records)
 	}
 }

@@ -191,8 +191,10 @@ func (a *aged) pack(hands int) {
 func (a *aged) expire() {
 	keeper, err := retention.New(retention.Config{Store: a.store, Leads: func() (uint64, bool) { return 0, false }, Known: func(game.PlayerID) bool { return false }})
 	a.must(err)
+	kinds, err := keeper.Kept(a.ctx)
+	a.must(err)
 	gone := make(map[string]int64)
-	for _, kind := range keeper.Kept() {
+	for _, kind := range kinds {
 		days := kind.Days
 		if kind.What == game.OldVisits || kind.What == game.OldLogins { // these have their own lifetimes
 			days = 32

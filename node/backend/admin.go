@@ -104,7 +104,11 @@ func (s *Service) webhooks(ctx context.Context, m *linkpb.Webhooks) (*linkpb.Web
 	if err != nil {
 		return nil, err
 	}
-	out := &linkpb.WebhooksReply{Enabled: s.sender != nil, Pending: uint64(b.Pending), Limit: uint64(s.cfg.WebhookBacklog), Dropped: uint64(b.Dropped)}
+	limit, err := s.node.Backlog(ctx)
+	if err != nil {
+		return nil, err
+	}
+	out := &linkpb.WebhooksReply{Enabled: s.sender != nil, Pending: uint64(b.Pending), Limit: uint64(limit), Dropped: uint64(b.Dropped)}
 	if !b.Oldest.IsZero() {
 		out.OldestUnixMs = b.Oldest.UnixMilli()
 	}

@@ -42,6 +42,8 @@ type Node struct {
 	Inventories *inventory.Service
 	// Leads reports whether this node leads the coordinator.
 	Leads func() bool
+	// Backlog returns the cluster's limit of pending webhook events, to which Config.WebhookBacklog contributes.
+	Backlog func(context.Context) (int, error)
 	// OpenTable seats players at a new or open table. This function and the next four are methods of coordinator.Coordinator.
 	OpenTable func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error)
 	// RemovePlayer removes a player from a backend's open table. Optional.
@@ -99,7 +101,7 @@ func New(cfg Config, node Node) (s *Service, err error) {
 	if cfg.WebhookURL != "" {
 		node.Store.EnableWebhooks()
 		s.sender = webhook.NewSender(webhook.Config{
-			Outbox: node.Store, Endpoint: s.endpoint(cfg.WebhookURL), Subjects: s.subjects, Leads: node.Leads, Backlog: s.cfg.WebhookBacklog, Logger: node.Logger,
+			Outbox: node.Store, Endpoint: s.endpoint(cfg.WebhookURL), Subjects: s.subjects, Leads: node.Leads, Backlog: node.Backlog, Logger: node.Logger,
 		})
 	}
 	return s, nil

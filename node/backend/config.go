@@ -18,10 +18,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/internal/idp"
+	"teahouse/node/retention"
 )
 
 const (
-	defaultBacklog    = 1_000_000
 	defaultAppRate    = 10
 	defaultAppTimeout = 5 * time.Second
 	// maxAppTimeout limits --app-timeout. It is below the 10 s after which a gateway gives a call up.
@@ -57,7 +57,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	c.addOIDCFlags(f)
 	f.StringVar(&c.SecretFile, "backend-secret-file", "", "`FILE` with the whsec_ secrets that sign requests to --webhook-url and --app-url, mode 0600; reloaded when it changes")
 	f.StringVar(&c.WebhookURL, "webhook-url", "", "`URL` that receives the results of hands and rounds (default: no webhooks)")
-	f.IntVar(&c.WebhookBacklog, "webhook-backlog", 0, "`NUMBER` of undelivered webhook events beyond which the oldest are dropped (default 1000000)")
+	f.IntVar(&c.WebhookBacklog, "webhook-backlog", 0, "`NUMBER` of undelivered webhook events beyond which the oldest are dropped; the highest value of any node applies (default 1000000)")
 	f.StringVar(&c.AppURL, "app-url", "", "`URL` that answers the app.* calls for which this program has no Go handler")
 	f.DurationVar(&c.AppTimeout, "app-timeout", 0, "`TIME` limit of an app.* call, at most 9s (default 5s)")
 	f.IntVar(&c.AppRate, "app-rate", 0, "`NUMBER` of app.* calls per second and player, with a burst of twice as many (default 10)")
@@ -74,8 +74,8 @@ func (c Config) Validate() error {
 		return errors.New("--no-guest-login and --no-password-login leave no way to log in; set --oidc-issuer")
 	case c.SecretFile == "" && c.WebhookURL+c.AppURL != "":
 		return errors.New(`--webhook-url and --app-url need --backend-secret-file; create its content with: echo "whsec_$(openssl rand -base64 32)"`)
-	case c.WebhookBacklog < 0 || c.WebhookBacklog > 100*defaultBacklog:
-		return fmt.Errorf("--webhook-backlog %d: must be between 1 and %d", c.WebhookBacklog, 100*defaultBacklog)
+	case c.WebhookBacklog < 0 || c.WebhookBacklog > retention.MaxBacklog:
+		return fmt.Errorf("--webhook-backlog %d: must be between 1 and %d", c.WebhookBacklog, retention.MaxBacklog)
 	case c.AppTimeout < 0 || c.AppTimeout > maxAppTimeout:
 		return fmt.Errorf("--app-timeout %v: must be positive and at most %v", c.AppTimeout, maxAppTimeout)
 	case c.AppRate < 0 || c.AppRate > 10_000:
@@ -99,6 +99,6 @@ func checkURL(flag, value string, secure bool) error {
 }
 
 func (c Config) withDefaults() Config {
-	c.WebhookBacklog, c.AppTimeout, c.AppRate = cmp.Or(c.WebhookBacklog, defaultBacklog), cmp.Or(c.AppTimeout, defaultAppTimeout), cmp.Or(c.AppRate, defaultAppRate)
+	c.AppTimeout, c.AppRate = cmp.Or(c.AppTimeout, defaultAppTimeout), cmp.Or(c.AppRate, defaultAppRate)
 	return c
 }

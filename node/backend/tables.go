@@ -184,7 +184,13 @@ func seatOf(info *wirepb.SeatInfo, total int64) webhook.Seat {
 func (s *Service) expireResults(ctx context.Context) {
 	duty.Poll{
 		Job: duty.WebhookExpiry, Every: expireEvery, Leads: s.node.Leads,
-		Step:   func(ctx context.Context) error { return webhook.Expire(ctx, s.node.Store, s.cfg.WebhookBacklog) },
+		Step: func(ctx context.Context) error {
+			limit, err := s.node.Backlog(ctx)
+			if err != nil {
+				return err
+			}
+			return webhook.Expire(ctx, s.node.Store, limit)
+		},
 		Failed: func(err error) { s.node.Logger.Warn("cannot trim the webhook outbox", "error", err) },
 	}.Run(ctx)
 }

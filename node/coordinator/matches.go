@@ -127,6 +127,8 @@ func (c *Coordinator) Readmit(req *linkpb.Request, refuse func(*linkpb.Response)
 		c.cfg.IsGuest(guest, decide) // ask the database: registering revokes a guest's family, but a restore of the cluster loses revocations
 	case !may && searching:
 		refuse(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching})
+	case !may && family != 0 && c.cfg.IsCreditedGuest != nil: // revocation.Gate has refused a revoked login
+		c.cfg.IsCreditedGuest(guest, decide)
 	default:
 		decide(may, nil)
 	}

@@ -194,14 +194,19 @@ func TestMatchWithoutTurnLimit(t *testing.T) {
 	}
 }
 
-func TestLapsedGuestReturnsToItsMatch(t *testing.T) {
-	matchBubble(t, 1, nil, func(t *testing.T, cl *cluster) {
+func TestLapsedGuestReturnsToItsMatchOrCredit(t *testing.T) {
+	var credited *wirepb.LoginReply
+	withCredit := func(cfg *Config) {
+		cfg.IsCreditedGuest = func(player game.PlayerID, done func(bool, error)) { go done(uint64(player) == credited.Player, nil) }
+	}
+	matchBubble(t, 1, withCredit, func(t *testing.T, cl *cluster) {
 		r := cl.nodes[0]
 		cl.log.lead(r)
 		synctest.Wait()
 		pinned, idle := r.guest(t), r.guest(t)
+		credited = r.guest(t)
 		r.joinMatch(t, pinned, 1)
-		for p, want := range map[*wirepb.LoginReply]game.Code{pinned: wirepb.Code_OK, idle: wirepb.Code_TOKEN_EXPIRED} {
+		for p, want := range map[*wirepb.LoginReply]game.Code{pinned: wirepb.Code_OK, credited: wirepb.Code_OK, idle: wirepb.Code_TOKEN_EXPIRED} {
 			req, back := requestOf("auth.resume", nil, &wirepb.ResumeRequest{}), new(wirepb.LoginReply)
 			req.Family = &linkpb.Family{Number: p.Epoch, Lapsed: p.Player}
 			if code := r.do(t, req, back); code != want || want == wirepb.Code_OK && back.Player != p.Player {

@@ -35,7 +35,8 @@ func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 func (n *node) makeBoards(redis *redisstore.Store, looking home.Pool) (err error) {
 	cfg := rank.Config{
 		Standings: n.cached, Pool: looking, Logger: n.log,
-		Leads: n.member.LeadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.Friends, Days: n.old.Days(game.OldDays),
+		Leads: n.member.LeadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.Friends,
+		Days: func() int { return n.keep.Days(game.OldDays) },
 	}
 	if redis != nil {
 		cfg.Boards = redis

@@ -42,6 +42,8 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	c.When(limit != nil, health.DatabaseConnectionLimit, "gets no further database connections: %v", limit)
 	skipped := n.store.SkippedChange(time.Now().Add(-skipShown))
 	c.When(skipped != nil, health.InventoryChangeSkipped, "has skipped a hand's change to an inventory: %v", skipped)
+	difference := n.keep.Difference()
+	c.When(difference != "", health.RetentionDiffers, "%s", difference)
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
 	down := n.gamesDown()
 	c.When(len(down) > 0, health.GameUnavailable, "cannot start a worker of %s", strings.Join(down, ", "))

@@ -72,7 +72,7 @@ type Config struct {
 	Registry connect.Config // the registry's address; the node fills in its own credentials
 	Database string         // the database's DSN, in a format of gormstore.Config.DSN
 	Pool     gormstore.Pool // this process's database connection pool
-	Keep     map[string]int // retention in days, by kind of data; see retention.Days
+	Keep     map[string]int // retention in days, by kind of data; see retention.Policy
 	Data     string         // data directory, used by this node only
 	// Archive is the store to which the archives of hands move after ArchiveAfter (default 1 h):
 	//  - ring: (the default) or ring:?quota=50GB, the nodes' own disks;

@@ -77,7 +77,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		return err
 	}
 	n.backend, err = backend.New(n.cfg.Backend, backend.Node{
-		Store: n.cached, RPCs: n.cfg.RPCs, Inventories: n.inventories, Leads: n.member.ServesCoordinator, Logger: n.log,
+		Store: n.cached, RPCs: n.cfg.RPCs, Inventories: n.inventories, Leads: n.member.ServesCoordinator, Backlog: n.webhookBacklog, Logger: n.log,
 		OpenTable: func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
 			return n.coord.OpenTable(ctx, m, players) // n.coord is set below
 		},

@@ -40,7 +40,7 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	c.MatchLimits.AddFlags(f)
 	f.IntVar(&c.PasswordCost.MiB, "password-memory", 0, "`MIB` of memory for one password hash (argon2id; default 19); an existing password is rehashed at its next login")
 	f.IntVar(&c.PasswordCost.Passes, "password-passes", 0, "`NUMBER` of argon2id passes for one password hash (default 2)")
-	f.StringToIntVar(&c.Keep, "keep", nil, "retention in `DAYS` for each kind of data, as chat=30,hands=0 (0 = forever; default: archives, guests, matches and chat 90; hands, days, deeds, reports, chat-reports, talks and revocations 400)")
+	f.StringToIntVar(&c.Keep, "keep", nil, "retention in `DAYS` for each kind of data, as chat=30,hands=0; the longest of any node applies, and a shorter one once all nodes state it (0 = forever; default: archives, dailies, guests, matches and chat 90; hands, days, deeds, reports, chat-reports, talks and revocations 400)")
 	f.StringVar(&c.Archive, "archive", inRing, "`STORE` for the records of finished hands: ring: or ring:?quota=50GB (three copies on the nodes' disks), folder:DIR (a single machine), s3://BUCKET/PREFIX?endpoint=URL, or database (they stay there)")
 	f.DurationVar(&c.ArchiveAfter, "archive-after", time.Hour, "`TIME` that a hand's record stays in the database before it moves to the --archive store")
 	f.Var((*syncPolicy)(&c.Sync), "sync", "durability of the Raft logs: sync (fsync each write), or nosync (survives a killed process, but not a power cut)")

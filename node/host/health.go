@@ -98,13 +98,8 @@ func (n *node) relay(ctx context.Context, queries <-chan service.Call[linkpb.Hea
 	}
 }
 
-func (n *node) otherMembers() (names []string) {
-	for _, m := range n.member.View().Members.GetMembers() {
-		if m.Name != n.name {
-			names = append(names, m.Name)
-		}
-	}
-	return names
+func (n *node) otherMembers() []string {
+	return slices.DeleteFunc(n.memberNames(), func(name string) bool { return name == n.name })
 }
 
 func (n *node) fetchReports(ctx context.Context, names []string) []*linkpb.NodeReport {

@@ -85,6 +85,7 @@ type node struct {
 	traffic     *traffic.Service
 	boards      *rank.Service
 	old         *retention.Keeper
+	keep        *retention.Policy
 	restorer    *restore.Restorer
 	packs       *packs.Keeper   // nil = archives stay in the database
 	objects     *objects.Store  // nil = the archive store is not the nodes' own ring

@@ -112,6 +112,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "database path", Run: n.dbPath.Run},
 		{Name: "settlement watch", Run: n.settlements.Run},
 		{Name: "script watch", Run: n.scriptCalls.Run},
+		{Name: "retention settings", Run: n.keep.Run},
 		{Name: "retention", Run: n.old.Run, Status: func(s *Status) { s.Retention = n.old.Stats() }},
 		{
 			Name: "the object store", Off: n.objects == nil, Methods: service.Methods{link.MethodObject: service.Typed(n.object)},

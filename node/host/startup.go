@@ -14,8 +14,6 @@ import (
 	"teahouse/node/internal/diskspace"
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/workers"
-	"teahouse/node/retention"
-	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
@@ -217,11 +215,7 @@ func (s *startup) makeKeepers(context.Context) (err error) {
 		return err
 	}
 	s.onClose(n.cached.known.Close)
-	n.old, err = retention.New(retention.Config{
-		Store: n.store, Leads: n.member.LeadsCoordinator, Keep: n.cfg.Keep, Logger: n.log,
-		Known: func(player game.PlayerID) bool { return n.coord.Searching() || n.coord.Who(player).Name != "" }, // n.coord is set before any group has a leader
-	})
-	if err != nil {
+	if err := n.makeRetention(); err != nil {
 		return err
 	}
 	return n.makeBoards(n.redis, n.pools["boards"])
@@ -243,6 +237,9 @@ func (s *startup) findCluster(ctx context.Context) (err error) {
 
 func (s *startup) readDatabaseState(ctx context.Context) error {
 	if err := s.openWatermark(ctx); err != nil {
+		return err
+	}
+	if err := s.loadRetention(ctx); err != nil {
 		return err
 	}
 	if err := s.loadCarryover(ctx); err != nil {

@@ -86,7 +86,7 @@ func (k *Keeper) verify(ctx context.Context, term uint64) error {
 func (k *Keeper) scanDatabase(ctx context.Context, term uint64, boards Inspector) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*batchTimeout)
 	defer cancel()
-	a, kept := &k.audit, k.kept.periods(k.now(), maxSeasons)
+	a, kept := &k.audit, k.kept().periods(k.now(), maxSeasons)
 	ranked, err := k.standings.Ranked(ctx, a.player, fillBatch)
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func (k *Keeper) scanBoards(ctx context.Context, term uint64, boards Inspector) 
 			known[s.Player] = true
 		}
 		unknown := slices.DeleteFunc(members, func(p game.PlayerID) bool { return known[p] })
-		if err := k.repair(ctx, term, unknown, k.kept.periods(k.now(), maxSeasons)); err != nil {
+		if err := k.repair(ctx, term, unknown, k.kept().periods(k.now(), maxSeasons)); err != nil {
 			return err
 		}
 	}

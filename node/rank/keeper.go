@@ -30,7 +30,7 @@ type Keeper struct {
 	standings game.Standings
 	boards    game.Boards
 	leads     func() (term uint64, leading bool)
-	kept      seasons
+	kept      func() seasons
 	now       func() time.Time
 	log       *slog.Logger
 
@@ -107,7 +107,7 @@ func (k *Keeper) catchUp(ctx context.Context, term uint64) error {
 		for i, c := range changed {
 			players[i] = c.Player
 		}
-		if err := k.write(ctx, players, k.kept.open(k.now()), mark{term, k.at.write + 1, true}, false); err != nil {
+		if err := k.write(ctx, players, k.kept().open(k.now()), mark{term, k.at.write + 1, true}, false); err != nil {
 			return err
 		}
 		k.audit.remember(players)
@@ -138,7 +138,7 @@ func (k *Keeper) fill(ctx context.Context, term uint64) error {
 		if err != nil {
 			return err
 		}
-		if err := k.write(ctx, players, k.kept.periods(k.now(), maxSeasons), mark{term, k.at.write + 1, len(players) < fillBatch}, false); err != nil {
+		if err := k.write(ctx, players, k.kept().periods(k.now(), maxSeasons), mark{term, k.at.write + 1, len(players) < fillBatch}, false); err != nil {
 			return err
 		}
 		if len(players) > 0 {

@@ -156,6 +156,7 @@ func newRig(t *testing.T) *rig {
 
 func (r *rig) keeper() *Keeper {
 	return &Keeper{
+		kept:      func() seasons { return seasons{} },
 		standings: r.db, boards: r.boards, now: time.Now, log: slog.New(slog.DiscardHandler),
 		leads: func() (uint64, bool) { return r.term, r.term > 0 },
 	}

@@ -51,7 +51,7 @@ type Config struct {
 	// Leads reports whether this node leads the coordinator, and in which term. Required.
 	Leads    func() (term uint64, leading bool)
 	TimeZone *time.Location   // in which weeks and months begin; nil = UTC
-	Days     int              // retention of the daily gains in Standings, which limits the closed weeks and months; 0 = forever
+	Days     func() int       // retention of the daily gains in Standings, which limits the closed weeks and months; 0 or nil = forever
 	Timeout  time.Duration    // limit for one call; default 2 s
 	Now      func() time.Time // default time.Now
 	Logger   *slog.Logger     // default none
@@ -71,7 +71,6 @@ type Service struct {
 	Keeper *Keeper // nil without boards
 
 	cfg                 Config
-	kept                seasons
 	calls               *home.Calls
 	shown, busy, failed atomic.Uint64
 }
@@ -93,7 +92,10 @@ func New(cfg Config) (*Service, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	s := &Service{cfg: cfg, kept: seasonsWithin(cfg.Days)}
+	if cfg.Days == nil {
+		cfg.Days = func() int { return 0 }
+	}
+	s := &Service{cfg: cfg}
 	var err error
 	if s.calls, err = home.New(home.Config{Pool: counted{s}, Timeout: cfg.Timeout, Logger: cfg.Logger}); err != nil {
 		return nil, fmt.Errorf("rank: %w", err)
@@ -103,6 +105,8 @@ func New(cfg Config) (*Service, error) {
 	}
 	return s, nil
 }
+
+func (s *Service) kept() seasons { return seasonsWithin(s.cfg.Days()) }
 
 // counted wraps the pool, and counts the tasks that it refuses.
 type counted struct{ s *Service }
@@ -134,9 +138,9 @@ func (s *Service) Show(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		if want.Among != "" && want.Among != amongFriends {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, `among must be empty or "friends"`)
 		}
-		board, earlier, known := s.kept.shown(want.Board, int(min(want.Before, maxSeasons+1)), game.DayClock(s.cfg.Now(), s.cfg.TimeZone))
+		board, earlier, known := s.kept().shown(want.Board, int(min(want.Before, maxSeasons+1)), game.DayClock(s.cfg.Now(), s.cfg.TimeZone))
 		if !known {
-			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "unknown leaderboard or period; the leaderboards are rating, points, week, month, last-week and last-month; %d closed weeks and %d months are kept", s.kept.weeks, s.kept.months)
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "unknown leaderboard or period; the leaderboards are rating, points, week, month, last-week and last-month; %d closed weeks and %d months are kept", s.kept().weeks, s.kept().months)
 		}
 		if s.cfg.Boards == nil {
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "leaderboards are disabled on this server")

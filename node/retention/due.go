@@ -2,6 +2,7 @@ package retention
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -13,8 +14,9 @@ const resumeWithin = 10 * time.Second
 
 // tally is a dry run in progress. It advances only while a call of Due waits for it.
 type tally struct {
-	turn chan struct{} // holds a token while a caller runs a batch
-	walk *walk         // guarded by turn
+	turn   chan struct{} // holds a token while a caller runs a batch
+	walk   *walk         // guarded by turn
+	limits Limits
 
 	// guarded by Keeper.mu
 	counts   []Count
@@ -25,8 +27,11 @@ type tally struct {
 // has stopped. Concurrent calls share the work. It fails if ctx ends before any batch does.
 func (k *Keeper) Due(ctx context.Context) ([]Count, error) {
 	began := time.Now()
-	t := k.currentTally()
-	var err error
+	limits, err := k.cfg.Limits(ctx)
+	if err != nil {
+		return nil, err
+	}
+	t := k.currentTally(limits)
 	for ended := false; !ended && err == nil; {
 		ended, err = k.countBatch(ctx, t)
 	}
@@ -38,18 +43,18 @@ func (k *Keeper) Due(ctx context.Context) ([]Count, error) {
 	return slices.Clone(t.counts), err
 }
 
-// currentTally returns the count that is in progress, or begins one.
-func (k *Keeper) currentTally() *tally {
+// currentTally returns the count that is in progress under these limits, or begins one.
+func (k *Keeper) currentTally(l Limits) *tally {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.tally != nil && time.Since(k.tally.advanced) < resumeWithin {
+	if k.tally != nil && time.Since(k.tally.advanced) < resumeWithin && maps.Equal(k.tally.limits.Days, l.Days) {
 		return k.tally
 	}
-	counts := k.Kept()
+	counts := expiring(l)
 	for i := range counts {
 		counts[i].More = true
 	}
-	k.tally = &tally{turn: make(chan struct{}, 1), walk: k.newWalk(game.Expiry{DryRun: true}), counts: counts, advanced: time.Now()}
+	k.tally = &tally{turn: make(chan struct{}, 1), walk: k.newWalk(game.Expiry{DryRun: true}), limits: l, counts: counts, advanced: time.Now()}
 	return k.tally
 }
 
@@ -64,20 +69,23 @@ func (k *Keeper) countBatch(ctx context.Context, t *tally) (ended bool, err erro
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
-	kind := t.walk.kind
-	if kind == len(k.kinds) {
+	if len(t.walk.kinds) == 0 {
 		return true, nil
 	}
-	out, err := k.advance(ctx, t.walk)
+	out, err := k.advance(ctx, t.walk, t.limits)
 	if err != nil {
 		return false, err
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	t.counts[kind].Due += out.Gone
-	t.counts[kind].More = out.More
+	for i := range t.counts {
+		count := &t.counts[i]
+		if count.What == t.walk.expiry.What {
+			count.Due, count.More = count.Due+out.Gone, out.More
+		}
+	}
 	t.advanced = time.Now()
-	ended = t.walk.kind == len(k.kinds)
+	ended = len(t.walk.kinds) == 0
 	if ended && k.tally == t {
 		k.tally = nil
 	}

@@ -1,8 +1,10 @@
 // Package retention deletes expired data: on one node at a time, in small batches, while the cluster is serving.
 //
-//	k, err := retention.New(retention.Config{Store: store, Leads: leads, Known: known, Keep: retention.Days{"chat": 30}})
+//	k, err := retention.New(retention.Config{Store: store, Leads: leads, Known: known, Limits: policy.InForce})
 //	err = k.Run(ctx)          // on every node; only the coordinator's leader does the work
 //	counts, err := k.Due(ctx) // what would be deleted now
+//
+// The retention periods belong to the cluster: a Policy derives them from the settings of all nodes.
 //
 // A pass covers all kinds of data once a day. Each batch is a transaction that first checks that no leader with a higher term has
 // started deleting, which fences a replaced leader. If a leader dies during a batch, that is rolled back, and the next leader starts a
@@ -19,7 +21,6 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -29,9 +30,6 @@ import (
 	"teahouse/pkg/retry"
 	"teahouse/pkg/token"
 )
-
-// Days is the retention in days for each kind of data, by its name in package game; 0 = forever, absent = the default.
-type Days map[string]int
 
 // kind is a kind of data that expires. One without a default retention is deleted when its own lifetime ends.
 type kind struct {
@@ -81,8 +79,9 @@ type Config struct {
 	// Leads says whether this node leads the coordinator, and since which term. Required.
 	Leads func() (term uint64, leading bool)
 	// Known reports whether the cluster still remembers a guest, who is online or was recently. Required.
-	Known  func(game.PlayerID) bool
-	Keep   Days
+	Known func(game.PlayerID) bool
+	// Limits returns the cluster's retention periods. Default: Defaults.
+	Limits func(context.Context) (Limits, error)
 	Delay  time.Duration    // from the start of a leadership term to the first pass, default 10 min
 	Now    func() time.Time // default time.Now
 	Logger *slog.Logger     // default none
@@ -90,8 +89,7 @@ type Config struct {
 
 // Keeper deletes the expired data.
 type Keeper struct {
-	cfg   Config
-	kinds []kind // the kinds that expire, with the configured retention in usual
+	cfg Config
 
 	mu    sync.Mutex
 	stats Stats
@@ -120,62 +118,10 @@ func New(cfg Config) (*Keeper, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	k := &Keeper{cfg: cfg, stats: Stats{Gone: make(map[string]int64)}}
-	if err := k.configure(cfg.Keep); err != nil {
-		return nil, err
+	if cfg.Limits == nil {
+		cfg.Limits = func(context.Context) (Limits, error) { return Defaults(), nil }
 	}
-	return k, nil
-}
-
-// CheckKeep validates Config.Keep.
-func CheckKeep(keep map[string]int) error { return new(Keeper).configure(keep) }
-
-// configure selects the kinds of data that expire, and sets their days.
-func (k *Keeper) configure(keep map[string]int) error {
-	left := maps.Clone(keep)
-	for _, one := range kinds() {
-		days, set := left[one.what]
-		if delete(left, one.what); set {
-			if one.usual == 0 || days != 0 && days < one.least {
-				return fmt.Errorf("retention: %s for %d days: want %s", one.what, days, one.wants())
-			}
-			one.usual = days
-			if days == 0 {
-				continue
-			}
-		}
-		k.kinds = append(k.kinds, one)
-	}
-	if days := k.Days(game.OldDays); days != 0 && days < k.Days(game.OldGuests) {
-		return fmt.Errorf("retention: %s must be kept at least as long as %s, because they record who played", game.OldDays, game.OldGuests)
-	}
-	if len(left) > 0 {
-		var known []string
-		for _, one := range kinds() {
-			if one.usual != 0 {
-				known = append(known, one.what)
-			}
-		}
-		return fmt.Errorf("retention: unknown data kind %q: want one of %s", slices.Sorted(maps.Keys(left))[0], strings.Join(known, ", "))
-	}
-	return nil
-}
-
-func (k kind) wants() string {
-	if k.usual == 0 {
-		return "no value: it is deleted when it expires"
-	}
-	return fmt.Sprintf("%d or more, or 0 to keep it forever", k.least)
-}
-
-// Days returns the retention of a kind of data; 0 = forever.
-func (k *Keeper) Days(what string) int {
-	for _, one := range k.kinds {
-		if one.what == what {
-			return one.usual
-		}
-	}
-	return 0
+	return &Keeper{cfg: cfg, stats: Stats{Gone: make(map[string]int64)}}, nil
 }
 
 // Stats returns the current counters.
@@ -256,47 +202,63 @@ type Count struct {
 }
 
 // Kept lists the kinds of data that expire, without counting them.
-func (k *Keeper) Kept() []Count {
-	all := make([]Count, len(k.kinds))
-	for i, one := range k.kinds {
-		all[i] = Count{What: one.what, Days: one.usual}
+func (k *Keeper) Kept(ctx context.Context) ([]Count, error) {
+	limits, err := k.cfg.Limits(ctx)
+	return expiring(limits), err
+}
+
+func expiring(l Limits) (all []Count) {
+	for _, one := range kinds() {
+		if one.expires(l) {
+			all = append(all, Count{What: one.what, Days: l.Days[one.what]})
+		}
 	}
 	return all
 }
+
+func (k kind) expires(l Limits) bool { return k.usual == 0 || l.Days[k.what] != 0 }
 
 // walk is a position in the batches of all kinds.
 type walk struct {
 	now    time.Time
 	expiry game.Expiry
-	kind   int // index of the next batch's kind
+	kinds  []kind // those that are left; the first has the next batch
 }
 
 func (k *Keeper) newWalk(e game.Expiry) *walk {
 	e.Limit, e.Known = batch, k.cfg.Known
-	return &walk{now: k.cfg.Now(), expiry: e}
+	return &walk{now: k.cfg.Now(), expiry: e, kinds: kinds()}
 }
 
-// advance runs the next batch of a walk that has not ended. After an error the walk is where it was.
-func (k *Keeper) advance(ctx context.Context, w *walk) (game.Expired, error) {
-	one := k.kinds[w.kind]
-	w.expiry.What, w.expiry.Before = one.what, w.now.AddDate(0, 0, -one.usual).Add(-one.lasts)
-	out, err := k.cfg.Store.Expire(ctx, w.expiry)
+// advance runs the next batch of a walk that has not ended, or skips a kind that is kept forever. After an error the walk is where it was.
+func (k *Keeper) advance(ctx context.Context, w *walk, l Limits) (out game.Expired, err error) {
+	one := w.kinds[0]
+	w.expiry.What, w.expiry.Before = one.what, w.now.AddDate(0, 0, -l.Days[one.what]).Add(-one.lasts)
+	if one.expires(l) {
+		out, err = k.cfg.Store.Expire(ctx, w.expiry)
+	}
 	switch {
 	case err != nil:
 	case out.More:
 		w.expiry.After = out.After
 	default:
-		w.expiry.After = 0
-		w.kind++
+		w.expiry.After, w.kinds = 0, w.kinds[1:]
 	}
 	return out, err
 }
 
-// each runs all batches, and passes their outcomes to f.
-func (k *Keeper) each(ctx context.Context, e game.Expiry, f func(what string, out game.Expired, took time.Duration) error) error {
-	for w := k.newWalk(e); w.kind < len(k.kinds); {
+// each runs all batches, each by the limits of its moment, and passes their outcomes to f.
+func (k *Keeper) each(ctx context.Context, e game.Expiry, f func(what string, out game.Expired, took time.Duration) error) (incomplete error) {
+	for w := k.newWalk(e); len(w.kinds) > 0; {
 		began := time.Now()
-		out, err := k.advance(ctx, w)
+		limits, err := k.cfg.Limits(ctx)
+		if err != nil {
+			return err
+		}
+		if len(limits.Awaited) > 0 {
+			incomplete = fmt.Errorf("the --keep of %s is unknown; upgrade, start or drain each such node", strings.Join(limits.Awaited, ", "))
+		}
+		out, err := k.advance(ctx, w, limits)
 		if err != nil {
 			return err
 		}
@@ -304,5 +266,5 @@ func (k *Keeper) each(ctx context.Context, e game.Expiry, f func(what string, ou
 			return err
 		}
 	}
-	return nil
+	return incomplete
 }

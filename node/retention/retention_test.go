@@ -168,11 +168,12 @@ func TestDays(t *testing.T) {
 		"usual":        {nil, ""},
 		"for good":     {Days{game.OldHands: 0, game.OldGuests: 0, game.OldDays: 70}, ""},
 		"too short":    {Days{game.OldGuests: 30}, "31 or more"},
+		"too long":     {Days{game.OldLines: 1 << 30}, "0 to keep it forever"},
 		"days too few": {Days{game.OldDays: 80}, "as long as guests"},
 		"unknown":      {Days{"scores": 5}, "archives, hands, dailies, days"},
 		"until it end": {Days{game.OldNames: 5}, "expires"},
 	} {
-		_, err := New(Config{Store: &shelf{}, Leads: func() (uint64, bool) { return 0, false }, Known: func(game.PlayerID) bool { return false }, Keep: c.keep})
+		err := CheckKeep(c.keep)
 		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", text, err, c.want)
 		}

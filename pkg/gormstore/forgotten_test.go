@@ -1,6 +1,7 @@
 package gormstore_test
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"testing"
@@ -33,6 +34,11 @@ func testRevocations(t *testing.T, s *gormstore.Store) {
 		must(t, s.SaveRevocations(ctx, "saved", batch))
 	}
 	must(t, s.RaiseMark(ctx, "other", 9))
+	must(t, s.SaveMarks(ctx, map[string]int64{"a:set": 5, "a:high": 5, "ab:other": 5}, map[string]int64{"a:low": 1}))
+	must(t, s.SaveMarks(ctx, map[string]int64{"a:set": -2}, map[string]int64{"a:high": 2, "a:low": 2}))
+	if got, err := s.Marks(ctx, "a:"); fmt.Sprint(got) != "map[a:high:5 a:low:2 a:set:-2]" || err != nil {
+		t.Errorf("marks: %v, %v", got, err)
+	}
 	for name, want := range map[string]int64{"saved": 4, "other": 9, "none": 0} {
 		if got, err := s.Mark(ctx, name); got != want || err != nil {
 			t.Errorf("mark %s: %d, %v", name, got, err)

@@ -3,6 +3,8 @@ package gormstore
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -22,6 +24,50 @@ func (s *Store) Mark(ctx context.Context, name string) (int64, error) {
 		return 0, fmt.Errorf("gormstore: read mark %s: %w", name, err)
 	}
 	return row.Reached, nil
+}
+
+// Marks returns the values of all names that begin with a prefix, which must end in a colon.
+func (s *Store) Marks(ctx context.Context, prefix string) (map[string]int64, error) {
+	var rows []mark
+	end := prefix[:len(prefix)-1] + ";" // ';' follows ':'
+	if err := s.read(ctx, func(db *gorm.DB) error { return db.Where("name > ? AND name < ?", prefix, end).Find(&rows).Error }); err != nil {
+		return nil, fmt.Errorf("gormstore: read marks %s: %w", prefix, s.unavailable(err))
+	}
+	all := make(map[string]int64, len(rows))
+	for _, row := range rows {
+		all[row.Name] = row.Reached
+	}
+	return all, nil
+}
+
+// SaveMarks stores values in one transaction: those of replace in any case, and those of higher unless a higher one is stored.
+func (s *Store) SaveMarks(ctx context.Context, replace, higher map[string]int64) error {
+	if len(replace)+len(higher) == 0 {
+		return nil
+	}
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		for _, m := range sortedMarks(higher) {
+			if err := raise(tx, m); err != nil {
+				return err
+			}
+		}
+		if len(replace) == 0 {
+			return nil
+		}
+		return replaceMarks(tx, sortedMarks(replace)...)
+	})
+	if err != nil {
+		return fmt.Errorf("gormstore: save marks: %w", err)
+	}
+	return nil
+}
+
+// sortedMarks puts marks in the order in which transactions lock them.
+func sortedMarks(values map[string]int64) (marks []mark) {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		marks = append(marks, mark{name, values[name]})
+	}
+	return marks
 }
 
 // RaiseMark stores a value under a name, unless a higher one is stored.

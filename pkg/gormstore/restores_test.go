@@ -33,7 +33,7 @@ func (l *timeline) bear(at time.Time) {
 	var err error
 	l.birth, err = l.Bear(l.t.Context(), game.Birth{Cluster: "c", Created: at, Voters: []game.Server{{Name: "a", Level: levels.Growth.Level()}}})
 	must(l.t, err)
-	l.EnableWebhooks()
+	l.StoreEvents(true)
 }
 
 // dump returns a copy that no node has opened yet.

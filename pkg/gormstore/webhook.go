@@ -93,7 +93,10 @@ func (s *Store) newResult(kind, cluster string, table game.TableID, which string
 }
 
 // EnableWebhooks implements game.Webhooks.
-func (s *Store) EnableWebhooks() { s.webhooks.Store(true) }
+func (s *Store) EnableWebhooks() { s.StoreEvents(true) }
+
+// StoreEvents turns the outbox on or off, for a node that follows the cluster's setting.
+func (s *Store) StoreEvents(on bool) { s.webhooks.Store(on) }
 
 // conclude adds the round's ending and final view to its last event.
 func (s *Store) conclude(e *webhook, ending wirepb.Ending, view []byte, isJSON bool) {

@@ -59,6 +59,7 @@ const (
 	RegistryDegraded          = "RegistryDegraded"
 	ReleasesDiffer            = "ReleasesDiffer"
 	ReplicaHalted             = "ReplicaHalted"
+	RetentionDiffers          = "RetentionDiffers"
 	RevocationsNearLimit      = "RevocationsNearLimit"
 	RevocationsUnsaved        = "RevocationsUnsaved"
 	SettingsDiffer            = "SettingsDiffer"
@@ -143,6 +144,7 @@ var kinds = []kind{
 	{name: IdentityProviderDown, severity: ticket, after: settling},
 	{name: ReleasesDiffer, severity: ticket, source: diagnosed},
 	{name: SettingsDiffer, severity: ticket, source: diagnosed},
+	{name: RetentionDiffers, severity: ticket},
 	{name: DrainSuspended, severity: ticket, after: settling},
 	{name: CertificateNotLoaded, severity: ticket, after: 2 * settling, causes: []string{PublicCertificateMissing}},
 	{name: PublicCertificateExpiring, severity: ticket},

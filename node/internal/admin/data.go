@@ -22,11 +22,12 @@ func (s *Service) rebuildBoards(c service.Call[linkpb.Boards]) {
 
 // retention reports the retention periods, and on request what has expired.
 func (s *Service) retention(c service.Call[linkpb.Old]) {
-	s.query(c.Reply, func(ctx context.Context) (_ proto.Message, err error) {
-		counts := s.cfg.Retention.Kept()
+	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
+		list := s.cfg.Retention.Kept
 		if c.Body.Due {
-			counts, err = s.cfg.Retention.Due(ctx)
+			list = s.cfg.Retention.Due
 		}
+		counts, err := list(ctx)
 		stats, out := s.cfg.Retention.Stats(), new(linkpb.OldReply)
 		if !stats.Last.IsZero() {
 			out.LastUnix = stats.Last.Unix()

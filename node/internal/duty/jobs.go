@@ -22,6 +22,7 @@ var (
 	DailyHand      = Job{"daily hand", usual}
 	DatabaseStamp  = Job{"database stamp", usual}
 	DiskCheck      = Job{"disk check", usual}
+	KeepSettings   = Job{"retention settings", usual}
 	Leaderboards   = Job{"leaderboards", usual}
 	MatchRestore   = Job{"match restore", 0}
 	Mutes          = Job{"mutes", usual}

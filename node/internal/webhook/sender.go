@@ -25,7 +25,7 @@ type Config struct {
 	Subjects func(context.Context, []game.PlayerID) (subjects, error)
 	// Leads reports whether this node is the one that sends. Two senders at once only cause duplicates.
 	Leads   func() bool
-	Backlog int // limit of pending events
+	Backlog func(context.Context) (int, error) // returns the cluster's limit of pending events
 	Logger  *slog.Logger
 }
 
@@ -44,6 +44,7 @@ type Sender struct {
 	cfg                        Config
 	backlog                    atomic.Pointer[game.WebhookBacklog] // nil = this node does not send
 	delivered, failed, dropped atomic.Uint64
+	limit                      atomic.Int64 // as last read; set before backlog
 }
 
 // NewSender sends nothing until Run.
@@ -56,7 +57,7 @@ func (s *Sender) Stats() Stats {
 	if b == nil {
 		return out
 	}
-	out.Usage = float64(b.Pending+b.Dropped) / float64(s.cfg.Backlog)
+	out.Usage = float64(b.Pending+b.Dropped) / float64(s.limit.Load())
 	if b.Pending > 0 {
 		out.Pending, out.OldestSeconds = b.Pending, max(0, int64(time.Since(b.Oldest).Seconds()))
 	}
@@ -78,16 +79,21 @@ func (s *Sender) Run(ctx context.Context) {
 
 // tidy counts the backlog, drops what exceeds its limit, takes dropped events back once it has room, and deletes old events.
 func (s *Sender) tidy(ctx context.Context) error {
+	limit, err := s.cfg.Backlog(ctx)
+	if err != nil {
+		return err
+	}
+	s.limit.Store(int64(limit))
 	b, err := s.cfg.Outbox.WebhookBacklog(ctx)
 	if err != nil {
 		return err
 	}
 	defer s.backlog.Store(&b)
-	if b.Pending > int64(s.cfg.Backlog) {
-		s.cfg.Logger.Error("the webhook backlog is full; dropping the oldest events", "events", b.Pending-int64(s.cfg.Backlog), "limit", s.cfg.Backlog)
+	if b.Pending > int64(limit) {
+		s.cfg.Logger.Error("the webhook backlog is full; dropping the oldest events", "events", b.Pending-int64(limit), "limit", limit)
 	}
-	for b.Pending > int64(s.cfg.Backlog) {
-		n, err := s.cfg.Outbox.DropWebhooks(ctx, time.Now(), int(b.Pending)-s.cfg.Backlog)
+	for b.Pending > int64(limit) {
+		n, err := s.cfg.Outbox.DropWebhooks(ctx, time.Now(), int(b.Pending)-limit)
 		if err != nil || n == 0 {
 			return err
 		}
@@ -95,16 +101,16 @@ func (s *Sender) tidy(ctx context.Context) error {
 		b.Dropped += int64(n)
 		s.dropped.Add(uint64(n))
 	}
-	if err := s.requeue(ctx, b); err != nil {
+	if err := s.requeue(ctx, b, limit); err != nil {
 		return err
 	}
-	return Expire(ctx, s.cfg.Outbox, s.cfg.Backlog)
+	return Expire(ctx, s.cfg.Outbox, limit)
 }
 
 // requeue makes the oldest dropped events pending. It leaves a quarter of the backlog to new events, so that those drop none again,
 // and limits the work of one call.
-func (s *Sender) requeue(ctx context.Context, b game.WebhookBacklog) error {
-	free := int64(s.cfg.Backlog-s.cfg.Backlog/4) - b.Pending
+func (s *Sender) requeue(ctx context.Context, b game.WebhookBacklog, limit int) error {
+	free := int64(limit-limit/4) - b.Pending
 	for room := int(min(free, b.Dropped, maxRequeued)); room > 0; {
 		n, _, err := s.cfg.Outbox.RedeliverWebhooks(ctx, time.Now(), game.WebhookFilter{State: game.WebhookDropped, Limit: room}, 0)
 		if err != nil || n == 0 {

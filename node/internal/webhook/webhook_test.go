@@ -160,7 +160,7 @@ func (w *world) run(t *testing.T) *Sender {
 	s := NewSender(Config{
 		Outbox: w, Endpoint: Endpoint{"http://backend.example/?key=hidden", secretsOf(t, exampleSecret), &http.Client{Transport: w}},
 		Subjects: func(context.Context, []game.PlayerID) (subjects, error) { return nil, nil },
-		Leads:    func() bool { return true }, Backlog: 900, Logger: slog.New(slog.DiscardHandler),
+		Leads:    func() bool { return true }, Backlog: func(context.Context) (int, error) { return 900, nil }, Logger: slog.New(slog.DiscardHandler),
 	})
 	go s.Run(t.Context())
 	return s

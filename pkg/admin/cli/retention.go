@@ -16,7 +16,8 @@ func retentionCommand(t *target) *cobra.Command {
 	var due, asJSON bool
 	cmd := &cobra.Command{
 		Use: "retention", Short: "Show retention periods and how much data has been deleted", Args: process.NoArgs,
-		Long: `Shows what the cluster deletes from its database and after how many days (node --keep). The coordinator's leader deletes expired data
+		Long: `Shows what the cluster deletes from its database and after how many days; other data is kept forever. The longest --keep of any node
+applies, and a shorter one once all nodes state it. The coordinator's leader deletes expired data
 once a day, in small batches; "deleted" counts since that node started. With --dry-run, counts what would be deleted now, which can
 take minutes in a large database.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
