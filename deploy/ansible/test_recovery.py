@@ -204,7 +204,7 @@ class Recover(Case):
     def test_old_ca_is_trusted_until_the_last_step(self):
         steps = self.recover()["machines"]["node-2"]
         self.write("keys/next/both.crt", b"both")
-        for name in ("node-2", "gateway-2", "operator"):
+        for name in ("node-2", "gateway-2", "teahouse-backup", "operator"):
             self.write(f"keys/next/certs/{name}/ca.crt", b"new")
         for step, want in [("trust_both", b"both"), ("trust_new", b"new")]:
             self.assertEqual([files.File(**file).content() for file in steps[step]], [want] * 4)
