@@ -84,6 +84,14 @@ func TestABackupRestoresTheCluster(t *testing.T) {
 	r.login(ada)
 	r.login(gus)
 	r.wantShown(stores, shown)
+	objects, _ := filepath.Glob(filepath.Join(data, "node-1", "objects", "*", "*"))
+	for _, file := range objects {
+		r.must(os.Remove(file))
+	}
+	if out := r.fromAfar("restore", backups, "--only", "objects"); !strings.Contains(out, "the store had the other 0") {
+		t.Errorf("restoring the objects of a running cluster: %s", out)
+	}
+	r.wantShown(stores, shown)
 	if m := r.listed(gus, quiz); m.GetState() != wirepb.Match_UNREACHABLE {
 		t.Errorf("a match without its game is listed as %v", m)
 	}

@@ -20,10 +20,14 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/operator"
 	"teahouse/pkg/peer"
+	"teahouse/pkg/wire/wirepb"
 )
 
-// backUp runs the node's backup command with a configuration file that names no data directory, so all objects come over the links.
-func (r *restoring) backUp(dir string) {
+func (r *restoring) backUp(dir string) { r.fromAfar("backup", dir) }
+
+// fromAfar runs the node's backup or restore command with a configuration file that names no data directory, so all objects travel
+// over the links.
+func (r *restoring) fromAfar(args ...string) string {
 	r.Helper()
 	keys := cluster.Keys(r.state.Data)
 	registry := r.state.Processes[slices.IndexFunc(r.state.Processes, func(p cluster.Process) bool { return p.Role == "registry" })]
@@ -35,7 +39,7 @@ func (r *restoring) backUp(dir string) {
 	r.must(err)
 	file := filepath.Join(r.TempDir(), "teahouse.yaml")
 	r.must(os.WriteFile(file, settings, 0o600))
-	r.Log(r.node("backup", dir, "--config", file, "--backup-certs", keys.Certs("teahouse-backup")))
+	return r.node(append(args, "--config", file, "--backup-certs", keys.Certs("teahouse-backup"))...)
 }
 
 // stores says where to find what fill has stored.
@@ -44,6 +48,7 @@ type stores struct {
 	replayed      *pairing
 	key           game.BucketKey
 	clip          string
+	challenge     uint64
 }
 
 // fill stores something of every kind that an operator or a player can store. replayed must have ended.
@@ -56,8 +61,11 @@ func (r *restoring) fill(owner, friend *correspondent, replayed *pairing) (s sto
 	r.must(owner.AddFriend(r.ctx, friend.Player()))
 	r.must(friend.AddFriend(r.ctx, owner.Player()))
 
+	sent, err := owner.SendChallenge(r.ctx, &wirepb.ChallengeSendRequest{Key: 1, Players: []uint64{uint64(friend.Player())}, Play: &wirepb.RoomPlay{Queue: "league"}})
+	r.must(err)
+	s.challenge = sent.Id
+
 	r.admin("objects", "bucket", "set", "films", "--owner", "studio", "--quota", "1GB")
-	var err error
 	s.key, err = operator.Buckets{Ask: operate(r.T, r.state).Objects}.MakeKey(r.ctx, "studio", false)
 	r.must(err)
 	for seed, name := range map[int]string{1: "small", 7: "in parts"} {
@@ -113,6 +121,9 @@ func (r *restoring) show(s stores) map[string]string {
 	replay, err := s.owner.Archive(r.ctx, game.TableID(s.replayed.id), 1)
 	r.must(err)
 	shown["replay"] = blobstore.Sum(replay).String()
+	challenge, err := s.friend.ShowChallenge(r.ctx, &wirepb.ChallengeRequest{Id: s.challenge})
+	r.must(err)
+	shown["challenge"] = fmt.Sprint(challenge.GetState(), challenge.GetPlay())
 	friends, err := s.owner.Friends(r.ctx)
 	r.must(err)
 	for _, f := range friends {

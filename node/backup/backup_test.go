@@ -9,12 +9,16 @@ import (
 	"io"
 	"io/fs"
 	"maps"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/blobstore/folder"
@@ -304,6 +308,23 @@ func TestARestoreChecksFirstAndDestroysNothing(t *testing.T) {
 	aside, _ := filepath.Glob(filepath.Join(m.data, asidePrefix+"*", "teahouse.db"))
 	m.must(m.restore(aside[0], "", Target{Replace: true}))
 	m.wantObjects("b", "later")
+}
+
+func TestS3(t *testing.T) {
+	t.Setenv("AWS_ACCESS_KEY_ID", "key")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
+	m, backend := founded(t, "c", time.Now(), "a"), s3mem.New()
+	m.must(backend.CreateBucket("hands"))
+	server := httptest.NewServer(gofakes3.New(backend).Server())
+	defer server.Close()
+	m.wantTaken("1 objects")
+
+	next := blank(t)
+	var err error
+	next.archive, err = Locate("s3://hands?region=r&endpoint="+server.URL, "c", []string{next.data}, nil)
+	next.must(err)
+	next.must(next.restore(m.backups, "", Target{}))
+	next.wantTaken("1 objects, 1 of them new")
 }
 
 // The nightly job of release 0.9.0 saved WEEKDAY.db, and the operator copied the objects, which a single server has below the cluster's ID.

@@ -104,8 +104,22 @@ func testRestores(t *testing.T, server *daemon.MariaDB) {
 	}
 	_, err = open(t, server.DSN("dumped")).Born(ctx)
 	wantError(t, "a node on a half-loaded dump", err, "unfinished")
-	must(t, os.WriteFile(text, []byte(strings.ReplaceAll(string(whole), "\n", "\r\n")), 0o600))
+	must(t, os.WriteFile(text, []byte("\uFEFF"+strings.ReplaceAll(string(whole), "\n", "\r\n")), 0o600))
 	_, err = restoreFile(t, text, server.DSN("dumped"))
 	must(t, err)
 	wantRows("a repeated load", server.DSN("dumped"))
+
+	// Both kinds of nightly backup of each release restore over a database of today's schema.
+	for suffix, end := range map[string]string{".db.gz": "", ".sql.gz": "-- Dump completed\n"} { // the recorded dumps have no comments
+		eachReleased(t, suffix, func(t *testing.T, _ string, content []byte) {
+			file := filepath.Join(t.TempDir(), "1")
+			must(t, os.WriteFile(file, append(content, end...), 0o600))
+			_, err := restoreFile(t, file, by[gormstore.Migration])
+			must(t, err)
+			got := look(t, admin).strings(t, "SELECT COUNT(*) > 0, SUM(player = 91) FROM players")
+			if now, needed, err := open(t, by[gormstore.Service]).Version(ctx); err != nil || now != needed || fmt.Sprint(got) != "[[1 0]]" {
+				t.Errorf("schema %d, players %v, %v", now, got, err)
+			}
+		})
+	}
 }

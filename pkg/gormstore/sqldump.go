@@ -29,7 +29,7 @@ func eachStatement(dump io.Reader, f func(statement []byte) error) error {
 	var statement []byte
 	completed := false
 	for lines.Scan() {
-		line := bytes.TrimSpace(lines.Bytes())
+		line := bytes.TrimSpace(bytes.TrimPrefix(lines.Bytes(), []byte("\uFEFF")))
 		if len(line) == 0 {
 			continue
 		}

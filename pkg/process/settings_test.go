@@ -106,6 +106,23 @@ func TestSettings(t *testing.T) {
 	}
 }
 
+func TestASubcommandSharesSettings(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "teahouse.yaml")
+	if err := os.WriteFile(file, []byte(everything), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p, got := &Process{}, ""
+	root := serving(p)
+	root.AddCommand(&cobra.Command{Use: "backup", Annotations: map[string]string{SettingsAnnotation: "db data"}, Run: func(cmd *cobra.Command, _ []string) {
+		got = fmt.Sprint(cmd.Flag("db").Value, " ", cmd.Flag("data").Value)
+	}})
+	p.prepare(root, "node")
+	root.SetArgs([]string{"--db=sqlite:x", "backup", "--config", file})
+	if err := root.Execute(); err != nil || got != "sqlite:x /data" {
+		t.Errorf("the settings are %q, %v", got, err)
+	}
+}
+
 // lineOf returns a setting's printed value and source, with one space before the # and any file name replaced by FILE.
 func lineOf(text, name string) string {
 	_, rest, _ := strings.Cut(text, "\n  "+name+": ")
