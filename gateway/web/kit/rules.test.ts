@@ -279,7 +279,7 @@ test("fill declares protocol 3, and completes the copies of an older table", asy
 test("fill has no meaning under api 2, where it may be the game's own member", async () => {
   expect(() => findFunctions({ inventory: { initial: {}, fill: true } }, 2)).toThrow("api: 3");
   for (const fill of [20, () => ({})]) {
-    const game: typeof base = { ...base, inventory: { initial: { lamps: 5 }, fill: fill as true }, afterHand: ({ players }) => ({ carry: players[0]!.inventory }) };
+    const game: typeof base = { ...base, inventory: { initial: { lamps: 5 }, fill: fill as never }, afterHand: ({ players }) => ({ carry: players[0]!.inventory }) };
     const found = findFunctions(game, 2);
     const { protocol, inventory, warnings } = JSON.parse(description(game, found));
     const { carry } = JSON.parse(await answer(game, JSON.stringify({ id: 1, op: "conclude", seats: 1, players: [{ inventory: { coins: 3 } }] }), found));
