@@ -246,7 +246,7 @@ type Method struct {
 	Target Target
 	// Mutates reports whether a call can change something. An operator's call of such a method is audited.
 	Mutates bool
-	// Frequent gives the method's audit entries a limit of their own, so that they do not displace the others.
+	// Frequent lets the method's audit entries share commits, and keeps them from filling a node's spool.
 	Frequent bool
 	// Request and Reply, if set, publish an operator's method of the coordinator at POST /admin/api/v1/rpc/NAME. They are empty
 	// messages that give the method's types.
