@@ -115,7 +115,7 @@ func Restore(ctx context.Context, b *backup.Backup, cfg Config, target backup.Ta
 		}
 	}
 
-	target.Database, target.Objects = (&Supervisor{cfg: cfg, data: data}).dsn(), true
+	target.Database, target.Objects, target.Home = (&Supervisor{cfg: cfg, data: data}).dsn(), true, data
 	target.Data, err = nodeFolders(data)
 	if err != nil {
 		return err

@@ -79,9 +79,10 @@ func (r *restoring) fill(owner, friend *correspondent, replayed *pairing) (s sto
 
 	db := r.database(filepath.Join(r.state.Data, "teahouse.db"))
 	defer db.Close()
-	eventually(r.T, "the replay's move to the object store", func() (moved bool) {
-		r.must(db.QueryRowContext(r.ctx, "SELECT COUNT(*) = 0 FROM archives WHERE pack = 0").Scan(&moved))
-		return moved
+	eventually(r.T, "the replays' move to the object store, and the challenge's row", func() (done bool) {
+		const query = "SELECT NOT EXISTS (SELECT 1 FROM archives WHERE pack = 0) AND EXISTS (SELECT 1 FROM carryover WHERE id = ?)"
+		r.must(db.QueryRowContext(r.ctx, query, int64(s.challenge)).Scan(&done))
+		return done
 	})
 	return s
 }

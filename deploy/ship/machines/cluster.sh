@@ -31,7 +31,8 @@ set_machines() {
   while IFS= read -r line; do sed -i -e "/^${line%%:*}:/d" -e "/^  vars:/i\\$line" "$inventory_file"; done
 }
 
-admin() { on "$1" teahouse-node admin "${@:2}" --server 127.0.0.1:7710 --token-file /etc/teahouse/admin.token; }
+# admin N ARGUMENT... uses the playbook's token, or else that of the one-server guide.
+admin() { on "$1" teahouse-node admin "${@:2}" --server 127.0.0.1:7710 --token-file '$(ls {/etc,/root}/teahouse/admin.token 2>/dev/null | head -1)'; }
 
 has_members() { [ "$(admin "$1" members --json | jq -r 'map(.name | ltrimstr("node-")) | join(" ")')" = "$*" ]; }
 
