@@ -248,9 +248,24 @@ func TestDatabaseBehind(t *testing.T) {
 	eventually(t, "the line in admin members", func() bool {
 		return strings.Contains(r.admin("members"), "the database is behind node-1: this node wrote")
 	})
-	r.player("Gus", "a long secret")
+	register := func() error {
+		c, err := client.Dial(r.ctx, client.Config{Addr: r.state.Address, Name: "Gus", Password: "a long secret", Register: true})
+		if err == nil {
+			c.Close()
+		}
+		return err
+	}
+	refused := func() {
+		t.Helper()
+		if err := register(); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_UNAVAILABLE {
+			t.Errorf("a registration in the older database: %v", err)
+		}
+	}
+	refused()
 	restart(func() {})
+	refused()
 	eventually(t, "the alert after a restart", func() bool { return behind() != "" })
 	r.node("database", "accept-loss", "--db", "sqlite:"+file)
 	eventually(t, "the end of the alert", func() bool { return behind() == "" && !strings.Contains(r.admin("members"), "is behind") })
+	eventually(t, "a registration", func() bool { return register() == nil })
 }

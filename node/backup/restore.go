@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/internal/watermark"
+	"teahouse/node/internal/dbmonitor"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/blobstore/folder"
 	"teahouse/pkg/gormstore"
@@ -123,7 +123,7 @@ func (p *Plan) Run(ctx context.Context) error {
 		defer held.Close()
 	}
 	if p.database != nil {
-		if err := p.database.CheckUnused(ctx, watermark.AnswersWithin); err != nil {
+		if err := p.database.CheckUnused(ctx, dbmonitor.AnswersWithin); err != nil {
 			return fmt.Errorf("nothing was changed: %w", err)
 		}
 	}

@@ -36,7 +36,7 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	}
 	disk.observe(c, s.Raft.Synced)
 	observeStatus(c, s)
-	c.AddDatabasePath(n.dbPath.State())
+	c.AddDatabasePath(n.db.Path())
 	observeJobs(c, &n.jobs)
 	limit := n.store.ConnectionLimit()
 	c.When(limit != nil, health.DatabaseConnectionLimit, "gets no further database connections: %v", limit)

@@ -3,13 +3,11 @@ package host
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"time"
 
+	"teahouse/node/internal/dbmonitor"
 	"teahouse/node/internal/inventory"
-	"teahouse/node/internal/samedb"
-	"teahouse/node/internal/watermark"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/link/linkpb"
@@ -59,29 +57,31 @@ func (n *node) migrate(ctx context.Context) error {
 	return err
 }
 
-// openWatermark opens the watermark, which detects that the database has lost this node's writes. It refuses a database that is known
-// to be superseded. After a restore, the cluster's data starts without a watermark.
-func (n *node) openWatermark(ctx context.Context) (err error) {
-	disk := fmt.Sprintf("%s-%d", n.disk.ID(), n.birth.Log)
-	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Log: n.birth.Log, Logger: n.log})
-	return err
-}
-
-// newDatabaseCheck makes the check that all nodes use one database. Calls of the store then wait for its first verdict.
-func (n *node) newDatabaseCheck() *samedb.Check {
-	return samedb.New(samedb.Config{
-		Node: n.name, Store: n.store, Logger: n.log,
-		Behind: func() bool { return n.watermark.Behind() != "" },
+// openMonitor puts the monitor in front of the store.
+func (n *node) openMonitor(ctx context.Context, record dbmonitor.Record) (err error) {
+	cfg := dbmonitor.Config{
+		Node: n.name, Disk: n.disk.ID(), Birth: n.birth, Store: n.store, Logger: n.log,
 		Members: func() (names []string) {
 			for _, m := range n.member.View().Members.GetMembers() {
 				names = append(names, m.Name)
 			}
 			return names
 		},
+		Settlements: func() (time.Time, error) { return n.settlements.Failure(settlement) },
+		// The peers and the transport are made later.
 		Ask: func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
-			return n.peers.Ask(ctx, node, req) // n.peers is made later
+			return n.peers.Ask(ctx, node, req)
 		},
-	})
+		Paused: func(within time.Duration) time.Duration { return n.transport.Pauses().Within(within) },
+	}
+	n.db, err = awaitDatabase(ctx, n.log, func() (*dbmonitor.Monitor, error) { return dbmonitor.Open(ctx, record, cfg) })
+	return err
+}
+
+// databaseIsEmpty reports whether the database has never had a cluster.
+func (n *node) databaseIsEmpty(ctx context.Context) (bool, error) {
+	found, err := awaitDatabase(ctx, n.log, func() (gormstore.Evidence, error) { return n.store.Inspect(ctx, gormstore.Inquiry{}) })
+	return err == nil && found.CreatedMs == 0, err
 }
 
 // checkIssuers refuses OIDC settings that would detach players from their accounts.

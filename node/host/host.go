@@ -18,7 +18,7 @@ import (
 	"teahouse/node/ingress"
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/catalog"
-	"teahouse/node/internal/dbpath"
+	"teahouse/node/internal/dbmonitor"
 	"teahouse/node/internal/directory"
 	"teahouse/node/internal/diskspace"
 	"teahouse/node/internal/duty"
@@ -26,11 +26,9 @@ import (
 	"teahouse/node/internal/matches"
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/restore"
-	"teahouse/node/internal/samedb"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/traffic"
 	"teahouse/node/internal/usage"
-	"teahouse/node/internal/watermark"
 	"teahouse/node/internal/wordlist"
 	"teahouse/node/internal/workers"
 	"teahouse/node/internal/workwatch"
@@ -43,6 +41,7 @@ import (
 	"teahouse/node/retention"
 	"teahouse/node/roster"
 	"teahouse/node/topic"
+	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/health"
@@ -89,6 +88,7 @@ type node struct {
 	restorer    *restore.Restorer
 	packs       *packs.Keeper   // nil = archives stay in the database
 	objects     *objects.Store  // nil = the archive store is not the nodes' own ring
+	ownObjects  blobstore.Store // the part of the object store that the node reaches without others; nil = there is none
 	buckets     *buckets.Server // nil = there is no object store
 	asked       *workers.Pool   // serves other nodes' object requests
 	logins      *workers.Pool
@@ -131,9 +131,7 @@ type node struct {
 	contacts  link.Contacts
 	disk      *store.Disk
 	space     *diskspace.Monitor
-	watermark *watermark.Watermark
-	sameDB    *samedb.Check
-	dbPath    *dbpath.Monitor
+	db        *dbmonitor.Monitor // says whether the node may use store
 	meter     *usage.Meter
 
 	settlements, scriptCalls workwatch.Watch
@@ -189,6 +187,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		s.bindPorts,
 
 		// Whatever a wrong setting can break comes before the database, so that a misconfigured start migrates nothing.
+		s.loadRecord,
 		s.checkFiles,
 		s.connectRedis,
 		s.connectRegistry,
@@ -199,6 +198,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		s.startWorkers,
 		s.makeKeepers,
 
+		s.refuseForeignObjects,
 		s.findCluster,
 		s.readDatabaseState,
 		s.openLinks,

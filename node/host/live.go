@@ -56,7 +56,7 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 }
 
 func (n *node) stores() *linkpb.Stores {
-	out := &linkpb.Stores{Database: n.store.Stats().Problem, DatabaseBehind: n.watermark.Behind()}
+	out := &linkpb.Stores{Database: n.db.Problem(), DatabaseBehind: n.db.Behind()}
 	if n.redis != nil {
 		out.Redis = n.redis.Stats().Problem
 	}

@@ -7,10 +7,10 @@ import (
 	"net/url"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/adopt"
 	"teahouse/node/internal/service"
 	"teahouse/node/objects"
 	"teahouse/node/packs"
@@ -29,6 +29,8 @@ const (
 	// Values of Config.Archive: inDatabase leaves archives in the database, and inRing moves them to the nodes' disks.
 	inDatabase = "database"
 	inRing     = "ring:"
+	// listWithin limits how long the start waits for the object store.
+	listWithin = 5 * time.Second
 )
 
 // checkArchive validates Config.Archive without reaching the store.
@@ -63,7 +65,7 @@ func prepareFolder(archive string, loopback bool) error {
 // openObjects opens the cluster's part of the store that Config.Archive names. It returns nil if archives stay in the database.
 func (n *node) openObjects(ctx context.Context, cluster string) (blobstore.Store, error) {
 	c := n.cfg
-	earlier := adopt.Config{Data: c.Data, Cluster: cluster, Logger: n.log, Places: func(ctx context.Context) ([]string, error) {
+	earlier := objects.Earlier{Data: c.Data, Cluster: cluster, Logger: n.log, Places: func(ctx context.Context) ([]string, error) {
 		return awaitDatabase(ctx, n.log, func() ([]string, error) { return n.store.ArchivePlaces(ctx) })
 	}}
 	kind, rest, _ := strings.Cut(c.Archive, ":")
@@ -79,7 +81,28 @@ func (n *node) openObjects(ctx context.Context, cluster string) (blobstore.Store
 	case kind == "s3":
 		return s3.Open(c.Archive, cluster)
 	}
-	return adopt.Open(ctx, folder.Config{Dir: filepath.Join(rest, cluster), MinFree: uint64(c.MinFree)}, earlier)
+	return objects.OpenDisk(ctx, folder.Config{Dir: filepath.Join(rest, cluster), MinFree: uint64(c.MinFree)}, earlier)
+}
+
+// refuseForeignObjects keeps a node from bootstrapping a cluster on an empty database beside the objects of an earlier one.
+func (n *node) refuseForeignObjects(ctx context.Context) error {
+	if n.ownObjects == nil || n.disk.Used() { // a used disk is refused for its tables
+		return nil
+	}
+	if empty, err := n.databaseIsEmpty(ctx); !empty {
+		return err
+	}
+	listing, cancel := context.WithTimeout(ctx, listWithin)
+	defer cancel()
+	found, _ := n.ownObjects.List(listing, blobstore.ID{}, 1) // play does not depend on the store, and no sweep deletes what is older than the cluster
+	if len(found) == 0 {
+		return nil
+	}
+	if empty, err := n.databaseIsEmpty(ctx); !empty { // other nodes may just have bootstrapped the cluster, and stored the object
+		return err
+	}
+	return fmt.Errorf("host: the object store (--archive %s, --data %s) has replays or files, and the database has no cluster; correct --db, or restore the database. "+
+		"To bootstrap a new cluster instead, move the objects away", n.cfg.Archive, n.cfg.Data)
 }
 
 // parseRing reads ring:?quota=50GB.
@@ -108,11 +131,12 @@ func parseRing(address string) (quota int64, err error) {
 
 // openRing opens this node's part of the object store that spans all nodes. Tables have priority on the disk, so objects leave twice
 // MinFree free.
-func (n *node) openRing(ctx context.Context, quota int64, earlier adopt.Config) (blobstore.Store, error) {
-	disk, err := adopt.Open(ctx, folder.Config{Dir: filepath.Join(n.cfg.Data, adopt.RingDir), Quota: quota, MinFree: 2 * uint64(n.cfg.MinFree)}, earlier)
+func (n *node) openRing(ctx context.Context, quota int64, earlier objects.Earlier) (blobstore.Store, error) {
+	disk, err := objects.OpenDisk(ctx, folder.Config{Dir: filepath.Join(n.cfg.Data, objects.RingDir), Quota: quota, MinFree: 2 * uint64(n.cfg.MinFree)}, earlier)
 	if err != nil {
 		return nil, err
 	}
+	n.ownObjects = disk
 	n.objects, err = objects.New(objects.Config{Self: n.name, Disk: disk, Ask: n.askObject, Vacated: n.vacated, Logger: n.log})
 	return n.objects, err
 }

@@ -29,6 +29,9 @@ func (n *node) missing() []string {
 	if !n.roster.Informed() {
 		reasons = append(reasons, "the list of revoked logins has not been received yet")
 	}
+	if err := n.db.Refusal(); err != nil {
+		reasons = append(reasons, "it does not use its database: "+err.Error())
+	}
 	var assigned []game.GroupID
 	view := n.member.View()
 	if view.Cluster != "" && view.KeptBy(n.name, false) {

@@ -10,10 +10,11 @@ import (
 	"time"
 
 	"teahouse/node/internal/address"
-	"teahouse/node/internal/adopt"
+	"teahouse/node/internal/dbmonitor"
 	"teahouse/node/internal/diskspace"
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/workers"
+	"teahouse/node/objects"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
@@ -33,6 +34,7 @@ type startup struct {
 	*node
 	settings *Config // receives the bound addresses
 
+	record   dbmonitor.Record
 	links    listener
 	registry *signed.Registry
 	self     registry.Instance // the node's entry in the registry
@@ -74,7 +76,7 @@ func (s *startup) loadIdentity(context.Context) (err error) {
 	}
 	s.disk, err = store.Open(cfg.Data, store.Config{
 		Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger,
-		Others: append(membership.Notes(), "*.json", "*.pb", adopt.RingDir),
+		Others: append(membership.Notes(), "*.json", "*.pb", objects.RingDir),
 	})
 	if err != nil {
 		return err
@@ -129,6 +131,11 @@ func (s *startup) bindPorts(ctx context.Context) (err error) {
 	return nil
 }
 
+func (s *startup) loadRecord(context.Context) (err error) {
+	s.record, err = dbmonitor.Load(s.cfg.Data)
+	return err
+}
+
 func (s *startup) checkFiles(context.Context) error {
 	if err := cmp.Or(s.cfg.Backend.CheckSecrets(), prepareFolder(s.cfg.Archive, address.Loopback(s.links.address))); err != nil {
 		return err
@@ -179,7 +186,6 @@ func (s *startup) openDatabase(ctx context.Context) (err error) {
 		return err
 	}
 	s.onClose(s.store.Close)
-	s.dbPath = s.newDatabasePath()
 	if !s.store.Shared() && !address.Loopback(s.links.address) {
 		return errors.New("host: DB_NOT_SHARED: SQLite serves one machine, but this node advertises an address beyond it; use --db mysql:…")
 	}
@@ -190,6 +196,9 @@ func (s *startup) openArchives(ctx context.Context) error {
 	archives, err := s.openObjects(ctx, s.cluster())
 	if err != nil {
 		return err
+	}
+	if s.objects == nil {
+		s.ownObjects = archives
 	}
 	if err := s.checkIssuers(ctx); err != nil {
 		return err
@@ -236,17 +245,13 @@ func (s *startup) findCluster(ctx context.Context) (err error) {
 }
 
 func (s *startup) readDatabaseState(ctx context.Context) error {
-	if err := s.openWatermark(ctx); err != nil {
-		return err
-	}
 	if err := s.loadRetention(ctx); err != nil {
 		return err
 	}
 	if err := s.loadCarryover(ctx); err != nil {
 		return err
 	}
-	s.sameDB = s.newDatabaseCheck() // the start has read all that it needs from the database
-	return nil
+	return s.openMonitor(ctx, s.record) // last, because from here on calls wait for its verdict
 }
 
 // openLinks opens the links to other processes, in both directions.

@@ -63,7 +63,7 @@ type Status struct {
 	// Registry has the registry's health and counts its ignored entries.
 	Registry signed.Stats `json:"registry"`
 
-	DatabaseBehind string `json:"database_behind" metric:"said" help:"1 while the database lacks writes that this node has made or was renewed while it ran, else 0."`
+	DatabaseBehind string `json:"database_behind" metric:"said" help:"1 while the database lacks writes of the cluster, is another cluster's, or was renewed while this node ran, else 0."`
 
 	Revocations revocation.Stats `json:"revocations"`
 
@@ -283,6 +283,8 @@ func (n *node) figures() Status {
 		s.Redis = n.redis.Stats()
 	}
 	s.Database, s.Scripts = n.store.Stats(), n.scripts.status()
+	s.Database.Problem = n.db.Problem()
+	s.Database.Degraded = s.Database.Problem != ""
 	s.Disk = Space{Free: n.space.Free(), Min: uint64(n.cfg.MinFree), Low: n.space.Refuse() != "", StalledMS: n.disk.StalledFor().Milliseconds()}
 	s.Level, s.Transfers = state.Level(view.Members), n.coord.TransferStats()
 	for _, m := range view.Members.GetMembers() {

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/internal/dbpath"
 	"teahouse/node/internal/scriptpool"
 	"teahouse/node/internal/workwatch"
 	"teahouse/pkg/game"
@@ -21,22 +20,6 @@ import (
 
 // settlement is the one kind of work in node.settlements.
 const settlement = "settlement"
-
-func (n *node) newDatabasePath() *dbpath.Monitor {
-	return dbpath.New(dbpath.Config{
-		Probe: n.store.Probe, Logger: n.log,
-		Settlements: n.settlementFailure,
-		Paused:      func(within time.Duration) time.Duration { return n.transport.Pauses().Within(within) }, // the transport is made later
-	})
-}
-
-// settlementFailure returns since when and why this node cannot settle hands, whatever its probes say.
-func (n *node) settlementFailure() (since time.Time, err error) {
-	if since, err := n.store.Unwritable(); err != nil {
-		return since, err
-	}
-	return n.settlements.Failure(settlement)
-}
 
 // recordSettlement tells the watch of an attempt to settle a hand.
 func (n *node) recordSettlement(r game.HandResult, err error) {
@@ -135,7 +118,7 @@ func (n *node) gamesDown() []string {
 // describe implements membership.Parts.Describe.
 func (n *node) describe() *linkpb.Yield {
 	return &linkpb.Yield{
-		Reports: n.traffic.Reports(), SigningKey: n.signingKey(), Database: n.dbPath.State(), GamesDown: n.gamesDown(),
+		Reports: n.traffic.Reports(), SigningKey: n.signingKey(), Database: n.db.Path(), GamesDown: n.gamesDown(),
 		Standing: &linkpb.Standing{Work: n.scriptCalls.State(), FullDisk: n.space.Refuse() != ""},
 	}
 }
@@ -143,11 +126,11 @@ func (n *node) describe() *linkpb.Yield {
 // homeFault implements traffic.Config.Fault.
 func (n *node) homeFault() time.Time {
 	faults := []time.Time{n.member.ContactFault()}
-	switch path := n.dbPath.State(); {
+	switch path := n.db.Path(); {
 	case path.FailingMs != 0, len(n.gamesDown()) > 0:
 		return time.Now()
 	case path.Impaired:
-		faults = append(faults, n.dbPath.LastFault())
+		faults = append(faults, n.db.LastFault())
 	}
 	return slices.MaxFunc(faults, time.Time.Compare)
 }

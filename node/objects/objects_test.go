@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/blobstore/blobstoretest"
@@ -255,6 +256,14 @@ func TestDisks(t *testing.T) {
 func TestMembersChange(t *testing.T) {
 	w := newTown(t, 3)
 	objects := w.fill(15, 0)
+	stored := time.Now().Add(-time.Hour).Truncate(time.Second)
+	for id := range objects {
+		for _, s := range w.nodes {
+			if err := s.cfg.Disk.SetModified(id, stored); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
 	for _, name := range []string{"node-4", "node-5"} {
 		w.names = append(w.names, name)
 		w.dirs[name] = t.TempDir()
@@ -265,6 +274,15 @@ func TestMembersChange(t *testing.T) {
 	w.repair(2)
 	w.placed("after two have joined", objects)
 	w.audit("after two have joined", objects)
+	list, err := w.nodes["node-4"].List(t.Context(), blobstore.ID{}, 99)
+	if err != nil || len(list) != len(objects) {
+		t.Fatal(list, err)
+	}
+	for _, o := range list {
+		if !o.Modified.Equal(stored) {
+			t.Errorf("a copy has changed the time of %s to %v", o.ID, o.Modified)
+		}
+	}
 
 	leaving := members(3, w.names...)
 	leaving.Members[0].Draining = true

@@ -191,6 +191,9 @@ func (s *Store) fetchCopy(ctx context.Context, from []string, o blobstore.Info) 
 			err = errors.Join(s.storeCopy(ctx, o.ID, o.Size, &slow{s, ctx, r}), r.Close())
 		}
 	}
+	if err == nil {
+		err = s.cfg.Disk.SetModified(o.ID, o.Modified)
+	}
 	if err != nil {
 		s.note(func(st *Stats) { st.Failed++ })
 		s.cfg.Logger.Debug("cannot fetch an object yet", "object", o.ID, "error", err)

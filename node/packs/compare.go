@@ -58,10 +58,11 @@ const (
 	missing         // referenced, but not in the store
 )
 
-// judge returns the verdict. A recent object may be about to get its row, and the object of a recent row may not be listed yet.
-func judge(object *blobstore.Info, noted *game.Pack, now time.Time, grace time.Duration) verdict {
+// judge returns the verdict. A recent object may be about to get its row, and the object of a recent row may not be listed yet. The
+// row of an object from a time that the database has not witnessed may be in another database.
+func judge(object *blobstore.Info, noted *game.Pack, now time.Time, grace time.Duration, witnessed func(time.Time) bool) verdict {
 	switch {
-	case noted == nil && now.Sub(object.Modified) < grace:
+	case noted == nil && (now.Sub(object.Modified) < grace || !witnessed(object.Modified)):
 		return keep
 	case noted == nil || !noted.Used && now.Sub(noted.Made) >= time.Hour:
 		return sweep
@@ -73,6 +74,10 @@ func judge(object *blobstore.Info, noted *game.Pack, now time.Time, grace time.D
 
 // compare reconciles all objects in the store with their rows in the database.
 func (k *Keeper) compare(ctx context.Context, term uint64) error {
+	witnessed, err := k.cfg.Packs.Witnessed(ctx)
+	if err != nil {
+		return err
+	}
 	objects := list[blobstore.Info]{id: func(o blobstore.Info) [32]byte { return o.ID }, read: func(after [32]byte) ([]blobstore.Info, error) {
 		ctx, cancel := context.WithTimeout(ctx, atOnce)
 		defer cancel()
@@ -137,7 +142,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 		} else {
 			id = noted.Object
 		}
-		switch judge(object, noted, k.cfg.Now(), k.cfg.Grace) {
+		switch judge(object, noted, k.cfg.Now(), k.cfg.Grace, witnessed) {
 		case sweep:
 			if now, leading := k.cfg.Leads(); !leading || now != term {
 				return game.ErrReplaced

@@ -8,7 +8,8 @@
 // object store at least once, and only then removed from the database. So after a crash at any point it is in one of the two. An
 // unreachable store causes a backlog, which Stats reports. Archives that earlier releases left in the database are moved too.
 //
-// Once a day the two are reconciled. Objects without a row in the database are deleted, as are packs that no hand refers to any more.
+// Once a day the two are reconciled. Packs that no hand refers to any more are deleted, as are objects without a row, if the
+// database has witnessed their time.
 // A missing object is only counted and logged: an operator must restore it from a backup.
 //
 // The package depends on no concrete database or store. node/host wires it.
@@ -63,8 +64,7 @@ type Config struct {
 	// which of them must exist. Default: there are none.
 	Others func(ctx context.Context, after [32]byte, limit int) (objects []game.Piece, kept []bool, err error)
 	Hands  int // hands per pack, default 256
-	// Grace is the age at which an object without a row in the database is deleted; default 7 days. A database that was restored from
-	// a backup may be that far behind.
+	// Grace is the age at which an object without a row in the database is deleted; default 7 days.
 	Grace  time.Duration
 	Now    func() time.Time // default time.Now
 	Logger *slog.Logger     // default none

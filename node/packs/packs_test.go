@@ -88,6 +88,9 @@ func newRig(t *testing.T) *rig {
 		t.Cleanup(func() { r.db.Close() })
 		err = r.db.Migrate(t.Context())
 	}
+	if err == nil {
+		_, err = r.db.Bear(t.Context(), game.Birth{Cluster: "c", Created: time.Now().Add(-time.Hour)})
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -226,6 +229,14 @@ func TestCompare(t *testing.T) {
 	}
 	check("within the grace", 3, 0, 0)
 	r.ahead = 8 * 24 * time.Hour
+	storedAt := func(at time.Time) {
+		if err := r.folder.SetModified(blobstore.Sum(stray), at); err != nil {
+			t.Fatal(err)
+		}
+	}
+	storedAt(time.Now().Add(-2 * time.Hour))
+	check("an object that is older than the cluster", 3, 0, 0)
+	storedAt(time.Now())
 	check("after the grace", 2, 1, 0)
 
 	packs, err := r.db.Packs(t.Context(), [32]byte{}, 9)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/node/internal/watermark"
+	"teahouse/node/internal/dbmonitor"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/process"
 )
@@ -113,7 +113,7 @@ as for a new cluster.`,
 				return errors.New("renew is only safe when no node runs: stop all nodes, then add --all-nodes-have-ended")
 			}
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
-				running, err := store.RollCall(ctx, watermark.AnswersWithin)
+				running, err := store.RollCall(ctx, dbmonitor.AnswersWithin)
 				if err != nil {
 					return fmt.Errorf("%s was not renewed: %w", store.Location(), err)
 				}

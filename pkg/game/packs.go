@@ -38,6 +38,9 @@ type Packs interface {
 	Packed(ctx context.Context, term uint64, p Pack, at []InPack) error
 	// Packs lists up to limit packs whose Object is above after, in that order.
 	Packs(ctx context.Context, after [32]byte, limit int) ([]Pack, error)
+	// Witnessed returns a test of whether the database was the cluster's at a time, and has kept what was written then. Only for such
+	// a time does the lack of a row show that an object is unused.
+	Witnessed(ctx context.Context) (func(time.Time) bool, error)
 	// Forget drops the record of an unused pack. term is as in Packed.
 	Forget(ctx context.Context, term uint64, object [32]byte) error
 }

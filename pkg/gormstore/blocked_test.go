@@ -38,12 +38,12 @@ func TestWritesThatKeepFailingAreBlocked(t *testing.T) {
 				} {
 					time.Sleep(step.after)
 					run(t.Context(), func(*gorm.DB) error { return step.err })
-					if got := s.Stats().Problem; got != step.want {
+					if got, _ := s.Diagnose(nil); got != step.want {
 						t.Errorf("%v, step %d: the problem is %q, want %q", cause, i, got, step.want)
 					}
 				}
 				time.Sleep(blockedFor)
-				if got := s.Stats().Problem; got != "" {
+				if got, _ := s.Diagnose(nil); got != "" {
 					t.Errorf("%v: the problem %q outlasts the writes", cause, got)
 				}
 			}
@@ -60,7 +60,7 @@ func TestWritesThatFailMakeTheStoreUnwritable(t *testing.T) {
 		defer s.Close()
 		began := time.Now()
 		for _, want := range []bool{false, true} {
-			s.RaiseBeacon(t.Context(), "node", 1) // the table is missing
+			s.Attest(t.Context(), Inquiry{}, nil) // the table is missing
 			if since, err := s.Unwritable(); (err != nil) != want || want && !since.Equal(began) {
 				t.Errorf("after %v: unwritable since %v: %v", time.Since(began), since, err)
 			}

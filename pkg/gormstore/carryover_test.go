@@ -94,8 +94,8 @@ func testRollCall(t *testing.T, dsn string) {
 	}
 	wantRenewed := func(why string, birth game.Birth, want bool) {
 		t.Helper()
-		if log, err := node.Attend(ctx); log < birth.Log || (log > birth.Log) != want || err != nil {
-			t.Fatalf("%s: log %d after %d, %v", why, log, birth.Log, err)
+		if log := attest(t, node, gormstore.Attestation{}).Log; log < birth.Log || (log > birth.Log) != want {
+			t.Fatalf("%s: log %d after %d", why, log, birth.Log)
 		}
 	}
 	bear := func() game.Birth {
@@ -115,7 +115,7 @@ func testRollCall(t *testing.T, dsn string) {
 	go func() {
 		defer close(stopped)
 		for ; running.Err() == nil; time.Sleep(10 * time.Millisecond) {
-			node.Attend(ctx)
+			node.Attest(ctx, gormstore.Inquiry{}, func(gormstore.Evidence) (nothing gormstore.Attestation) { return nothing })
 		}
 	}()
 	answered, err := operator.RollCall(ctx, time.Minute)
@@ -149,8 +149,7 @@ func TestABusyNodeAnswersInADumpOfTheLastRelease(t *testing.T) {
 	}
 	wantCall(1)
 	node.Overload(t)
-	_, err := node.Attend(ctx)
-	must(t, err)
+	attest(t, node.Store, gormstore.Attestation{})
 	wantCall(0)
 }
 

@@ -111,14 +111,12 @@ func TestCallsShareTheConnectionsThatTheServerAllows(t *testing.T) {
 }
 
 // After a failover, a node whose connections still reach the old primary must dial the address again.
-func TestSuspensionDropsTheConnections(t *testing.T) {
+func TestRedialDropsTheConnections(t *testing.T) {
 	p := new(primary)
 	conn := &primaryConn{mysqlConn: smallConn{}, of: p}
-	s := &Store{dialect: &dialect{primary: p}}
-	for _, reason := range []error{nil, errors.New("another database")} {
-		s.Suspend(reason)
-		if kept := conn.IsValid(); kept != (reason == nil) {
-			t.Errorf("suspended for %v, the connection is kept: %v", reason, kept)
-		}
+	before := conn.IsValid()
+	(&Store{dialect: &dialect{primary: p}}).Redial()
+	if after := conn.IsValid(); !before || after {
+		t.Errorf("the connection is valid before: %t, and after: %t", before, after)
 	}
 }

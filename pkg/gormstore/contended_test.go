@@ -140,17 +140,19 @@ func testDeadlock(t *testing.T, dsn string) {
 func testTableLock(t *testing.T, dsn string) {
 	ctx := t.Context()
 	idle, _ := openLogged(t, dsn, gormstore.Pool{})
-	busy, log := openLogged(t, dsn, gormstore.Pool{})
+	busy, _ := openLogged(t, dsn, gormstore.Pool{})
 	_, end := session(t, dsn, "LOCK TABLES marks READ, scores READ")
 	write := func() {
 		var both sync.WaitGroup
-		both.Go(func() { idle.RaiseBeacon(ctx, "idle", 1) })
+		both.Go(func() {
+			idle.Attest(ctx, gormstore.Inquiry{}, func(gormstore.Evidence) gormstore.Attestation { return gormstore.Attestation{Node: "idle", Beacon: 1} })
+		})
 		both.Go(func() { busy.Settle(ctx, handOf(1)) })
 		both.Wait()
 	}
 	eventually(t, "both stores are blocked", func() bool {
 		write()
-		return idle.Stats().Problem == "blocked" && busy.Stats().Problem == "blocked" && log.has("problem=blocked")
+		return problemOf(t, idle) == "blocked" && problemOf(t, busy) == "blocked"
 	})
 	if _, err := idle.Unwritable(); err == nil {
 		t.Error("a store whose test writes fail is writable")
@@ -205,7 +207,7 @@ func testConnectionLimit(t *testing.T, dsn string) {
 		})
 	}
 	calls.Wait()
-	if err := s.ConnectionLimit(); err == nil || !log.has("max_user_connections") || s.Stats().Degraded {
+	if err := s.ConnectionLimit(); err == nil || !log.has("max_user_connections") || problemOf(t, s) != "" {
 		t.Errorf("the limit is not named: %v; or the store is degraded: %+v", err, s.Stats())
 	}
 	must(t, s.Close())

@@ -95,13 +95,15 @@ func empty(t *testing.T, db database) {
 	db.Close()
 }
 
+func problemOf(t *testing.T, s *gormstore.Store) string {
+	_, err := s.Probe(t.Context())
+	problem, _ := s.Diagnose(err)
+	return problem
+}
+
 func awaitProblem(t *testing.T, s *gormstore.Store, want string) {
 	t.Helper()
-	for end := time.Now().Add(time.Minute); s.Stats().Problem != want || s.Stats().Degraded != (want != ""); time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatalf("%+v, want the problem %q", s.Stats(), want)
-		}
-	}
+	eventually(t, fmt.Sprintf("the problem is %q", want), func() bool { return problemOf(t, s) == want })
 }
 
 func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {

@@ -8,7 +8,6 @@ import (
 	"net"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -18,14 +17,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The values of Stats.Problem.
+// The results of Diagnose.
 const (
 	problemUnreachable = "unreachable"
 	problemReadOnly    = "read-only"
-	problemDenied      = "denied"
-	problemRejected    = "rejected"
 	problemBlocked     = "blocked"
-	problemDiverged    = "diverged"
+	ProblemDenied      = "denied"
+	ProblemRejected    = "rejected"
 )
 
 // serverSaid reports whether err is a MySQL error with one of these numbers.
@@ -77,18 +75,13 @@ func (e *unavailableError) Unwrap() []error { return []error{ErrUnreachable, e.e
 // rejectedFor is how long the store counts as degraded after a settlement fails permanently. Shards retry within that time.
 const rejectedFor = 30 * time.Second
 
-// health tracks the state of the database server.
+// health is what the outcomes of writes show of the database.
 type health struct {
-	problem   atomic.Value // holds a string: the current Stats.Problem
-	migrating atomic.Int32 // number of running migrations; probes pause, because those may hold all connections
 	rejected  atomic.Pointer[rejection]
 	committed atomic.Pointer[time.Time] // when the last write that has committed began
 
 	// A lock on one table may stop one kind of write while the others succeed.
 	beacons, settlements, writes streak
-
-	stop    context.CancelFunc // stops the goroutines of watch; nil = watch was not called
-	probing sync.WaitGroup
 }
 
 type rejection struct {
@@ -104,75 +97,29 @@ func (h *health) noteSettlement(err error) {
 	}
 }
 
-// watch probes the server until Close, so that an idle node also notices a problem and its end. It also follows the credentials.
-func (s *Store) watch(dsnFile string) {
-	ctx, stop := context.WithCancel(context.Background())
-	s.health.stop = stop
-	s.health.probing.Go(func() { s.followCredentials(ctx, dsnFile) })
-	s.health.probing.Go(func() {
-		tick := time.NewTicker(checkEvery)
-		defer tick.Stop()
-		for before := ""; ; {
-			select {
-			case <-ctx.Done():
-				return
-			case <-tick.C:
-			}
-			if s.health.migrating.Load() > 0 {
-				continue
-			}
-			problem, err := s.probe(ctx)
-			switch {
-			case problem == before || ctx.Err() != nil:
-				continue
-			case problem == "":
-				s.cfg.Logger.Info("database recovered")
-			case transient(err), problem == problemBlocked:
-				s.cfg.Logger.Warn("database degraded; retrying", "problem", problem, "error", err)
-			default:
-				s.cfg.Logger.Error("database refuses this node; check its account, privileges and schema", "problem", problem, "error", err)
-			}
-			before = problem
-			s.health.problem.Store(problem)
-		}
-	})
-}
-
-func (s *Store) probe(ctx context.Context) (problem string, err error) {
-	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
-	defer cancel()
-	for range 2 { // the first connection may turn out to be stale
-		if _, err = s.Probe(ctx); !errors.Is(err, driver.ErrBadConn) {
-			break
-		}
+// Diagnose says in a word why the database is of no use, given the result of a recent Probe, or returns "".
+func (s *Store) Diagnose(probe error) (problem string, cause error) {
+	if !s.dialect.shared { // a file is always reachable
+		probe = nil
 	}
-	blocked := s.health.blocked()
-	switch rejected := s.health.rejected.Load(); {
-	case refusedAsReadOnly(err):
-		return problemReadOnly, err
-	case err != nil && transient(err):
-		return problemUnreachable, err
-	case err != nil:
-		return problemDenied, err
+	blocked, rejected := s.health.blocked(), s.health.rejected.Load()
+	switch {
+	case refusedAsReadOnly(probe):
+		return problemReadOnly, probe
+	case probe != nil && transient(probe):
+		return problemUnreachable, probe
+	case probe != nil:
+		return ProblemDenied, probe
 	case blocked != nil:
 		return problemBlocked, blocked
-	case rejected != nil && time.Since(rejected.at) < rejectedFor:
-		return problemRejected, rejected.err
+	case s.dialect.shared && rejected != nil && time.Since(rejected.at) < rejectedFor:
+		return ProblemRejected, rejected.err
 	}
 	return "", nil
 }
 
-// problem returns Stats.Problem.
-func (s *Store) problem() string {
-	probed, _ := s.health.problem.Load().(string)
-	switch now := s.suspended.Load(); {
-	case now != nil && now.reason != nil:
-		return problemDiverged
-	case probed == "" && s.health.blocked() != nil: // SQLite is not probed
-		return problemBlocked
-	}
-	return probed
-}
+// Unwritable returns since when and why Attest keeps failing although the database may answer. Otherwise err is nil.
+func (s *Store) Unwritable() (since time.Time, err error) { return s.health.beacons.failure() }
 
 func (s *Store) writable(ctx context.Context) error {
 	conn, err := s.sql.Conn(ctx)
@@ -190,6 +137,9 @@ var echo = "SELECT '" + strings.Repeat("x", 2<<10) + "' AS echo"
 // began, or zero.
 func (s *Store) Probe(ctx context.Context) (committed time.Time, err error) {
 	if s.dialect.primary != nil {
+		err = s.writable(ctx)
+	}
+	if errors.Is(err, driver.ErrBadConn) { // the first connection has turned out to be stale
 		err = s.writable(ctx)
 	}
 	if err == nil {

@@ -63,8 +63,6 @@ func (s *Store) provider(options ...goose.ProviderOption) (*goose.Provider, erro
 }
 
 func (s *Store) migrate(ctx context.Context, version int64) error {
-	s.health.migrating.Add(1)
-	defer s.health.migrating.Add(-1)
 	defer s.reportProgress(ctx)()
 	attempt := func(ctx context.Context) error {
 		provider, err := s.provider() // a new one, because a provider tries only once to create the list of migrations

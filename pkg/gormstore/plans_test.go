@@ -35,6 +35,8 @@ var boundedScans = []struct{ query, step, bound string }{
 	{"FROM births b", "SCAN b", "one row"},
 	{") AS times", "", "once per restore"},
 	{"type <> ?", "webhooks_by_state", "only the events of restores are skipped"},
+	{"FROM marks", "(name>? AND name<?)", "a row for each disk, node or stop that the cluster has had"},
+	{"LIMIT 1) AS newest", "SCAN newest", "one row"},
 	{"", "SCAN announcements", "operators write few"},
 	{"outcome = 'OK'", "deeds_by_action", "the sanctions of one player"},
 	{"i.uncredited", "_ms>? AND", "one batch of retention"},

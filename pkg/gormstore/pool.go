@@ -79,9 +79,9 @@ type Stats struct {
 	Refused  int64 `json:"refused" metric:"counter"` // calls rejected with BUSY
 	Queries  int64 `json:"queries" metric:"counter"`
 
-	Degraded bool `json:"degraded" help:"1 while the database is unreachable, read-only, blocks writes, refuses this node or is not that of the other nodes, else 0."`
+	Degraded bool `json:"degraded" help:"1 while the database is unreachable, read-only, blocks writes, refuses this node or is not proven to be the cluster's and whole, else 0."`
 	// Problem says why it is degraded: "unreachable", "read-only", "denied" (no new connection is accepted), "rejected" (settlements fail
-	// for good), "blocked" (by a lock or a full disk) or "diverged" (see Suspend).
+	// for good), "blocked" (by a lock or a full disk), or the Guard's verdict: "unproven", "behind" or "diverged". The node sets both.
 	Problem   string `json:"problem,omitempty"`
 	Failovers int64  `json:"failovers" metric:"counter" help:"Times the node dropped its database connections because their server had become read-only."`
 }
@@ -89,14 +89,13 @@ type Stats struct {
 // Stats returns the current counters.
 func (s *Store) Stats() Stats {
 	db := s.sql.Stats()
-	problem := s.problem()
 	var failovers int64
 	if p := s.dialect.primary; p != nil {
 		failovers = p.failovers.Load()
 	}
 	return Stats{
-		Degraded: problem != "", Problem: problem, Failovers: failovers,
-		Max: db.MaxOpenConnections, Open: db.OpenConnections, Used: db.InUse,
+		Failovers: failovers,
+		Max:       db.MaxOpenConnections, Open: db.OpenConnections, Used: db.InUse,
 		Waited: db.WaitCount + s.waited.Load(), WaitedMS: db.WaitDuration.Milliseconds() + s.waitedMS.Load(), Refused: s.refused.Load(), Queries: s.queries.Load(),
 	}
 }

@@ -25,6 +25,7 @@ type primary struct {
 	credentials atomic.Pointer[credentials]
 	session     string // the statement that prepares each connection
 	shared      sharedConnections
+	guard       atomic.Pointer[Guard] // nil = there is none
 
 	generation atomic.Int64 // connections of earlier generations are not used again
 	failovers  atomic.Int64
@@ -78,27 +79,50 @@ type primaryConn struct {
 	returned   bool // no call uses it, and the last one has left it sound
 }
 
+// askReadOnly also looks for the guard's beacon, so that costs no round trip. It runs on a new connection, before each transaction,
+// and before a read if checkEvery has passed.
 func (c *primaryConn) askReadOnly(ctx context.Context) (readOnly bool, err error) {
 	// super_read_only implies read_only; Aurora's readers have innodb_read_only.
-	rows, err := c.QueryContext(ctx, "SELECT @@global.read_only, @@global.innodb_read_only", nil)
+	const query = "SELECT @@global.read_only, @@global.innodb_read_only"
+	var answers []bool
+	if g := c.of.guard.Load(); g != nil {
+		answers, err = c.askFlags(ctx, query+", "+lacksBeacon(*g))
+		if err != nil && !serverSaid(err, mysqlNoSuchTable) && !Denied(err) {
+			return false, err
+		}
+		if err != nil || answers[2] {
+			(*g).Doubt()
+		}
+	}
+	if answers == nil {
+		answers, err = c.askFlags(ctx, query)
+	}
 	if err != nil {
 		return false, err
 	}
+	c.checked = time.Now()
+	return answers[0] || answers[1], nil
+}
+
+// askFlags runs a query for one row of Boolean values.
+func (c *primaryConn) askFlags(ctx context.Context, query string) (flags []bool, err error) {
+	rows, err := c.QueryContext(ctx, query, nil)
+	if err != nil {
+		return nil, err
+	}
 	defer rows.Close()
-	values := make([]driver.Value, 2)
+	values := make([]driver.Value, len(rows.Columns()))
 	if err := rows.Next(values); err != nil {
-		return false, err
+		return nil, err
 	}
 	for _, v := range values {
 		if text, is := v.([]byte); is {
 			v = string(text)
 		}
-		if text := fmt.Sprint(v); text != "0" && text != "OFF" {
-			readOnly = true
-		}
+		text := fmt.Sprint(v)
+		flags = append(flags, text != "0" && text != "OFF")
 	}
-	c.checked = time.Now()
-	return readOnly, nil
+	return flags, nil
 }
 
 // check returns driver.ErrBadConn if the server is no longer the primary. database/sql then repeats the call on another connection.

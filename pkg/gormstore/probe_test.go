@@ -33,7 +33,7 @@ func TestLostLargePacketsDegradeTheStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	if problem, err := s.probe(t.Context()); problem != problemUnreachable {
-		t.Errorf("%q, %v", problem, err)
+	if _, err := s.Probe(t.Context()); !transient(err) {
+		t.Error(err)
 	}
 }

@@ -2,7 +2,6 @@ package gormstore
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -19,7 +18,7 @@ const (
 	rollCallPoll   = 100 * time.Millisecond
 )
 
-// RollCall reports whether a running node calls Attend within wait.
+// RollCall reports whether a running node calls Attest within wait.
 func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool, err error) {
 	if _, err := s.Born(ctx); err != nil {
 		return false, ignore(err, game.ErrNotFound)
@@ -43,26 +42,6 @@ func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool
 		}
 	}
 	return false, nil
-}
-
-// Attend answers a pending RollCall, and returns the starting log time in the database's bootstrap record (game.Birth.Log). Like Stamp,
-// it runs on the primary and does not wait behind clients' queries.
-func (s *Store) Attend(ctx context.Context) (log uint64, err error) {
-	var row birth
-	err = s.inTransaction(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) error {
-		if err := ignoreNone(tx.Select("log_ms").Take(&row).Error); err != nil {
-			return err
-		}
-		open, err := rollCallOpen(tx)
-		if err != nil || !open {
-			return err
-		}
-		return tx.Model(&mark{Name: rollCallMark}).Update("reached", 0).Error
-	})
-	if err != nil {
-		return 0, fmt.Errorf("gormstore: roll call: %w", err)
-	}
-	return row.LogMs, nil
 }
 
 func rollCallOpen(tx *gorm.DB) (bool, error) {

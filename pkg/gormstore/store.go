@@ -6,12 +6,13 @@
 //	err = store.Migrate(ctx)
 //	err = store.Settle(ctx, result) // game.Results
 //
-// It has no cache. With MySQL it probes the server until Close and follows a switchover of the primary. It retries only transactions
+// It has no cache. With MySQL it follows a switchover of the primary. It retries only transactions
 // that had no effect: a deadlock's victim, or one that met a demoted primary. Packages that choose technologies (a node's host, tools) may
 // import it; all others use the contracts of pkg/game.
 package gormstore
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"database/sql"
@@ -22,6 +23,7 @@ import (
 	"log/slog"
 	"os"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -119,11 +121,13 @@ type Store struct {
 	waited, waitedMS, refused, queries atomic.Int64
 	health                             health
 	webhooks                           atomic.Bool                   // see EnableWebhooks
-	stamped                            atomic.Bool                   // nothing was written since the last Stamp
 	turnsAfter                         atomic.Int64                  // see pendingTurns
 	restores                           atomic.Pointer[game.Restores] // see Restores
-	suspended                          atomic.Pointer[suspension]    // nil = calls may use the database
+	guard                              atomic.Pointer[Guard]         // nil = all calls may use the database
 	skipped                            atomic.Pointer[skippedChange] // the latest; nil = none
+
+	stopFollowing context.CancelFunc // ends followCredentials; nil = it does not run
+	following     sync.WaitGroup
 }
 
 // Open connects. It does not migrate. The error wraps ErrUnreachable if waiting may help.
@@ -197,7 +201,9 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 		return nil, fmt.Errorf("gormstore: open %s: %w%s", kind, s.unavailable(err), advice(err))
 	}
 	if d.primary != nil {
-		s.watch(dsnFile)
+		following, stop := context.WithCancel(context.Background())
+		s.stopFollowing = stop
+		s.following.Go(func() { s.followCredentials(following, dsnFile) })
 	}
 	return s, nil
 }
@@ -222,9 +228,9 @@ func advice(err error) string {
 
 // Close waits for running calls.
 func (s *Store) Close() error {
-	if s.health.stop != nil {
-		s.health.stop()
-		s.health.probing.Wait()
+	if s.stopFollowing != nil {
+		s.stopFollowing()
+		s.following.Wait()
 	}
 	return s.sql.Close()
 }
@@ -236,15 +242,15 @@ func (s *Store) Shared() bool { return s.dialect.shared }
 func (s *Store) read(ctx context.Context, f func(db *gorm.DB) error) error {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
 	defer cancel()
-	if err := s.admit(ctx); err != nil {
-		return err
-	}
-	leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
-	if err != nil {
-		return err
-	}
-	defer leave()
-	return f(s.db.WithContext(ctx))
+	return s.guarded(ctx, func(still func() error) error {
+		leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
+		if err != nil {
+			return err
+		}
+		defer leave()
+		err = f(s.db.WithContext(ctx))
+		return cmp.Or(still(), err)
+	})
 }
 
 // maxTries bounds the attempts for a deadlock's victim.
@@ -256,29 +262,25 @@ var deadlockPause = retry.Backoff{Min: 5 * time.Millisecond, Max: 50 * time.Mill
 // write runs f in a transaction that takes effect as a whole or not at all (see strictly). f runs again after a deadlock, so it must
 // not read what an earlier run has assigned.
 func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
-	if err := s.admit(ctx); err != nil {
+	return s.guardedWrite(ctx, f, func(f func(tx *gorm.DB) error) error {
+		leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
+		if err != nil {
+			return err
+		}
+		defer leave()
+		err = s.transact(ctx, s.cfg.Pool.Wait, f)
+		s.health.writes.note(err, lockedOrFull(err))
 		return err
-	}
-	leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
-	if err != nil {
-		return err
-	}
-	defer leave()
-	defer s.stamped.Store(false)
-	err = s.transact(ctx, s.cfg.Pool.Wait, f)
-	s.health.writes.note(err, lockedOrFull(err))
-	return err
+	})
 }
 
 // settle is write for what play waits for: it has connections of its own, and is not refused while there is time.
 func (s *Store) settle(ctx context.Context, f func(tx *gorm.DB) error) error {
-	if err := s.admit(ctx); err != nil {
+	return s.guardedWrite(ctx, f, func(f func(tx *gorm.DB) error) error {
+		err := s.transact(ctx, s.cfg.Pool.Timeout, f)
+		s.health.noteSettlement(err)
 		return err
-	}
-	err := s.transact(ctx, s.cfg.Pool.Timeout, f)
-	s.health.noteSettlement(err)
-	s.stamped.Store(false)
-	return err
+	})
 }
 
 // transact runs a transaction that writes.

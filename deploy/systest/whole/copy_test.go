@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/health"
 )
 
-// An operator starts one node on a copy of the database, and later puts it back. The audit of play finds every hand in the original.
+// An operator starts one node on a copy of the database while that is down, and later puts it back. The audit of play finds every hand in the original.
 func TestNodeOnACopyOfTheDatabase(t *testing.T) {
 	slow(t)
 	simulate(t, 1, 3, 1, nil, func(w *world) {
@@ -38,9 +38,12 @@ func TestNodeOnACopyOfTheDatabase(t *testing.T) {
 			w.must(err)
 			w.must(os.Chmod(file, 0o600))
 			before := hands(original)
-			w.tune = func(cfg *host.Config) { cfg.Database = "sqlite:" + file }
+			w.kill(databaseHost)
+			w.tune = func(cfg *host.Config) { cfg.Database, cfg.Machine.Database = "sqlite:"+file, nil }
 			w.start("node-2")
 			time.Sleep(15 * time.Second)
+			w.start(databaseHost)
+			time.Sleep(30 * time.Second)
 			problems := w.health("operator").Problems
 			named := slices.ContainsFunc(problems, func(p health.Problem) bool {
 				return p.Runbook == health.DatabaseDegraded && fmt.Sprint(p.Where) == "[node-2]" && strings.Contains(p.What, "not the database of node-1, node-3")

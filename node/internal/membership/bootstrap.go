@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"time"
@@ -21,16 +22,30 @@ import (
 // bootstrapPoll is how often a waiting node checks whether another one has bootstrapped the cluster.
 const bootstrapPoll = 500 * time.Millisecond
 
+// seenFile says that this node has seen its cluster bootstrapped. It then founds none on an empty database.
+const seenFile = "cluster-seen"
+
+var errBootstrapped = errors.New("the registry lists a node of a bootstrapped cluster")
+
 // awaitBootstrap returns the cluster's bootstrap record. If there is none yet, it waits for expect nodes in the registry and proposes
-// them as the first members. The first proposal of any node becomes the record.
-func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
+// them as the first members. The first proposal of any node becomes the record. It fails with errBootstrapped if the database is empty
+// although a node other than self has joined a cluster.
+func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, self, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
 	tick := time.NewTicker(bootstrapPoll)
 	defer tick.Stop()
-	for former := ""; ; {
+	for joined, warned := "", ""; ; {
 		birth, err := births.Born(ctx)
 		if err == nil || !errors.Is(err, game.ErrNotFound) {
 			return birth, err
 		}
+		// The database was read after the registry, so it would show a bootstrap that has only just happened.
+		if _, renewed := errors.AsType[renewal](err); joined != "" && joined != self && !renewed {
+			return birth, errBootstrapped
+		}
+		if joined != "" && joined != warned {
+			log.Warn("a node from before the cluster was recreated is still registered; waiting for it to go", "former", joined)
+		}
+		warned = joined
 		if expect == 0 {
 			return birth, fmt.Errorf("host: cluster %s is not bootstrapped yet; start its first nodes with --expect NUMBER, the initial number of nodes", cluster)
 		}
@@ -42,12 +57,8 @@ func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan regist
 			if !open {
 				return game.Birth{}, registry.ErrClosed
 			}
-			voters, old := candidates(snapshot, expect)
-			if old != former {
-				if former = old; old != "" {
-					log.Warn("a node from before the cluster was recreated is still registered; waiting for it to go", "former", old)
-				}
-			}
+			var voters []game.Server
+			voters, joined = candidates(snapshot, expect)
 			if voters != nil {
 				return births.Bear(ctx, game.Birth{Cluster: cluster, Voters: voters, Created: time.Now()})
 			}
@@ -123,13 +134,21 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return birth, err
 	}
-	if _, renewed := errors.AsType[renewal](err); renewed && n.used {
+	_, renewed := errors.AsType[renewal](err)
+	if renewed && n.used {
 		return birth, fmt.Errorf("host: the database was renewed (database renew), and %s has data from before that: start %s with an empty --data directory", n.cfg.Data, n.name)
 	}
 	if err != nil && n.used {
 		return birth, fmt.Errorf("host: %s holds tables of cluster %s, and the database has no such cluster; is --db right? (%w)", n.cfg.Data, cluster, err)
 	}
 	if err != nil {
+		_, seen, err := n.readNote(seenFile)
+		if err != nil {
+			return birth, err
+		}
+		if seen && !renewed {
+			return birth, n.refuseToFound(cluster)
+		}
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		nodes, err := reg.Watch(ctx, registry.RoleNode)
@@ -143,7 +162,11 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 			return birth, err
 		}
 		n.log.Info("waiting for the nodes that start the cluster", "expect", n.cfg.Expect)
-		if birth, err = awaitBootstrap(ctx, births, nodes, cluster, n.cfg.Expect, n.log); err != nil {
+		birth, err = awaitBootstrap(ctx, births, nodes, n.name, cluster, n.cfg.Expect, n.log)
+		if errors.Is(err, errBootstrapped) {
+			return birth, errors.Join(n.writeNote(seenFile, cluster), n.refuseToFound(cluster))
+		}
+		if err != nil {
 			return birth, err
 		}
 		if err := n.registered.begin(ctx, reg, self); err != nil { // at once, so that a later bootstrap does not count this node if it dies now
@@ -152,6 +175,9 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 	}
 	n.log.Info("cluster", "id", birth.Cluster, "server", n.server)
 	if err := checkBootstrap(birth, cluster); err != nil {
+		return birth, err
+	}
+	if err := n.writeNote(seenFile, cluster); err != nil && !n.used { // a full disk must not keep a member down
 		return birth, err
 	}
 	if n.disk.Cluster() != "" && (n.used || n.disk.Begun() == birth.Log) {
@@ -171,6 +197,11 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 		return birth, fmt.Errorf("host: %s has data but no cluster id: start %s with an empty data directory, and it copies its tables from the other nodes", n.cfg.Data, n.name)
 	}
 	return birth, n.disk.Adopt(cluster, birth.Log)
+}
+
+func (n *Node) refuseToFound(cluster string) error {
+	return fmt.Errorf("host: this node has seen cluster %s running, and the database has no such cluster; correct --db, or restore the database. "+
+		"To bootstrap a new cluster instead, stop all its nodes, wait until the registry lists none, and delete %s", cluster, filepath.Join(n.cfg.Data, seenFile))
 }
 
 // FirstMembers returns what the coordinator's leader proposes for a cluster that has no members yet.

@@ -10,17 +10,26 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/raftgroup/store"
 	"teahouse/registry"
 )
 
 // births keeps the first record that is proposed.
 type births struct {
-	mu    sync.Mutex
-	birth *game.Birth
+	mu      sync.Mutex
+	birth   *game.Birth
+	renewed bool
 }
+
+type renewedError struct{ error }
+
+func (e renewedError) Unwrap() error { return e.error }
+func (renewedError) Renewed()        {}
 
 func (b *births) Bear(_ context.Context, proposal game.Birth) (game.Birth, error) {
 	b.mu.Lock()
@@ -34,6 +43,9 @@ func (b *births) Bear(_ context.Context, proposal game.Birth) (game.Birth, error
 func (b *births) Born(context.Context) (game.Birth, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	if b.birth == nil && b.renewed {
+		return game.Birth{}, renewedError{game.ErrNotFound}
+	}
 	if b.birth == nil {
 		return game.Birth{}, game.ErrNotFound
 	}
@@ -60,7 +72,7 @@ func TestOneBirth(t *testing.T) {
 			nodes <- snapshot(seen[:1]...) // too few nodes at first
 			nodes <- snapshot(seen...)
 			go func() {
-				birth, err := awaitBootstrap(t.Context(), store, nodes, "k", 3, slog.New(slog.DiscardHandler))
+				birth, err := awaitBootstrap(t.Context(), store, nodes, "a", "k", 3, slog.New(slog.DiscardHandler))
 				if err != nil {
 					t.Error(err)
 				}
@@ -86,14 +98,14 @@ func TestBirthSeenInTheStore(t *testing.T) {
 		store := new(births)
 		ctx, cancel := context.WithTimeout(t.Context(), 10*bootstrapPoll)
 		defer cancel()
-		if _, err := awaitBootstrap(ctx, store, make(chan registry.Snapshot), "k", 3, slog.New(slog.DiscardHandler)); !errors.Is(err, context.DeadlineExceeded) {
+		if _, err := awaitBootstrap(ctx, store, make(chan registry.Snapshot), "a", "k", 3, slog.New(slog.DiscardHandler)); !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatalf("alone: %v", err)
 		}
-		if _, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "k", 0, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "--expect") {
+		if _, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "a", "k", 0, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "--expect") {
 			t.Errorf("a node that starts no cluster, and there is none: %v", err)
 		}
 		time.AfterFunc(3*bootstrapPoll, func() { store.Bear(t.Context(), game.Birth{Cluster: "theirs"}) })
-		birth, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "k", 3, slog.New(slog.DiscardHandler))
+		birth, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "a", "k", 3, slog.New(slog.DiscardHandler))
 		if err != nil || birth.Cluster != "theirs" {
 			t.Fatalf("%+v, %v", birth, err)
 		}
@@ -104,10 +116,10 @@ func TestBirthSeenInTheStore(t *testing.T) {
 // gone.
 func TestFormerNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store, nodes := new(births), make(chan registry.Snapshot)
+		store, nodes := &births{renewed: true}, make(chan registry.Snapshot)
 		born := make(chan game.Birth, 1)
 		go func() {
-			birth, err := awaitBootstrap(t.Context(), store, nodes, "k", 2, slog.New(slog.DiscardHandler))
+			birth, err := awaitBootstrap(t.Context(), store, nodes, "a", "k", 2, slog.New(slog.DiscardHandler))
 			if err != nil {
 				t.Error(err)
 			}
@@ -123,6 +135,33 @@ func TestFormerNodes(t *testing.T) {
 		nodes <- snapshot("a", "c")
 		if birth := <-born; len(birth.Voters) != 2 || birth.Voters[1].Name != "c" {
 			t.Errorf("it began with %+v", birth.Voters)
+		}
+	})
+}
+
+// A node with an empty database that has seen the cluster founds none, also after a restart while the registry lists nobody.
+func TestNoSecondCluster(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		data, logs := t.TempDir(), vfs.NewMem()
+		start := func(database *births, listed ...registry.Instance) error {
+			disk := must(store.Open(data, store.Config{Cluster: "k", Sync: true, FS: logs}))
+			defer disk.Close()
+			n := New(Config{Name: "b", Server: "b-disk", Data: data, Disk: disk, Expect: 1, Logger: discard})
+			reg := new(listing)
+			for _, i := range listed {
+				must(reg.Register(t.Context(), i))
+			}
+			_, err := n.AwaitBirthRecord(t.Context(), database, reg, registry.Instance{Name: "b", Server: "b-disk", Meta: n.Meta()}, "k")
+			return err
+		}
+		for _, listed := range [][]registry.Instance{{{Name: "a", Server: "a-disk"}}, nil} {
+			empty := new(births)
+			if err := start(empty, listed...); err == nil || !strings.Contains(err.Error(), "has seen cluster k running") || empty.birth != nil {
+				t.Errorf("beside %v: %v, and the database has %+v", listed, err, empty.birth)
+			}
+		}
+		if err := start(&births{renewed: true}); err != nil {
+			t.Errorf("a restore: %v", err)
 		}
 	})
 }

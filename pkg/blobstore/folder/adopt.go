@@ -79,5 +79,8 @@ func (s *Store) take(ctx context.Context, other *Store, id blobstore.ID) error {
 		return err
 	}
 	defer content.Close()
-	return s.Put(ctx, id, there.Size, content)
+	if err := s.Put(ctx, id, there.Size, content); err != nil {
+		return err
+	}
+	return s.SetModified(id, there.Modified)
 }

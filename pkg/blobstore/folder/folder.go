@@ -20,6 +20,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -224,6 +225,14 @@ func (s *Store) Head(_ context.Context, id blobstore.ID) (blobstore.Info, error)
 		return blobstore.Info{}, notFound(err)
 	}
 	return blobstore.Info{ID: id, Size: content(info.Size()), Modified: info.ModTime()}, nil
+}
+
+// SetModified gives a copy of an object the time of its original, by which a sweep judges whether the database should know it.
+func (s *Store) SetModified(id blobstore.ID, at time.Time) error {
+	if err := os.Chtimes(s.name(id), time.Time{}, at); err != nil {
+		return notFound(err)
+	}
+	return nil
 }
 
 func notFound(err error) error {

@@ -1,11 +1,4 @@
-// Package adopt keeps replays, clips and buckets readable when --archive changes between ring: and folder:, or when a backup of
-// one is restored into the other. A ring: store has its files in DATA/objects, a folder:DIR store in DIR/CLUSTER.
-//
-//	disk, err := adopt.Open(ctx, folder.Config{Dir: dir}, adopt.Config{Data: data, Cluster: id, Places: db.ArchivePlaces, Logger: log})
-//
-// Objects in DATA/objects/CLUSTER are moved. All other directories may still be in use, so they are left as they are and read once.
-// Only node/host imports this package.
-package adopt
+package objects
 
 import (
 	"context"
@@ -32,8 +25,8 @@ const (
 	recordFile = "object-directories.json"
 )
 
-// Config describes a node. All fields are required.
-type Config struct {
+// Earlier says where a node may have objects from an earlier --archive setting. All fields are required.
+type Earlier struct {
 	Data    string // the data directory
 	Cluster string
 	// Places returns the --archive settings under which the database's replays were stored.
@@ -41,9 +34,12 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Open opens a store and adds the objects of the node's earlier ones. It logs a directory that it cannot adopt, and tries again at the
-// next start: play does not depend on old objects.
-func Open(ctx context.Context, store folder.Config, cfg Config) (*folder.Store, error) {
+// OpenDisk opens a store and adopts the objects of the node's earlier ones, so that they stay readable when --archive changes between
+// ring: (DATA/objects) and folder:DIR (DIR/CLUSTER), or when a backup of one is restored into the other.
+//
+// Objects in DATA/objects/CLUSTER are moved. All other directories may still be in use, so they are left as they are and read once. It
+// logs a directory that it cannot adopt, and tries again at the next start: play does not depend on old objects.
+func OpenDisk(ctx context.Context, store folder.Config, cfg Earlier) (*folder.Store, error) {
 	keyfile.Restrict(store.Dir) // a restored copy has the operator's umask
 	disk, err := folder.Open(store)
 	if err != nil {
@@ -115,11 +111,11 @@ func readRecord(data string) (map[string]bool, error) {
 		return record, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("adopt: %w", err)
+		return nil, fmt.Errorf("objects: %w", err)
 	}
 	var stored map[string]bool
 	if err := json.Unmarshal(text, &stored); err != nil {
-		return nil, fmt.Errorf("adopt: %s is damaged, and safe to delete: %w", name, err)
+		return nil, fmt.Errorf("objects: %s is damaged, and safe to delete: %w", name, err)
 	}
 	maps.Copy(record, stored)
 	return record, nil

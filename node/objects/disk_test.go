@@ -1,4 +1,4 @@
-package adopt
+package objects
 
 import (
 	"bytes"
@@ -36,7 +36,7 @@ func (n *node) ring() string { return filepath.Join(n.data, RingDir) }
 // start opens the store in dir and checks that it holds exactly these objects.
 func (n *node) start(dir string, want ...string) *folder.Store {
 	n.t.Helper()
-	disk, err := Open(n.t.Context(), folder.Config{Dir: dir}, Config{
+	disk, err := OpenDisk(n.t.Context(), folder.Config{Dir: dir}, Earlier{
 		Data: n.data, Cluster: cluster, Logger: slog.New(slog.NewTextHandler(&n.log, nil)),
 		Places: func(context.Context) ([]string, error) { return n.places, nil },
 	})

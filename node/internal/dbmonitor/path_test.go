@@ -1,9 +1,8 @@
-package dbpath
+package dbmonitor
 
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -13,14 +12,26 @@ import (
 	"teahouse/pkg/retry"
 )
 
-func config(probe func(context.Context) (time.Time, error)) Config {
-	return Config{
-		Probe: probe, Logger: slog.New(slog.DiscardHandler),
-		Settlements: func() (time.Time, error) { return time.Time{}, nil }, Paused: func(time.Duration) time.Duration { return 0 },
-	}
+// probed is a Store that can only be probed.
+type probed struct {
+	*node
+	probe func(context.Context) (time.Time, error)
 }
 
-func TestMonitor(t *testing.T) {
+func (p probed) Probe(ctx context.Context) (time.Time, error) { return p.probe(ctx) }
+
+func config(probe func(context.Context) (time.Time, error)) Config {
+	n := &node{db: new(database)}
+	return n.config(probed{n, probe})
+}
+
+func watch(t *testing.T, cfg Config) *Monitor {
+	m := &Monitor{cfg: cfg, path: path{started: time.Now()}, verdict: new(verdict)}
+	go m.watchPath(t.Context())
+	return m
+}
+
+func TestPath(t *testing.T) {
 	const near, far, silent = time.Millisecond, 300 * time.Millisecond, time.Hour
 	type step struct {
 		probeTakes, seconds time.Duration
@@ -42,13 +53,12 @@ func TestMonitor(t *testing.T) {
 			if name == "own pauses" {
 				cfg.Paused = func(within time.Duration) time.Duration { return within - near }
 			}
-			m := New(cfg)
-			go m.Run(t.Context())
+			m := watch(t, cfg)
 			time.Sleep(100 * time.Millisecond) // so that no step ends at the moment of a probe
 			for i, s := range steps {
 				takes.Store(int64(s.probeTakes))
 				time.Sleep(s.seconds * time.Second)
-				got := m.State()
+				got := m.Path()
 				for word, holds := range map[string]bool{"impaired": got.Impaired, "failing": got.FailingMs > 5000, "late": got.Late, "slow": got.SlowMs > 1, "wrote": got.WroteMs > 0} {
 					if holds != strings.Contains(s.want, word) || got.FailingMs > 11_000 || got.SlowestMs < max(1, got.SlowMs) {
 						t.Errorf("%s, step %d: %v, want %q", name, i, got, s.want)
@@ -66,10 +76,9 @@ func TestFailureHasItsError(t *testing.T) {
 	rejected.Settlements = func() (time.Time, error) { return denied(t.Context()) }
 	for _, cfg := range []Config{config(denied), rejected} {
 		synctest.Test(t, func(t *testing.T) {
-			m := New(cfg)
-			go m.Run(t.Context())
+			m := watch(t, cfg)
 			time.Sleep(time.Minute)
-			if got := m.State(); !got.Impaired || got.FailingMs == 0 || got.WroteMs != 0 || got.Error != "access: denied" {
+			if got := m.Path(); !got.Impaired || got.FailingMs == 0 || got.WroteMs != 0 || got.Error != "access: denied" {
 				t.Error(got)
 			}
 		})
@@ -80,10 +89,10 @@ func TestSuspectPathIsProbedTwiceAsOften(t *testing.T) {
 	for failure, want := range map[error]int64{nil: 10, context.DeadlineExceeded: 19} {
 		synctest.Test(t, func(t *testing.T) {
 			var probes atomic.Int64
-			go New(config(func(context.Context) (time.Time, error) {
+			watch(t, config(func(context.Context) (time.Time, error) {
 				probes.Add(1)
 				return time.Now(), failure
-			})).Run(t.Context())
+			}))
 			time.Sleep(10*time.Second + time.Millisecond)
 			if probes.Load() != want {
 				t.Errorf("%v: %d probes in 10 s, want %d", failure, probes.Load(), want)
