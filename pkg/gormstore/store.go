@@ -14,7 +14,6 @@ package gormstore
 import (
 	"cmp"
 	"context"
-	"crypto/x509"
 	"database/sql"
 	"database/sql/driver"
 	"errors"
@@ -210,10 +209,7 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 
 // advice says what to do about the usual reasons why a first connection fails.
 func advice(err error) string {
-	_, unknownCA := errors.AsType[x509.UnknownAuthorityError](err)
 	switch {
-	case unknownCA:
-		return "; name the server's CA certificate in the DSN: ?ssl-ca=/path/ca.pem"
 	case serverSaid(err, 3159):
 		return "; turn TLS on in the DSN: ?ssl-ca=/path/ca.pem, or ?ssl-mode=VERIFY_IDENTITY for a public CA"
 	case serverSaid(err, 1045):
