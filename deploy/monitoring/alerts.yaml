@@ -144,7 +144,7 @@ groups:
       - alert: DatabaseBehind
         expr: teahouse_database_behind == 1
         labels: {severity: page}
-        annotations: {summary: "The database has lost writes of {{ $labels.instance }}, or was renewed while it ran"}
+        annotations: {summary: "{{ $labels.instance }} does not use its database, which has lost writes or was renewed: run admin health"}
       - alert: RedisDegraded
         expr: teahouse_redis_degraded == 1
         for: 1m

@@ -18,7 +18,7 @@ var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 // processes.
 var calendars = []string{
 	"node/internal/traffic/lostfile.go", "node/internal/traffic/rebalance.go", "node/internal/traffic/traffic.go", "pkg/gormstore/inventory.go", "pkg/health/monitor.go",
-	"node/coordinator/witness.go", "node/internal/samedb/samedb.go", "node/internal/workwatch/peers.go", "node/internal/matches/matches.go", "node/internal/membership/survey.go",
+	"node/coordinator/witness.go", "node/internal/dbmonitor/monitor.go", "node/internal/dbmonitor/record.go", "pkg/gormstore/evidence.go", "node/internal/workwatch/peers.go", "node/internal/matches/matches.go", "node/internal/membership/survey.go",
 	"node/internal/revocation/keeper.go", "node/internal/revocation/stored.go", "pkg/gormstore/guest.go",
 	"node/backend/admin.go", "node/internal/webhook/endpoint.go", "pkg/gormstore/webhook.go", "pkg/operator/backend.go",
 	"node/chat/moderation.go", "node/internal/admin/bans.go", "node/internal/idp/claims.go", "node/login/revoke.go", "node/login/sanctions.go", "pkg/gormstore/ban.go",
