@@ -63,6 +63,7 @@ func (s *site) start(names string, settings Settings) {
 	for _, name := range strings.Split(names, "") {
 		if old := s.nodes[name]; old != nil {
 			old.stop()
+			synctest.Wait()
 		}
 		m := new(member)
 		var err error
@@ -79,6 +80,7 @@ func (s *site) start(names string, settings Settings) {
 		go m.Run(ctx)
 	}
 	time.Sleep(3 * lookEvery)
+	synctest.Wait()
 }
 
 func (s *site) limits() Limits {
