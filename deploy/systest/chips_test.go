@@ -75,9 +75,10 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 
 	idle, paid := safe[0], safe[1]
 	host := r.player("Hal", "")
-	_, err = host.SendChallenge(r.ctx, &wirepb.ChallengeSendRequest{LinkSeats: 1, Play: &wirepb.RoomPlay{Game: "gomoku", Hands: 1}})
+	challenge, err := host.SendChallenge(r.ctx, &wirepb.ChallengeSendRequest{LinkSeats: 1, Play: &wirepb.RoomPlay{Game: "gomoku", Hands: 1}})
 	r.must(err)
 	eventually(t, "the challenge's event", func() bool { return len(r.distinct(game.ChallengeCreated)) == 1 })
+	eventually(t, "the saved challenge", func() bool { return r.value("SELECT COUNT(*) FROM teahouse.carryover") == "2" })
 	dump := r.dump()
 
 	r.playHand(paid)
@@ -107,8 +108,15 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 	paid.expect(want, won, -won)
 	late.expect(want, 0, 0)
 	r.wantChips(want)
-	eventually(t, "the end of the challenge", func() bool { return len(r.distinct(game.ChallengeEnded)) == 1 })
 	eventually(t, "the end of a ban that the dump lacks", logsIn)
+	guest := r.player("Gil", "")
+	eventually(t, "the challenge that the ban had ended", func() bool {
+		_, err := guest.AcceptChallenge(r.ctx, &wirepb.ChallengeRequest{Link: challenge.Link})
+		return err == nil
+	})
+	eventually(t, "its new end", func() bool {
+		return r.value(`SELECT COUNT(*) FROM teahouse.webhooks WHERE type = 'challenge.ended' AND data LIKE '%started%Supersedes%'`) == "1"
+	})
 	// A webhook receiver that ignores restores, and only deduplicates by id, must see one arrival and one departure per player.
 	if arrived, left := r.distinct(game.PlayerArrived), r.distinct(game.PlayerLeft); len(arrived) != len(want) || len(left) != len(want) {
 		t.Errorf("%d stays have the arrivals %v and the departures %v", len(want), arrived, left)

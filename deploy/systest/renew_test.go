@@ -142,6 +142,7 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 
 	for _, mode := range []string{"manual", "open"} {
 		manual := mode == "manual"
+		r.admin("weigh", "node-1", "7")
 		r.admin("admission", mode)
 		eventually(t, "the saved settings", func() bool {
 			saved, err := store.Carryover(r.ctx)
@@ -165,7 +166,7 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 		r = newRestoring(t, cluster.Config{Nodes: 1, Data: data})
 		now := new(linkpb.NodesReply)
 		r.must(operate(t, r.state).Ask(r.ctx, link.MethodNodes, new(linkpb.Nodes), now))
-		if now.Manual != manual || now.Members.Level != 12 || !slices.Equal(link.Revoked(now.Members), []string{"a1"}) {
+		if now.Manual != manual || now.Members.Members[0].Weight != 7 || now.Members.Level != 12 || !slices.Equal(link.Revoked(now.Members), []string{"a1"}) {
 			t.Errorf("restored with admission %s: %v", mode, now)
 		}
 	}

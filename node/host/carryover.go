@@ -41,7 +41,7 @@ func (n *node) loadCarryover(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.carryover = saved.Apply(n.member.FirstMembers(), time.Now()).Commands
+	n.firstState = saved.Apply(n.member.FirstMembers(), time.Now())
 	restores := n.birth.Log > 0 && n.disk.Boots() == 1
 	switch {
 	case restores && saved.HasQueues() && n.cfg.Queues != "":
@@ -53,8 +53,4 @@ func (n *node) loadCarryover(ctx context.Context) error {
 }
 
 // bootstrap is coordinator.Config.Birth.
-func (n *node) bootstrap() coordinator.Birth {
-	b := n.member.FirstMembers()
-	b.Commands = n.carryover
-	return b
-}
+func (n *node) bootstrap() coordinator.Birth { return n.firstState }

@@ -12,7 +12,6 @@ import (
 	"teahouse/node/buckets"
 	"teahouse/node/chat"
 	"teahouse/node/coordinator"
-	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/daily"
 	"teahouse/node/ingress"
@@ -136,9 +135,9 @@ type node struct {
 
 	settlements, scriptCalls workwatch.Watch
 
-	monitor   *health.Monitor
-	jobs      duty.Ledger
-	carryover []*coordpb.Command // commands that a restored cluster applies at its bootstrap; set by loadCarryover
+	monitor    *health.Monitor
+	jobs       duty.Ledger
+	firstState coordinator.Birth // the members and settings with which the cluster is bootstrapped; set by loadCarryover
 }
 
 // ErrRemoved is the error of Run for a node that was removed from the cluster before it started, and does not rejoin by itself.

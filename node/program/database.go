@@ -98,11 +98,11 @@ func renewCommand(with func(*cobra.Command, bool, func(context.Context, *gormsto
 	cmd := &cobra.Command{
 		Use: "renew", Short: "Let new nodes bootstrap the cluster after all data directories are lost", Args: process.NoArgs,
 		Long: `Use this when the database has outlived its nodes or was restored from a backup. Accounts, guests, bans, points, friends and finished hands
-are kept, and correspondence matches continue from their checkpoints. So are revoked certificates, the admission mode and the cluster
-level, unless the backup is from release 0.5.0 or earlier: then repeat "admin revoke" and "admin admission".
+are kept, and correspondence matches continue from their checkpoints. So are the queues and other admin settings, revoked certificates,
+the cluster level and, from level 17 on, challenges and correspondence tickets. Live rounds, rooms and live tickets are lost.
 
-Live rounds, rooms, tickets and challenges are lost, and so are these admin settings: queues (see --queues), maintenance,
-matches pause, hold, voters, weigh and zone.
+A backup of release 0.9.0 or earlier lacks the queues (see --queues), maintenance, matches pause, hold, voters, weigh and zone. After one
+of release 0.5.0 or earlier, also repeat "admin revoke" and "admin admission".
 
 First stop all nodes permanently: an old node would keep writing to the database. The command waits 5 seconds, and refuses if a node
 answers. Gateways may keep running. Then start new nodes with empty data directories, certificates from the same CA and --expect,
