@@ -82,7 +82,7 @@ scenario_manifests() { # the chart equals the manifests, follows its values, and
         and (.initContainers + .containers | all(.imagePullPolicy == "Never" and .resources.limits.cpu and .securityContext.readOnlyRootFilesystem))
         and (.containers[0] | .command[-1] == "--log-level=debug" and .env[-1].name == "EXTRA" and .envFrom and .volumeMounts[-1].name == "extra"))))' "$box/everything.json"
   helm template teahouse $chart -s templates/backup.yaml --set 'nodes.flags={--archive,s3://b,--archive-after=1s,--db=file:x}' >"$box/chart.yaml"
-  [ "$(grep -o '".*"$' "$box/chart.yaml" | tail -n +2 | paste -sd' ')" = '"--archive" "s3://b" "--db=file:x"' ]
+  [ "$(sed -n 's/^ *- "/"/p' "$box/chart.yaml" | paste -sd' ')" = '"--archive" "s3://b" "--db=file:x"' ]
   prints 'release.*prometheus' helm template teahouse $chart --set monitor.enabled=true,monitor.labels.release=prometheus
 
   helm template teahouse $chart -f - <<<'{nodes: {replicas: "3", expect: "3", scaleDownFrom: "0"}, service: {port: "7700"},
