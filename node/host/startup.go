@@ -76,7 +76,7 @@ func (s *startup) loadIdentity(context.Context) (err error) {
 	}
 	s.disk, err = store.Open(cfg.Data, store.Config{
 		Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger,
-		Others: append(membership.Notes(), "*.json", "*.pb", objects.RingDir),
+		Others: append(membership.Notes(), "*.json", "*.pb", blocksFile, objects.RingDir),
 	})
 	if err != nil {
 		return err

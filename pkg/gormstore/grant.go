@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -80,7 +81,7 @@ func (s *Store) account(ctx context.Context, database, role, host, file string) 
 			return fmt.Errorf("%s is invalid or belongs to another account; delete it to give the account a new password", file)
 		}
 	} else if !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w; delete the file to give the account a new password", err)
+		return fmt.Errorf("user %d cannot use the account's file: %w", os.Geteuid(), err)
 	} else {
 		if _, full := s.sql.ExecContext(ctx, "SHOW GRANTS FOR "+user(database+"_"+role, host)); full == nil {
 			c.User = database + "_" + role

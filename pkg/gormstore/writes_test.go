@@ -58,10 +58,11 @@ func writes() []call {
 		{"Bear", birth},
 		{"Reign", 1},
 		{"RaiseMark", "mark", 2},
-		{"RaiseBeacon", "node", 1},
-		{"Stamp", "stamp", 0, now},
+		{"SaveMarks", map[string]int64{"replaced": 1}, map[string]int64{"raised": 1}},
 		{"RollCall", 0},
-		{"Attend"},
+		{"Attest", gormstore.Inquiry{Nodes: []string{"node"}, Disks: []string{"disk"}}, func(e gormstore.Evidence) gormstore.Attestation {
+			return gormstore.Attestation{Node: "node", Beacon: now.UnixMilli(), Stamp: gormstore.Stamp{Disk: "disk", Ms: e.Stamps["disk"] + 1}}
+		}},
 		{"SaveCarryover", gormstore.Carryover{Level: 16}},
 		{"ChangeCarried", 0, []gormstore.Carried{{CarriedKey: gormstore.CarriedKey{Kind: 1}, Data: []byte("s")}, {CarriedKey: gormstore.CarriedKey{Kind: 2}}}},
 		{"Note", []game.Deed{{Nonce: 1, Cluster: "c", At: now, Who: "op"}}},
