@@ -1,6 +1,7 @@
 package systest
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -257,7 +258,9 @@ func TestDatabaseBehind(t *testing.T) {
 		return strings.Contains(r.admin("members"), "the database is behind node-1: this node wrote")
 	})
 	register := func() error {
-		c, err := client.Dial(r.ctx, client.Config{Addr: r.state.Address, Name: "Gus", Password: "a long secret", Register: true})
+		ctx, cancel := context.WithTimeout(r.ctx, time.Second) // the client retries
+		defer cancel()
+		c, err := client.Dial(ctx, client.Config{Addr: r.state.Address, Name: "Gus", Password: "a long secret", Register: true})
 		if err == nil {
 			c.Close()
 		}
@@ -265,8 +268,8 @@ func TestDatabaseBehind(t *testing.T) {
 	}
 	refused := func() {
 		t.Helper()
-		if err := register(); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_UNAVAILABLE {
-			t.Errorf("a registration in the older database: %v", err)
+		if register() == nil {
+			t.Error("a player has registered in the older database")
 		}
 	}
 	refused()
@@ -275,5 +278,5 @@ func TestDatabaseBehind(t *testing.T) {
 	eventually(t, "the alert after a restart", func() bool { return behind() != "" })
 	r.node("database", "accept-loss", "--db", "sqlite:"+file)
 	eventually(t, "the end of the alert", func() bool { return behind() == "" && !strings.Contains(r.admin("members"), "is behind") })
-	eventually(t, "a registration", func() bool { return register() == nil })
+	r.player("Gus", "a long secret")
 }
