@@ -50,6 +50,7 @@ var boundedScans = []struct{ query, step, bound string }{
 	{"upload > ", "AND upload>?", "a bucket's unfinished uploads"},
 	{"gone", "objects_by_end", "only expired rows, which a sweep removes"},
 	{"count(*)", "SEARCH webhooks", "--webhook-backlog"},
+	{") AS dropped", "", "maxDroppedCounted"},
 	{"", "(event_id>? AND event_id<?)", "the events of one table"},
 	{"player < other", "chat_talks_age", "one batch of retention"},
 	{"DELETE", "(ended_ms>? AND ended_ms<?)", "one batch of retention"},

@@ -308,9 +308,6 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 	if n, err := outbox.DropWebhooks(ctx, now, 1); n != 1 || err != nil {
 		t.Fatalf("dropped %d, %v; want 1", n, err)
 	}
-	if n, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{State: game.WebhookPending, Limit: 1}, 0); n != 1 || err != nil {
-		t.Errorf("a batch with a limit of 1 has %d events, %v", n, err)
-	}
 	b, err := outbox.WebhookBacklog(ctx)
 	if want := (game.WebhookBacklog{Pending: 2, Dropped: 1, Oldest: finished.Add(2 * time.Second)}); b != want || err != nil {
 		t.Errorf("backlog %+v, %v; want %+v", b, err, want)
@@ -334,6 +331,9 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 		}
 	}
 
+	if n, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{Since: finished, Limit: 1}, 0); n != 1 || err != nil {
+		t.Errorf("a batch with a limit of 1 has %d events, %v", n, err)
+	}
 	if _, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{Table: 1}, 0); err != nil {
 		t.Fatal(err)
 	}
