@@ -37,7 +37,7 @@ type machine struct {
 func blank(t *testing.T) *machine {
 	dir := t.TempDir()
 	m := &machine{T: t, data: filepath.Join(dir, "data"), backups: filepath.Join(dir, "backups")}
-	m.archive = Archive{Dirs: []string{filepath.Join(m.data, ringDir)}}
+	m.archive = Archive{Dirs: []string{filepath.Join(m.data, "objects")}}
 	return m
 }
 

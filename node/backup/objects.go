@@ -12,14 +12,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"teahouse/node/objects"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/blobstore/folder"
 	"teahouse/pkg/blobstore/s3"
 )
 
 const (
-	// ringDir is the subdirectory of a data directory that holds the node's part of a ring: store.
-	ringDir = "objects"
 	// atOnce is how many objects are handled at a time, and within limits the time for each.
 	atOnce = 4
 	within = 5 * time.Minute
@@ -43,7 +42,7 @@ func Locate(address, cluster string, data []string, nodes func() (blobstore.Stor
 	case kind == "" || kind == "ring":
 		a.Remote = nodes
 		for _, dir := range data {
-			a.Dirs = append(a.Dirs, filepath.Join(dir, ringDir))
+			a.Dirs = append(a.Dirs, filepath.Join(dir, objects.RingDir))
 		}
 	case kind == "folder" && rest != "":
 		a.Dirs = []string{filepath.Join(rest, cluster)}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"teahouse/node/internal/dbmonitor"
+	"teahouse/node/objects"
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/blobstore/folder"
 	"teahouse/pkg/gormstore"
@@ -193,12 +194,12 @@ func (p *Plan) vacate(ctx context.Context, dir, aside string) error {
 	if err != nil {
 		return err
 	}
-	for _, objects := range p.Archive.Dirs {
-		isAnothers := slices.ContainsFunc(p.Data, func(other string) bool { return other != dir && contains(other, objects) })
+	for _, from := range p.Archive.Dirs {
+		isAnothers := slices.ContainsFunc(p.Data, func(other string) bool { return other != dir && contains(other, from) })
 		if isAnothers {
 			continue
 		}
-		if _, err := links.Adopt(ctx, objects, false); err != nil && !isLoss(err) {
+		if _, err := links.Adopt(ctx, from, false); err != nil && !isLoss(err) {
 			return err
 		}
 	}
@@ -208,7 +209,7 @@ func (p *Plan) vacate(ctx context.Context, dir, aside string) error {
 	}
 	err = store.Vacate(dir, aside, func(name string) bool {
 		isNamed := slices.ContainsFunc(stay, func(path string) bool { return contains(filepath.Join(dir, name), path) })
-		return isNamed || name == ringDir || name == "lost+found" || strings.HasPrefix(name, asidePrefix)
+		return isNamed || name == objects.RingDir || name == "lost+found" || strings.HasPrefix(name, asidePrefix)
 	})
 	if err == nil {
 		fmt.Fprintf(p.Out, "the node's previous data is in %s\n", aside)

@@ -12,7 +12,7 @@ import (
 const (
 	// unfinishedCopy is the target's births.cluster until the copy is complete. Meanwhile births.voters holds the attempt's ID.
 	unfinishedCopy = "unfinished-copy"
-	// copiedPrefix starts the source's births.cluster after the copy: copied:ATTEMPT:CLUSTER. The backup unit also checks for it.
+	// copiedPrefix starts the source's births.cluster after the copy: copied:ATTEMPT:CLUSTER.
 	copiedPrefix = "copied:"
 )
 

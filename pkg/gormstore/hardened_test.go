@@ -289,4 +289,20 @@ func testDump(t *testing.T, server *daemon.MySQL, version daemon.MySQLVersion, b
 	if _, err := open(t, by[gormstore.Service]).Profile(t.Context(), 1); err != nil {
 		t.Errorf("a node after the restore: %v", err)
 	}
+
+	// The node's own commands restore such a dump, and a snapshot.
+	service, snapshot := open(t, by[gormstore.Service]), filepath.Join(dir, "snapshot.db")
+	_, err = service.Bear(t.Context(), game.Birth{Cluster: "c"})
+	must(t, err)
+	run(commands[0])
+	must(t, service.Snapshot(t.Context(), snapshot, t.Output()))
+	for _, file := range []string{filepath.Join(dir, "teahouse.sql"), snapshot} {
+		db.strings(t, "DELETE FROM players")
+		_, err := restoreFile(t, file, by[gormstore.Migration])
+		must(t, err)
+		after := db.rows(t)
+		if !reflect.DeepEqual(after["players"], before["players"]) || !reflect.DeepEqual(after["archives"], before["archives"]) {
+			t.Errorf("the rows from %s differ", file)
+		}
+	}
 }
