@@ -59,11 +59,12 @@ func TestReleasedDatabaseMariaDB(t *testing.T) {
 // opensWhole migrates a release's database. Every column must keep its values, and a node must be able to read and write with the DSN
 // that forNodes returns. A migration that converts values on purpose needs an exception here, and a test of its own.
 func opensWhole(t *testing.T, dsn string, forNodes func() string) {
+	migrating := open(t, dsn) // first, because it creates SQLite's side files with private modes
 	ctx, db := t.Context(), look(t, dsn)
 	released := db.schema(t)
 	delete(released, versions)
 	before := db.rowsIn(t, released)
-	must(t, open(t, dsn).Migrate(ctx))
+	must(t, migrating.Migrate(ctx))
 	for table, rows := range db.rowsIn(t, released) {
 		if len(rows) == 0 || !reflect.DeepEqual(rows, before[table]) {
 			t.Errorf("%s has %q, and had %q", table, rows, before[table])

@@ -67,7 +67,12 @@ func TestLogTimeRisesWithEveryRestore(t *testing.T) {
 	now := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
 	first := newTimeline(t, now)
 	waiting := first.restore(now) // a dump from between `database renew` and the start of the nodes
-	_, err := waiting.Renew(t.Context(), now.Add(time.Second))
+	renewed, err := waiting.Renew(t.Context(), now.Add(time.Second))
+	must(t, err)
+	cluster, err := waiting.Cluster(t.Context())
+	if cluster != renewed {
+		t.Errorf("the renewed database of %q belongs to %q", renewed, cluster)
+	}
 	must(t, err)
 	running, dumps := first, []*timeline{first, waiting}
 	for _, dump := range []int{0, 2, 3, 0, 1, 4, 0} {
