@@ -28,7 +28,7 @@ func newLayout(m *linkpb.Members) (*layout, error) {
 		if one.Draining {
 			l.draining = append(l.draining, one.Name)
 		} else {
-			on = append(on, ring.Member{Name: one.Name, Weight: min(max(1, int(one.Weight)), ring.MaxWeight), Zone: one.Zone})
+			on = append(on, ring.Member{Name: one.Name, Weight: int(one.Weight), Zone: one.Zone})
 		}
 	}
 	var err error

@@ -31,7 +31,7 @@ const (
 	// ring. With 128 of them a member's share deviates from its weight by about 9 percent
 	// (one standard deviation).
 	PointsPerWeight = 128
-	// MaxWeight bounds the size of a ring.
+	// MaxWeight bounds the size of a ring. A higher weight counts as this one.
 	MaxWeight = 16
 	// MaxMembers bounds the size of a ring.
 	MaxMembers = 1024
@@ -44,7 +44,7 @@ var ErrMembers = errors.New("ring: invalid members")
 type Member struct {
 	// Name identifies the member; it decides where its points lie.
 	Name string
-	// Weight is the member's share relative to others, 1 to MaxWeight; 0 means 1.
+	// Weight is the member's share relative to others; 0 means 1.
 	Weight int
 	// Zone groups members that fail together, such as a rack. Successors prefers different zones.
 	Zone string
@@ -58,8 +58,8 @@ type Ring struct {
 	owners  []uint16 // owners[i] is the index in members of the owner of hashes[i]
 }
 
-// New places the members on a ring. The error wraps ErrMembers: an empty or repeated name, a weight
-// out of range, too many members. No members is not an error; such a ring owns nothing.
+// New places the members on a ring. The error wraps ErrMembers: an empty or repeated name, a negative
+// weight, too many members. No members is not an error; such a ring owns nothing.
 func New(members []Member) (*Ring, error) {
 	if len(members) > MaxMembers {
 		return nil, fmt.Errorf("%w: %d, at most %d", ErrMembers, len(members), MaxMembers)
@@ -69,15 +69,13 @@ func New(members []Member) (*Ring, error) {
 	total := 0
 	for i := range sorted {
 		m := &sorted[i]
-		if m.Weight == 0 {
-			m.Weight = 1
-		}
+		m.Weight = min(cmp.Or(m.Weight, 1), MaxWeight)
 		switch {
 		case m.Name == "":
 			return nil, fmt.Errorf("%w: empty name", ErrMembers)
 		case i > 0 && sorted[i-1].Name == m.Name:
 			return nil, fmt.Errorf("%w: %q twice", ErrMembers, m.Name)
-		case m.Weight < 0 || m.Weight > MaxWeight:
+		case m.Weight < 0:
 			return nil, fmt.Errorf("%w: weight %d of %q", ErrMembers, m.Weight, m.Name)
 		}
 		total += m.Weight * PointsPerWeight

@@ -292,12 +292,19 @@ func TestInvalidMembers(t *testing.T) {
 		"empty name":      {{Name: ""}},
 		"twice":           {{Name: "a"}, {Name: "b"}, {Name: "a", Weight: 2}},
 		"negative weight": {{Name: "a", Weight: -1}},
-		"too heavy":       {{Name: "a", Weight: MaxWeight + 1}},
 		"too many":        nodes(MaxMembers + 1),
 	} {
 		if r, err := New(members); !errors.Is(err, ErrMembers) || r != nil {
 			t.Errorf("%s: %v", name, err)
 		}
+	}
+}
+
+// An operator may give a node any weight up to 100, and gateways must still route.
+func TestAHighWeightCountsAsTheMaximum(t *testing.T) {
+	r := mustNew(t, Member{Name: "a", Weight: 100}, Member{Name: "b"})
+	if got := r.Members()[0].Weight; got != MaxWeight {
+		t.Errorf("the weight counts as %d", got)
 	}
 }
 
