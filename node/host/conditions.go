@@ -68,7 +68,8 @@ func observeStatus(c *health.Conditions, s Status) {
 	c.When(s.Revocations.Unsaved > 0, health.RevocationsUnsaved, "%d revoked logins are not saved in the database", s.Revocations.Unsaved)
 	c.When(s.Revocations.Usage > manyRevocations, health.RevocationsNearLimit, "revoked logins have reached 80%% of a limit")
 	c.When(s.Backend.Webhooks.OldestSeconds > overdueWebhookSeconds, health.WebhooksDelayed, "a webhook event has waited for over 10 minutes")
-	c.When(s.Backend.Webhooks.Usage > manyWebhooks, health.WebhookBacklogHigh, "undelivered webhook events exceed half of --webhook-backlog")
+	backlog := s.Backend.Webhooks.Usage
+	c.When(backlog > manyWebhooks, health.WebhookBacklogHigh, "undelivered webhook events have reached %.0f%% of --webhook-backlog", 100*backlog)
 	c.When(s.Backend.ProviderDown, health.IdentityProviderDown, "cannot fetch the keys of an OIDC provider")
 	c.When(s.Packs.Missing > 0, health.ArchivesMissing, "%d hand archives are missing from the object store", s.Packs.Missing)
 	c.When(s.Objects.Thin > 0, health.ObjectsThin, "%d of its objects are under-replicated", s.Objects.Thin)

@@ -50,6 +50,9 @@ func webhooksCommand(t *target) *cobra.Command {
 				fmt.Fprintln(w, "Webhooks are off: the coordinator's leader has no --webhook-url.")
 			}
 			fmt.Fprintf(w, "%d pending (limit %d), %d dropped\n", out.Pending, out.Limit, out.Dropped)
+			if out.Dropped > 0 {
+				fmt.Fprintln(w, "Dropped events wait in the database, and are sent once the receiver catches up.")
+			}
 			if len(out.Events) > 0 {
 				fmt.Fprintln(w, "entry\tevent\ttype\tcreated\tattempts\tdue or finished\tlast error")
 			}
