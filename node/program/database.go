@@ -135,9 +135,9 @@ as for a new cluster.`,
 func acceptCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
 	return &cobra.Command{
 		Use: "accept-loss", Short: "Continue on a database that is older than the nodes' data", Args: process.NoArgs,
-		Long: `Ends the alert DatabaseBehind. After "copy --undo", it lets a node that has run on the copy start on the SQLite file. Use it only if the
+		Long: `Lets nodes use a database that is behind, and after "copy --undo" start on the SQLite file that they had left. Use it only if the
 newer database is gone. The lost accounts, hands and webhooks do not come back, and neither players nor the backend are told; "renew"
-tells both. Nodes may keep running. They still report any later loss, and refuse a database from before the last "renew".`,
+tells both. Nodes may keep running. They still stop at any later loss, and refuse a database from before the last "renew".`,
 		Example: "  node database accept-loss --db file:service.dsn",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {

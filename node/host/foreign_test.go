@@ -1,0 +1,48 @@
+package host
+
+import (
+	"errors"
+	"log/slog"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"teahouse/pkg/blobstore/blobstoretest"
+	"teahouse/pkg/blobstore/folder"
+	"teahouse/pkg/game"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/raftgroup/store"
+)
+
+func TestObjectsNeedTheirDatabase(t *testing.T) {
+	ctx := t.Context()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	db, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
+	must(err)
+	defer db.Close()
+	must(db.Migrate(ctx))
+	disk, err := store.Open(filepath.Join(t.TempDir(), "data"), store.Config{Cluster: "c"})
+	must(err)
+	defer disk.Close()
+	objects, err := folder.Open(folder.Config{Dir: t.TempDir()})
+	must(err)
+	n := &node{store: db, disk: disk, ownObjects: objects, log: slog.New(slog.DiscardHandler)}
+	must(n.refuseForeignObjects(ctx))
+
+	blobstoretest.Put(t, objects, []byte("a replay"))
+	if err := n.refuseForeignObjects(ctx); err == nil || !strings.Contains(err.Error(), "the database has no cluster") {
+		t.Errorf("objects and an empty database: %v", err)
+	}
+	_, born := db.Bear(ctx, game.Birth{Cluster: "c", Created: time.Now(), Voters: []game.Server{{Name: "a"}}})
+	_, renewed := db.Renew(ctx, time.Now())
+	must(errors.Join(born, renewed))
+	if err := n.refuseForeignObjects(ctx); err != nil {
+		t.Errorf("a restore: %v", err)
+	}
+}
