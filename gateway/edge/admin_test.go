@@ -3,6 +3,7 @@ package edge
 import (
 	"context"
 	"io"
+	"log/slog"
 	"net/http"
 	"strings"
 	"testing"
@@ -21,7 +22,9 @@ func TestAdmin(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	dir := t.TempDir()
-	tokens, err := defaultTokenFile(dir)
+	var logged strings.Builder
+	log := slog.New(slog.NewTextHandler(&logged, nil))
+	tokens, err := defaultTokenFile(dir, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,10 +32,13 @@ func TestAdmin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, err := defaultTokenFile(dir); again != tokens || err != nil { // a restart keeps the token
+	if again, err := defaultTokenFile(dir, log); again != tokens || err != nil { // a restart keeps the token
 		t.Fatalf("%s, %v", again, err)
 	}
-	if _, err := defaultTokenFile(tokens); err == nil || !strings.Contains(err.Error(), "--admin-token-file") {
+	if strings.Count(logged.String(), tokens) != 1 || strings.Contains(logged.String(), token) {
+		t.Errorf("the log must name the new file once, and not its token: %s", &logged)
+	}
+	if _, err := defaultTokenFile(tokens, log); err == nil || !strings.Contains(err.Error(), "--admin-token-file") {
 		t.Errorf("where no file can be created: %v", err)
 	}
 	ended := make(chan error, 1)

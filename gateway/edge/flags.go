@@ -303,7 +303,7 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 		return cfg, nil, err
 	}
 	if f.adminCert != "" && cfg.Admin.TokenFile == "" {
-		if cfg.Admin.TokenFile, err = defaultTokenFile(f.adminCert); err != nil {
+		if cfg.Admin.TokenFile, err = defaultTokenFile(f.adminCert, logger); err != nil {
 			return cfg, nil, err
 		}
 	}

@@ -333,6 +333,9 @@ func TestStrangers(t *testing.T) {
 			if c.status != 200 && c.status != 404 && c.status != 405 && !json.Valid(answer) {
 				t.Errorf("no JSON: %s", answer)
 			}
+			if wrong := strings.HasPrefix(c.header["Authorization"], "Bearer "); strings.Contains(string(answer), "did not accept") != wrong {
+				t.Errorf("a wrong token must be told from a missing one: %s", answer)
+			}
 		})
 	}
 }

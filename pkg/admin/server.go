@@ -173,7 +173,11 @@ func (s *Server) admit(r *http.Request) (who holder, p problem) {
 	}
 	owner, ok := all.owner(r.Header.Get("Authorization"))
 	if !ok {
-		return who, problem{Status: http.StatusUnauthorized, Detail: "a valid admin token is required: use --token-file FILE, or the header Authorization: Bearer TOKEN; the tokens are in the gateway's --admin-token-file, by default " + TokenFile + " in its --admin-cert directory"}
+		why := "an admin token is required: use --token-file FILE, or the header Authorization: Bearer TOKEN"
+		if strings.HasPrefix(r.Header.Get("Authorization"), "Bearer ") {
+			why = "the gateway did not accept this admin token"
+		}
+		return who, problem{Status: http.StatusUnauthorized, Detail: why + "; the tokens are in the gateway's --admin-token-file, by default " + TokenFile + " in its --admin-cert directory"}
 	}
 	if why := outOfScope(owner.scope, r); why != "" {
 		return who, problem{Status: http.StatusForbidden, Detail: why}

@@ -153,7 +153,7 @@
   </nav>
   <div class="tools">
     <span class="state" class:lost={live.state !== "live" || live.age > 5} role="status">
-      {#if live.state === "live" && live.age <= 5}{t("live")}{:else if live.heard}{t("old", { n: live.age })}{:else}{t("connecting")}{/if}
+      {#if live.state === "live" && live.age <= 5}{t("live")}{:else if live.state === "token"}{t("loggedOut")}{:else if live.heard}{t("old", { n: live.age })}{:else}{t("connecting")}{/if}
     </span>
     <input type="search" bind:this={search} bind:value={filter} placeholder={t("filterHint")} aria-label={t("filter")} oninput={() => (mistaken = "")} onkeydown={entered} />
     {#if view?.play}<a class="button small accent" href={view.play} target="_blank" rel="noopener">{t("play")}</a>{/if}
@@ -182,6 +182,7 @@
     <h2>{t("tokenTitle")}</h2>
     <p>{t("tokenSays")}</p>
     <label>{t("token")} <input type="password" bind:value={token} autocomplete="off" required /></label>
+    {#if live.rejected}<p class="bad" role="alert">{t("tokenRejected")}</p>{/if}
     <button class="button accent">{t("enter")}</button>
   </form></main>
 {:else if view}

@@ -28,7 +28,9 @@ export const en = {
   full: "Too many dashboards are open on this gateway. Close one to continue.",
   // token
   tokenTitle: "Log in",
-  tokenSays: "Enter an admin token from this gateway's --admin-token-file.",
+  tokenSays: "Enter an admin token from this gateway's --admin-token-file. The default is admin.token in its --admin-cert directory.",
+  tokenRejected: "The gateway did not accept this token.",
+  loggedOut: "Not logged in",
   token: "Token",
   enter: "Log in",
   // tiles

@@ -11,7 +11,7 @@ const history = 900;
 
 /** The token comes behind the # of the address, which no server sees, and stays in this tab. */
 function token(): string {
-  const given = /^#token=([\w.~-]+)$/.exec(location.hash)?.[1];
+  const given = /^#token=(.+)$/.exec(location.hash)?.[1];
   if (given) {
     sessionStorage.setItem(stored, given);
     window.history.replaceState(null, "", "#overview");
@@ -31,6 +31,7 @@ export class Live {
   state: "connecting" | "live" | "lost" | "full" | "token" = $state("connecting");
   heard = $state(0); // when something came last, by this machine's clock
   now = $state(Date.now());
+  rejected = $state(false); // the gateway has refused the token
   moderator = $state(false); // the token has scope=moderation
 
   #token = token();
@@ -68,6 +69,7 @@ export class Live {
   /** prove tries a token that somebody has typed. */
   prove(text: string): void {
     this.#token = text.trim();
+    this.rejected = false;
     sessionStorage.setItem(stored, this.#token);
     this.#stop?.abort();
     this.#begin(true);
@@ -96,7 +98,9 @@ export class Live {
 
   async #read(signal: AbortSignal): Promise<void> {
     const response = await fetch(api + "dashboard/stream", { signal, headers: this.#headers(this.#messages.last ? { "Last-Event-ID": this.#messages.last } : {}) });
-    if (response.status === 401 || response.status === 403) this.state = "token";
+    const refused = response.status === 401 || response.status === 403;
+    this.rejected = refused && this.#token !== "";
+    if (refused) this.state = "token";
     if (response.status === 429) this.state = "full";
     if (!response.ok || !response.body) return void response.body?.cancel();
     this.moderator = response.headers.get("Teahouse-Scope") === "moderation";
@@ -115,7 +119,8 @@ export class Live {
   }
 
   #headers(more: Record<string, string>): Record<string, string> {
-    return this.#token ? { ...more, Authorization: `Bearer ${this.#token}` } : more;
+    const sendable = this.#token.replace(/[^ -~]/g, "?"); // fetch throws for most other characters, and the gateway would not be asked
+    return sendable ? { ...more, Authorization: `Bearer ${sendable}` } : more;
   }
 
   async #ask(path: string, init: RequestInit = {}): Promise<Response> {

@@ -94,9 +94,13 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
 test("without a token nothing is shown", async () => {
   const { page, errors } = await open(on.browser, { size: "1024x768", theme: "night", language: "en" });
   await page.goto(on.cluster.dashboard.replace(/#.*/, ""));
-  await page.getByLabel("Token").fill("0123456789abcdef");
-  await page.getByRole("button", { name: "Log in" }).click();
-  await page.getByRole("heading", { name: "Log in" }).waitFor();
+  await page.getByText("Not logged in").waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
+  for (const wrong of ["茶馆", "0123456789abcdef"]) {
+    await page.getByLabel("Token").fill(wrong);
+    await page.getByRole("button", { name: "Log in" }).click();
+    await page.getByText("did not accept this token").waitFor();
+  }
   expect(await page.locator("main section").count()).toBe(0);
   expect(await faults(page)).toEqual([]);
   expect(errors).toEqual([]);
