@@ -1,9 +1,12 @@
 package main
 
 import (
+	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"teahouse/deploy/local/internal/starter"
@@ -31,5 +34,36 @@ func TestFlagsOverrideTheProject(t *testing.T) {
 	}
 	if _, err := os.Stat(root.Flag("queues").Value.String()); err != nil {
 		t.Errorf("the queues: %v", err)
+	}
+}
+
+func TestProjectTestChecksTheQueues(t *testing.T) {
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("python3 is not installed")
+	}
+	dir := t.TempDir()
+	if _, err := starter.Create(starter.Config{Dir: dir, Language: "python"}); err != nil {
+		t.Fatal(err)
+	}
+	test := func() error {
+		cmd := withProjectFlag(testCommand())
+		cmd.SetArgs([]string{"--project", dir, "--hands", "4"})
+		cmd.SetOut(io.Discard)
+		cmd.SetErr(io.Discard)
+		return cmd.ExecuteContext(t.Context())
+	}
+	if err := test(); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(dir, "queues.json")
+	queues, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(file, []byte(strings.Replace(string(queues), `"name"`, `"bot_after": "5s", "name"`, 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if err := test(); err == nil || !strings.Contains(err.Error(), "bot_after") {
+		t.Errorf("with a misspelt key: %v", err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 func testCommand() *cobra.Command {
 	var scripts host.Scripts
 	var cfg host.ScriptTest
+	var queues string
 	cmd := &cobra.Command{
 		Use:   "test --game COMMAND",
 		Short: "Test a JavaScript or Python game without a cluster",
@@ -24,7 +25,10 @@ func testCommand() *cobra.Command {
 			if err := scripts.Check(); err != nil {
 				return err
 			}
-			return scripts.Test(cmd.Context(), cfg, cmd.OutOrStdout())
+			if err := scripts.Test(cmd.Context(), cfg, cmd.OutOrStdout()); err != nil || queues == "" {
+				return err
+			}
+			return scripts.CheckQueues(cmd.Context(), queues)
 		},
 	}
 	f := cmd.Flags()
@@ -38,5 +42,6 @@ func testCommand() *cobra.Command {
 	f.StringArrayVar(&cfg.Inventories, "inventory", nil, "`JSON` of a player's inventory; repeat it to give the seats different ones in turn (default: the initial one)")
 	f.StringArrayVar(&cfg.Requests, "request", nil, "`JSON` of a player's request, which changes each inventory before the hands; repeatable")
 	f.StringVar(&cfg.Cases, "cases", "", "`DIR` with the cases that the playground has saved, which are replayed first (default: testdata, if it exists)")
+	f.StringVar(&queues, "queues", "", "queues.json `FILE` to check, as a cluster with these games would at its start")
 	return cmd
 }

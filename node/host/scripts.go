@@ -89,6 +89,29 @@ func (s Scripts) Test(ctx context.Context, cfg ScriptTest, out io.Writer) error 
 	return s.each(nil, func(pool scriptpool.Config) error { return scripttest.Run(ctx, pool, cfg, out) })
 }
 
+// CheckQueues reads a queues.json as a node with these games does at its start.
+func (s Scripts) CheckQueues(ctx context.Context, path string) error {
+	n := &node{cfg: Config{Scripts: s, Queues: path}, log: slog.New(slog.DiscardHandler)}
+	defer n.scripts.Close()
+	var err error
+	if n.games, err = gamesWith(nil, s.Timeout); err != nil {
+		return err
+	}
+	err = s.each(n.log, func(cfg scriptpool.Config) error {
+		cfg.Workers = 1
+		pool, err := scriptpool.Start(ctx, cfg)
+		if err != nil {
+			return err
+		}
+		n.scripts = append(n.scripts, pool)
+		return n.addScript(pool)
+	})
+	if err != nil {
+		return err
+	}
+	return n.readOffer()
+}
+
 // Open starts each game's script outside a node, for the playground, and passes it to opened, which must close it.
 func (s Scripts) Open(ctx context.Context, log *slog.Logger, opened func(*WatchedScript)) error {
 	return s.each(log, func(pool scriptpool.Config) error {
