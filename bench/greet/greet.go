@@ -7,9 +7,13 @@ package greet
 
 import (
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
+	"net/http"
 	"time"
+
+	"github.com/gobwas/ws"
 
 	"teahouse/pkg/client/endpoint"
 	"teahouse/pkg/invocation"
@@ -58,6 +62,12 @@ func await(ctx context.Context, addr string, attempt func(context.Context) error
 		}
 		if errors.Is(context.Cause(ctx), context.Canceled) {
 			return ctx.Err()
+		}
+		if errors.Is(last, ws.StatusError(http.StatusTemporaryRedirect)) {
+			return fmt.Errorf("%w: a gateway with a certificate rejects plaintext; use wss:// in --addr", last)
+		}
+		if _, unknown := errors.AsType[x509.UnknownAuthorityError](last); unknown {
+			return fmt.Errorf("%w: add ?ca=FILE to --addr, with the CA that signed the gateway's certificate", last)
 		}
 		if errors.Is(last, errRefused) {
 			return fmt.Errorf("no gateway at %s accepted a client within %v: %w", addr, patience, last)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"net"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"strings"
 	"syscall"
@@ -11,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/pkg/client/endpoint"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -90,4 +93,22 @@ func TestRefusalDoesNotSuggestStartingACluster(t *testing.T) {
 			t.Error(err)
 		}
 	})
+}
+
+func TestAdviceOnTLS(t *testing.T) {
+	redirect := http.RedirectHandler("https://localhost/ws", http.StatusTemporaryRedirect)
+	for want, server := range map[string]*httptest.Server{"use wss://": httptest.NewServer(redirect), "?ca=FILE": httptest.NewTLSServer(redirect)} {
+		defer server.Close()
+		gateways, err := endpoint.New(server.URL, endpoint.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		failure := greet(t.Context(), gateways)
+		ctx, cancel := context.WithTimeout(t.Context(), 0)
+		defer cancel()
+		err = await(ctx, server.URL, func(context.Context) error { return failure })
+		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "start a cluster") {
+			t.Errorf("%v, want %s", err, want)
+		}
+	}
 }

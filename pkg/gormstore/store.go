@@ -211,7 +211,7 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 func advice(err error) string {
 	switch {
 	case serverSaid(err, 3159):
-		return "; turn TLS on in the DSN: ?ssl-ca=/path/ca.pem, or ?ssl-mode=VERIFY_IDENTITY for a public CA"
+		return "; turn TLS on in the DSN: ?ssl-ca=/path/ca.pem, or ?ssl-mode=VERIFY_IDENTITY for a public CA" + ifParameters
 	case serverSaid(err, 1045):
 		return "; check the user and password in the DSN, and whether the account requires TLS"
 	case serverSaid(err, 1049):

@@ -94,14 +94,17 @@ func verifyChain(roots *x509.CertPool) func(tls.ConnectionState) error {
 	}
 }
 
+// ifParameters follows advice to append a parameter to the DSN.
+const ifParameters = " (write & for ? if the DSN already has a parameter)"
+
 // explainTLS adds the remedies to the error of a connection that could not be encrypted.
 func explainTLS(addr string, err error) error {
 	if errors.Is(err, mysqldriver.ErrNoTLS) {
-		return fmt.Errorf("%s: %w; turn on TLS on the server, or on a network that you trust, append ?ssl-mode=DISABLED to the DSN", addr, err)
+		return fmt.Errorf("%s: %w; turn on TLS on the server, or on a network that you trust, append ?ssl-mode=DISABLED to the DSN"+ifParameters, addr, err)
 	}
 	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
 		return fmt.Errorf("%s: %w; append one of these to the DSN: ?ssl-ca=FILE with the CA that signed the certificate, "+
-			"?ssl-ca=FILE&ssl-mode=VERIFY_CA if it does not name this host, or ?ssl-mode=REQUIRED to encrypt without verifying the server", addr, err)
+			"?ssl-ca=FILE&ssl-mode=VERIFY_CA if it does not name this host, or ?ssl-mode=REQUIRED to encrypt without verifying the server"+ifParameters, addr, err)
 	}
 	return err
 }

@@ -159,6 +159,8 @@ func (s *connection) check(ctx context.Context, log *slog.Logger) (wait time.Dur
 	case problem == before:
 	case problem == "":
 		log.Info("Redis is available again")
+	case problem == badTLS:
+		log.Error("TLS to Redis fails; check --redis, --redis-ca-file and, if Redis requires a client certificate, --redis-cert-file and --redis-key-file", "problem", problem, "error", err)
 	case permanent:
 		log.Error("Redis rejects this node; check the --redis settings and the server's ACL", "problem", problem, "error", err)
 	default:
