@@ -55,7 +55,8 @@ func (t *target) buckets(run func(*cobra.Command, operator.Buckets, []string) er
 	}
 }
 
-func listBuckets(cmd *cobra.Command, b operator.Buckets, _ []string) error {
+// listBuckets prints all buckets, or the one that args names.
+func listBuckets(cmd *cobra.Command, b operator.Buckets, args []string) error {
 	all, err := b.List(cmd.Context())
 	if err != nil {
 		return err
@@ -63,6 +64,9 @@ func listBuckets(cmd *cobra.Command, b operator.Buckets, _ []string) error {
 	return columns(cmd, func(w io.Writer) {
 		fmt.Fprintln(w, "bucket\towner\tused\tquota\tretention")
 		for _, one := range all {
+			if len(args) > 0 && one.Name != args[0] {
+				continue
+			}
 			quota, kept := "none", "forever"
 			if one.Quota > 0 {
 				quota = humanize.Bytes(uint64(one.Quota))
@@ -112,7 +116,10 @@ func setBucketCommand(t *target) *cobra.Command {
 				}
 				change.Quota = &size
 			}
-			return b.Change(cmd.Context(), args[0], change)
+			if err := b.Change(cmd.Context(), args[0], change); err != nil {
+				return err
+			}
+			return listBuckets(cmd, b, args)
 		}),
 	}
 	cmd.Flags().StringVar(&owner, "owner", "", "`NAME` of the owner whose access keys open the bucket (required for a new bucket)")

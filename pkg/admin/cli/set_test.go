@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/game"
 	"teahouse/pkg/operator"
 )
 
@@ -23,6 +24,10 @@ type changes struct {
 }
 
 func (c *changes) Objects(r *http.Request) (*http.Response, error) {
+	if r.Method == http.MethodGet {
+		all, err := json.Marshal([]game.Bucket{{Name: "clips"}, {Name: "films", Owner: "ann", Quota: 2000}})
+		return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(all)))}, err
+	}
 	body, err := io.ReadAll(r.Body)
 	c.asked = r.Method + " " + string(body)
 	return httptest.NewRecorder().Result(), err
@@ -53,9 +58,13 @@ func TestCommandsSendOnlyWhatIsGiven(t *testing.T) {
 			cluster := &changes{maintenance: c.before}
 			cmd := New(func(context.Context) (admin.Cluster, error) { return cluster, nil })
 			cmd.SetArgs(strings.Fields(c.line))
-			cmd.SetOut(io.Discard)
+			var out strings.Builder
+			cmd.SetOut(&out)
 			if err := cmd.ExecuteContext(t.Context()); err != nil || cluster.asked != c.want {
 				t.Errorf("%s: %s, %v; want %s", c.line, cluster.asked, err, c.want)
+			}
+			if words := strings.Join(strings.Fields(out.String()), " "); strings.HasPrefix(c.line, "objects") && !strings.HasSuffix(words, "retention films ann 0 B 2.0 kB forever") {
+				t.Errorf("%s prints %s", c.line, words)
 			}
 		}
 	})
