@@ -71,6 +71,8 @@ type Config struct {
 	// BlockChanged and MuteChanged are told of each block or mute that is stored or lifted. They must not block. Optional.
 	BlockChanged func(b game.Block, on bool)
 	MuteChanged  func(player game.PlayerID, on bool)
+	// LastBlocked lists the players that a player blocks, for when Blocks fails. Optional.
+	LastBlocked func(game.PlayerID) (others []game.PlayerID, known bool)
 	// File keeps the mutes and the limit on public chat across a restart. Default: they apply once the database has answered.
 	File string
 	// Words returns the chat blocklist. It is called for each message. Default: none.
@@ -392,7 +394,11 @@ func (s *Service) block(ctx context.Context, player game.PlayerID, want *wirepb.
 
 func (s *Service) blocked(ctx context.Context, player game.PlayerID, _ *wirepb.BlockedRequest) (*wirepb.BlockedReply, error) {
 	others, err := s.cfg.Blocks.Blocked(ctx, player)
-	if err != nil {
+	known := err == nil
+	if !known && s.cfg.LastBlocked != nil {
+		others, known = s.cfg.LastBlocked(player)
+	}
+	if !known {
 		return nil, err
 	}
 	names := s.cfg.Names.Of(ctx, others...)

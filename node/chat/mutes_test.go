@@ -84,3 +84,22 @@ func TestEveryMuteIsEnforcedAtTables(t *testing.T) {
 		}
 	}
 }
+
+type unreadableBlocks struct{ Blocks }
+
+func (unreadableBlocks) Blocked(context.Context, game.PlayerID) ([]game.PlayerID, error) {
+	return nil, errors.New("gone")
+}
+
+func TestLastKnownBlocksAreListed(t *testing.T) {
+	r := newRig(t, nil)
+	r.cfg.Blocks = unreadableBlocks{}
+	for _, known := range []bool{false, true} {
+		r.cfg.LastBlocked = func(p game.PlayerID) ([]game.PlayerID, bool) { return []game.PlayerID{p + 1}, known }
+		list := new(wirepb.BlockedReply)
+		code := r.call(7, "chat.blocked", &wirepb.BlockedRequest{}, list)
+		if (code == wirepb.Code_OK) != known || known && (len(list.Players) != 1 || list.Players[0].Player != 8) {
+			t.Errorf("known: %v, got %v, %v", known, code, list)
+		}
+	}
+}

@@ -138,6 +138,8 @@ type Config struct {
 
 	// Line returns what others see of what a player says in his room, or why they see nothing. It must not block. Default: nobody says anything.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
+	// HasBlock reports whether a player has blocked another, and so gets none of their messages. It must not wait. Default: no blocks.
+	HasBlock func(game.Block) bool
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 
@@ -217,6 +219,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Validate == nil {
 		c.Validate = func(_ string, _ game.Setup, done func(error)) { done(game.ErrNoValidation) }
+	}
+	if c.HasBlock == nil {
+		c.HasBlock = func(game.Block) bool { return false }
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {

@@ -170,7 +170,9 @@ func TestRoomSettingsAreValidated(t *testing.T) {
 }
 
 func TestRoomChatAndItsSessions(t *testing.T) {
+	var blocker game.PlayerID
 	studioBubble(t, func(s *studio, c *Config) {
+		c.HasBlock = func(b game.Block) bool { return b.Player == blocker && b.Other != blocker }
 		c.Line = func(_ game.PlayerID, text string, _ wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 			return &wirepb.ChatLine{Text: text}, nil
 		}
@@ -191,6 +193,14 @@ func TestRoomChatAndItsSessions(t *testing.T) {
 		}
 		s.do(t, requestOf("room.talk", guest, &wirepb.TalkRequest{Report: first.GetLine().GetNumber()}), nil)
 		s.calls.want(t, "report among 1")
+
+		reads, history := requestOf("room.talk", guest, &wirepb.TalkRequest{After: first.GetLine().GetNumber()}), new(wirepb.TalkReply)
+		blocker = game.PlayerID(reads.Player)
+		s.do(t, requestOf("room.talk", host, &wirepb.TalkRequest{Text: "blocked", Key: 2}), nil)
+		s.do(t, reads, history)
+		if s.notices() != before+1 || len(history.Lines) != 0 {
+			t.Errorf("a blocked player's message causes %d pushes, and the history %v", s.notices()-before-1, history)
+		}
 
 		s.do(t, requestOf("auth.resume", host, &wirepb.ResumeRequest{}), nil)
 		for _, req := range []*linkpb.Request{

@@ -167,6 +167,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // n.restorer is set below
 		NoRoomList: n.off("room-list"),
 		Line:       n.line,
+		HasBlock:   n.hasBlock,
 		ReportLine: n.chat.ReportNearby,
 		LookupIn:   accounts.LookupIn,
 		Mode:       n.catalog.Mode,

@@ -33,7 +33,7 @@ func (n *node) makePeople() (err error) {
 	n.chat, err = chat.New(chat.Config{
 		Talks: n.store, Restrictions: n.store, ComplainNearby: n.store.ComplainNearby, Blocks: n.store, Pool: n.talks, Names: names, Words: n.words.Words,
 		Tell: n.topics.Tell, Publish: n.topics.Publish, Enforce: n.enforceBlock, Logger: n.log,
-		BlockChanged: n.blockChanged, MuteChanged: n.muteChanged, File: filepath.Join(n.cfg.Data, mutesFile),
+		LastBlocked: n.blocks.By, BlockChanged: n.blockChanged, MuteChanged: n.muteChanged, File: filepath.Join(n.cfg.Data, mutesFile),
 	})
 	if err != nil {
 		return err
@@ -62,6 +62,12 @@ func (n *node) makePeople() (err error) {
 func (n *node) blockChanged(b game.Block, on bool) {
 	n.blocks.Note(b, on)
 	n.broadcastStale(&linkpb.Stale{Blocker: uint64(b.Player), Blocked: uint64(b.Other), Unblocked: !on})
+}
+
+// hasBlock looks up a block in this node's copy, so that chat at tables and in rooms never waits for the database.
+func (n *node) hasBlock(b game.Block) bool {
+	has, _ := n.blocks.Has(b)
+	return has
 }
 
 // muteChanged updates the other nodes' copies of the mutes.

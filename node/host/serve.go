@@ -71,6 +71,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		MaxTables:     n.shardTables(),
 		MaxMatchBytes: n.cfg.MatchLimits.ShardBytes,
 		Line:          n.line,
+		HasBlock:      n.hasBlock,
 		ReportLine:    n.chat.ReportNearby,
 		MayCheer:      n.chat.MayPost,
 		Name:          n.named,

@@ -89,6 +89,8 @@ type Config struct {
 	Site func() (reachable bool, orders *linkpb.MatchClocks)
 	// Line returns a player's chat message as others will see it, or why it is rejected. It must not block. Default: chat is disabled.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
+	// HasBlock reports whether a player has blocked another, and so gets none of their messages. It must not wait. Default: no blocks.
+	HasBlock func(game.Block) bool
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 	// MayCheer calls then once, from any goroutine, with nil if the player may post to spectator chat. It must not block. Optional.
@@ -168,6 +170,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Name == nil {
 		c.Name = func(_ game.PlayerID, then func(string)) { then("") }
+	}
+	if c.HasBlock == nil {
+		c.HasBlock = func(game.Block) bool { return false }
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state/internal/players"
@@ -90,6 +92,12 @@ func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
 
 // Tell addresses a message to the other members of the room.
 func (c Circle) Tell(m *wirepb.Notice) []Push { return pushes(m, c.others...) }
+
+// Omit removes the players for which omit is true.
+func (c *Circle) Omit(omit func(game.PlayerID) bool) {
+	c.Players = slices.DeleteFunc(slices.Clone(c.Players), omit)
+	c.others = slices.DeleteFunc(c.others, func(n notice) bool { return omit(n.player) })
+}
 
 // person names a player. The name is empty if the player is forgotten.
 func (s *State) person(id game.PlayerID) *wirepb.Person {

@@ -87,6 +87,28 @@ func (k *KnownBlocks) Has(b game.Block) (has, known bool) {
 	return has, k.known
 }
 
+// By returns the players that a player was last known to block. known is false if this node has no copy.
+func (k *KnownBlocks) By(player game.PlayerID) (others []game.PlayerID, known bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	first, _ := slices.BinarySearchFunc(k.all, game.Block{Player: player, Other: game.FirstBlock.Player}, compareBlocks)
+	for _, b := range k.all[first:] {
+		if b.Player != player {
+			break
+		}
+		if _, changed := k.changes[b]; !changed {
+			others = append(others, b.Other)
+		}
+	}
+	for b, c := range k.changes {
+		if b.Player == player && c.on {
+			others = append(others, b.Other)
+		}
+	}
+	slices.Sort(others)
+	return others, k.known
+}
+
 // Note records a change that the database has stored. A node that is not told learns of it at its next read.
 func (k *KnownBlocks) Note(b game.Block, on bool) {
 	k.mu.Lock()

@@ -80,6 +80,13 @@ func TestLastKnownBlocks(t *testing.T) {
 				if got := between(copy, caller, other); got != found {
 					t.Errorf("%s, a %s node finds that %d %q %d, want %q", when, name, caller, got, other, found)
 				}
+				var blocked []game.PlayerID
+				if found == "blocks" {
+					blocked = append(blocked, other)
+				}
+				if got, known := copy.By(caller); !slices.Equal(got, blocked) || known == (found == "unknown") {
+					t.Errorf("%s, a %s node lists %v for %d, known: %v", when, name, got, caller, known)
+				}
 			}
 		}
 		want("before the first read", 1, 2, "unknown")

@@ -215,8 +215,14 @@ test("in Node.js the option changes nothing, and the package befriends, invites 
   await expect(second.inviteFriend(pest.player)).rejects.toMatchObject({ code: Code.NOT_FOUND });
   await second.block(other.player!.id);
   expect(await second.blocked()).toEqual([{ player: other.player!.id, name: "Pest" }]);
+  const heard: string[] = [];
+  second.on("chat", ({ text }) => heard.push(text));
+  await other.say("blocked");
   await second.unblock(other.player!.id);
   expect(await second.blocked()).toEqual([]);
+  await other.say("unblocked");
+  await expect.poll(() => heard).toEqual(["unblocked"]);
+  expect((await second.chatHistory()).map(({ text }) => text)).toEqual(["unblocked"]);
   for (const client of [first, second, other]) client.close();
 });
 
