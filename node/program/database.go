@@ -105,8 +105,8 @@ A backup of release 0.9.0 or earlier lacks the queues (see --queues), maintenanc
 of release 0.5.0 or earlier, also repeat "admin revoke" and "admin admission".
 
 First stop all nodes permanently: an old node would keep writing to the database. The command waits 5 seconds, and refuses if a node
-answers. Gateways may keep running. Then start new nodes with empty data directories, certificates from the same CA and --expect,
-as for a new cluster.`,
+answers. Gateways may keep running. Then set the nodes' data aside with "restore --only data --replace", and start them with
+certificates from the same CA and --expect, as for a new cluster.`,
 		Example: "  node database renew --db file:service.dsn --all-nodes-have-ended",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if !sure {

@@ -108,12 +108,15 @@ func restoredVoters(tx *gorm.DB, proposed []game.Server) (string, error) {
 }
 
 // renewedError is game.ErrNotFound for a database that has been renewed and has no new nodes yet.
-type renewedError struct{ error }
+type renewedError struct {
+	error
+	cluster string
+}
 
 func (e renewedError) Unwrap() error { return e.error }
 
-// Renewed tells this error from that of an empty database.
-func (renewedError) Renewed() {}
+// Renewed returns the database's cluster. It tells this error from that of an empty database.
+func (e renewedError) Renewed() string { return e.cluster }
 
 // Born implements game.Births. From then on, events name the generation that it has read.
 func (s *Store) Born(ctx context.Context) (game.Birth, error) {
@@ -131,7 +134,7 @@ func (s *Store) bornAs(row birth) (game.Birth, error) {
 		return game.Birth{}, fmt.Errorf("gormstore: %w", err)
 	}
 	if row.Voters == nobody {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, renewedError{game.ErrNotFound})
+		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, renewedError{game.ErrNotFound, row.Cluster})
 	}
 	s.restores.Store(&row.Restores)
 	b := game.Birth{Cluster: row.Cluster, Created: time.UnixMilli(row.CreatedMs).UTC(), Log: row.LogMs}

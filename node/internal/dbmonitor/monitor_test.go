@@ -220,7 +220,7 @@ func TestVerdicts(t *testing.T) {
 			c.want(soon, "b")
 			c.change(c.original.acceptLoss)
 			c.want(soon, "b")
-			c.wantRefusal("a", "empty data directories")
+			c.wantRefusal("a", "restore --only data --replace")
 		}},
 		"a database from before a restore cannot be accepted": {"a", func(c *cluster) {
 			former := c.original.dump()

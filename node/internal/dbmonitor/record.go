@@ -23,7 +23,7 @@ const (
 
 // These are problems that an operator cannot accept.
 var (
-	errRenewed = errors.New("the database was renewed while this node was running; stop all old nodes, and start new ones with empty data directories")
+	errRenewed = errors.New("the database was renewed while this node was running; check that --db names the right database. If it does, stop all old nodes, and set their data aside with `teahouse-node restore --only data --replace`")
 	errFormer  = errors.New("the database is from before the cluster's last restore: go back to the newer database; only if that is gone, restore the cluster with `database renew`")
 )
 

@@ -105,7 +105,7 @@ func BirthLevel(birth game.Birth) uint32 {
 // the current members are in the coordinator's log.
 func checkBootstrap(birth game.Birth, cluster string) error {
 	if birth.Cluster != cluster {
-		return fmt.Errorf("host: the database belongs to cluster %s, this node's certificate to cluster %s", birth.Cluster, cluster)
+		return fmt.Errorf("host: the database belongs to cluster %s, this node's certificate to cluster %s; check --db and --certs", birth.Cluster, cluster)
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (n *Node) Meta() map[string]string {
 // renewal is the error of a database that, after the command "database renew", waits for new nodes to bootstrap a cluster.
 type renewal interface {
 	error
-	Renewed()
+	Renewed() (cluster string)
 }
 
 // AwaitBirthRecord returns the cluster's bootstrap record. If there is none yet, it registers this node and
@@ -134,9 +134,14 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return birth, err
 	}
-	_, renewed := errors.AsType[renewal](err)
+	waits, renewed := errors.AsType[renewal](err)
+	if renewed {
+		if err := checkBootstrap(game.Birth{Cluster: waits.Renewed()}, cluster); err != nil {
+			return birth, err
+		}
+	}
 	if renewed && n.used {
-		return birth, fmt.Errorf("host: the database was renewed (database renew), and %s has data from before that: start %s with an empty --data directory", n.cfg.Data, n.name)
+		return birth, n.refuseData("has data from before the database was restored or renewed")
 	}
 	if err != nil && n.used {
 		return birth, fmt.Errorf("host: %s holds tables of cluster %s, and the database has no such cluster; is --db right? (%w)", n.cfg.Data, cluster, err)
@@ -185,7 +190,7 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 			return birth, fmt.Errorf("host: the database is from before the cluster's last restore, and older than %s: go back to the newer database; only if that is gone, restore the cluster with `database renew`", n.cfg.Data)
 		}
 		if n.disk.Begun() != birth.Log {
-			return birth, fmt.Errorf("host: %s has data from before the cluster was recreated (database renew): start %s with an empty data directory", n.cfg.Data, n.name)
+			return birth, n.refuseData("has data from before the cluster was recreated in this database")
 		}
 		return birth, nil
 	}
@@ -194,9 +199,15 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 	}
 	// An earlier release's data directory has a disk id but no cluster id. It belongs to this cluster if the record names that disk.
 	if !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == string(n.server) }) {
-		return birth, fmt.Errorf("host: %s has data but no cluster id: start %s with an empty data directory, and it copies its tables from the other nodes", n.cfg.Data, n.name)
+		return birth, n.refuseData("has data but no cluster id")
 	}
 	return birth, n.disk.Adopt(cluster, birth.Log)
+}
+
+// refuseData is the error for a data directory that does not fit the database. Either may be the wrong one.
+func (n *Node) refuseData(why string) error {
+	return fmt.Errorf("host: %s %s; check that --db names the right database. If it does, set the data aside: "+
+		"run `teahouse-node restore --only data --replace` with the settings of %s", n.cfg.Data, why, n.name)
 }
 
 func (n *Node) refuseToFound(cluster string) error {

@@ -29,7 +29,7 @@ type births struct {
 type renewedError struct{ error }
 
 func (e renewedError) Unwrap() error { return e.error }
-func (renewedError) Renewed()        {}
+func (renewedError) Renewed() string { return "k" }
 
 func (b *births) Bear(_ context.Context, proposal game.Birth) (game.Birth, error) {
 	b.mu.Lock()
@@ -166,6 +166,25 @@ func TestNoSecondCluster(t *testing.T) {
 	})
 }
 
+// A restored database belongs to its cluster before any node has started on it.
+func TestRenewedDatabaseIsRefused(t *testing.T) {
+	for _, c := range []struct {
+		cluster string
+		used    bool
+		want    string
+	}{
+		{"other", true, "belongs to cluster k"},
+		{"other", false, "belongs to cluster k"},
+		{"k", true, "check that --db names the right database. If it does, set the data aside"},
+	} {
+		n := &Node{cfg: Config{Data: t.TempDir()}, used: c.used}
+		_, err := n.AwaitBirthRecord(t.Context(), &births{renewed: true}, new(listing), registry.Instance{}, c.cluster)
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%+v: %v", c, err)
+		}
+	}
+}
+
 func TestCandidates(t *testing.T) {
 	if got, _ := candidates(snapshot("a", "b"), 3); got != nil {
 		t.Errorf("two of three: %v", got)
@@ -207,7 +226,7 @@ func TestBirthLevel(t *testing.T) {
 func TestForeignDatabase(t *testing.T) {
 	birth := game.Birth{Cluster: "theirs", Voters: []game.Server{{Name: "a", ID: "a-1"}}}
 	err := checkBootstrap(birth, "ours")
-	if err == nil || !strings.Contains(err.Error(), "theirs") || !strings.Contains(err.Error(), "ours,") && !strings.HasSuffix(err.Error(), "ours") {
+	if err == nil || !strings.Contains(err.Error(), "theirs") || !strings.Contains(err.Error(), "ours;") {
 		t.Error(err)
 	}
 }
