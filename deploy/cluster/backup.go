@@ -66,7 +66,7 @@ func (s State) Backup(ctx context.Context, dir string, days int, out io.Writer) 
 		return err
 	}
 	return backup.Take(ctx, backup.Config{
-		Dir: dir, Database: s.Database, Cluster: authority.Cluster(), Archive: archive, Days: days, Out: out,
+		Dir: dir, Database: s.Database, Cluster: authority.Cluster(), Archive: archive, Data: folders, Days: days, Out: out,
 		Also: func() error { return copyKeys(s.Data, filepath.Join(dir, savedKeysFolder)) },
 	})
 }
@@ -79,6 +79,9 @@ func Restore(ctx context.Context, b *backup.Backup, cfg Config, target backup.Ta
 	}
 	data, err := filepath.Abs(cfg.Data)
 	if err != nil {
+		return err
+	}
+	if err := b.CheckApart(data); err != nil {
 		return err
 	}
 	if err := keyfile.Folder(data); err != nil {

@@ -9,6 +9,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/backup"
 	"teahouse/pkg/invocation"
+	"teahouse/pkg/process"
 )
 
 func backupCommand(state *string) *cobra.Command {
@@ -26,7 +27,7 @@ directory does not have yet. Then it deletes expired backups.`,
 		},
 	}
 	cmd.Flags().IntVar(&days, "days", backup.DefaultDays, "keep the latest day's backups, and the last of each earlier day that has one, for this `NUMBER` of days")
-	return cmd
+	return process.Repeatable(cmd)
 }
 
 func restoreCommand() *cobra.Command {
@@ -59,5 +60,5 @@ the same --data, --db and --archive.`,
 	f.StringVar(&objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
 	f.BoolVar(&target.Replace, "replace", false, "confirm that the cluster may have data, which is set aside")
 	f.BoolVar(&target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
-	return cmd
+	return process.Repeatable(cmd)
 }

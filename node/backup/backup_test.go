@@ -273,6 +273,9 @@ func TestARestoreChecksFirstAndDestroysNothing(t *testing.T) {
 	m.add("later")
 	before := m.files(m.data)
 	m.refuses(m.restore(m.backups, "", Target{}), "add --replace")
+	for _, dir := range []string{m.data, filepath.Dir(m.data)} {
+		m.refuses(Take(t.Context(), Config{Dir: dir, Database: m.dsn(), Data: []string{m.data}, Days: 1, Out: io.Discard}), "separate directories")
+	}
 	for file, says := range map[string]string{m.newest().file: "damaged or cut off", pathOf(filepath.Join(m.backups, blobsDir), "a"): "lacks 1 of its 2"} {
 		intact, err := os.ReadFile(file)
 		m.must(err)

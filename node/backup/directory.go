@@ -90,6 +90,16 @@ func expired(all []entry, days int) (old []entry) {
 	return old
 }
 
+// checkApart keeps live data out of a directory of backups.
+func checkApart(dir string, data []string) error {
+	for _, live := range data {
+		if contains(dir, live) {
+			return fmt.Errorf("%s cannot hold both backups and the live data %s; use separate directories", dir, live)
+		}
+	}
+	return nil
+}
+
 func checksum(file string) (string, error) {
 	in, err := os.Open(file)
 	if err != nil {

@@ -56,6 +56,15 @@ func Open(ctx context.Context, path, objects string) (*Backup, error) {
 	return b, err
 }
 
+// CheckApart fails if one of the data directories is in the backup's own directory. A lone dump has none.
+func (b *Backup) CheckApart(data ...string) error {
+	_, hasDirectory := parseEntry(b.File)
+	if !hasDirectory {
+		return nil
+	}
+	return checkApart(filepath.Dir(b.File), data)
+}
+
 // choose returns the database's file.
 func choose(path string) (string, error) {
 	info, err := os.Stat(path)

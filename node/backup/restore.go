@@ -50,6 +50,11 @@ type Plan struct {
 
 // NewPlan checks that a backup can be restored, and reads all its objects. It changes nothing. b may be nil if only Data is set.
 func NewPlan(ctx context.Context, b *Backup, t Target) (p *Plan, err error) {
+	if b != nil {
+		if err := b.CheckApart(t.Data...); err != nil {
+			return nil, err
+		}
+	}
 	p = &Plan{Target: t, backup: b}
 	for _, dir := range t.Data {
 		used, err := store.Used(dir)

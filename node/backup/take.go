@@ -31,6 +31,7 @@ type Config struct {
 	Database string // DSN
 	Cluster  string // the ID that the database must have; "" = any
 	Archive  Archive
+	Data     []string  // the nodes' data directories on this machine
 	Days     int       // for how many days with a backup one is kept
 	MinFree  uint64    // bytes that objects leave free on Dir's file system
 	Out      io.Writer // gets the report
@@ -43,6 +44,9 @@ type Config struct {
 func Take(ctx context.Context, cfg Config) error {
 	if cfg.Days < 1 {
 		return errors.New("--days must be at least 1")
+	}
+	if err := checkApart(cfg.Dir, cfg.Data); err != nil {
+		return err
 	}
 	db, err := gormstore.Open(ctx, gormstore.Config{DSN: cfg.Database, Existing: true})
 	if err != nil {

@@ -50,14 +50,14 @@ Run it with a node's settings, as that node's user. It fetches the objects of ot
 				return err
 			}
 			return backup.Take(ctx, backup.Config{
-				Dir: args[0], Database: node.Database, Cluster: cluster, Archive: archive, Days: days, Out: cmd.OutOrStdout(),
+				Dir: args[0], Database: node.Database, Cluster: cluster, Archive: archive, Data: dataOf(node), Days: days, Out: cmd.OutOrStdout(),
 				MinFree: 3 * uint64(node.MinFree), // on a node's disk, its tables and its own objects come first
 			})
 		},
 	}
 	cmd.Flags().IntVar(&days, "days", backup.DefaultDays, "keep the latest day's backups, and the last of each earlier day that has one, for this `NUMBER` of days")
 	id.addFlag(cmd)
-	return cmd
+	return process.Repeatable(cmd)
 }
 
 func dataOf(node *host.Config) []string {
@@ -164,8 +164,8 @@ which sets the node's Raft data aside and needs no BACKUP.`,
 	f.StringVar(&r.objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
 	f.BoolVar(&r.target.Replace, "replace", false, "confirm that the database or the data directory may have data, which is set aside; this ends all live rounds")
 	f.BoolVar(&r.target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
-	f.BoolVar(&r.dryRun, "dry-run", false, "check the backup and the target, and change nothing; nodes may keep running")
-	return cmd
+	f.BoolVar(&r.dryRun, "dry-run", false, "only check the backup, and with --replace also the target; nodes may keep running")
+	return process.Repeatable(cmd)
 }
 
 // selectParts fills the target with the parts that --only names.
@@ -198,8 +198,11 @@ func (r *restoreFlags) selectParts(node *host.Config, hasBackup bool) error {
 }
 
 func (r *restoreFlags) plan(ctx context.Context, p *process.Process, node *host.Config, args []string) (_ *backup.Plan, err error) {
-	if err := r.selectParts(node, len(args) > 0); err != nil {
-		return nil, err
+	hasTarget := !r.dryRun || r.target.Replace || len(args) == 0
+	if hasTarget {
+		if err := r.selectParts(node, len(args) > 0); err != nil {
+			return nil, err
+		}
 	}
 	var b *backup.Backup
 	var cluster string
@@ -224,9 +227,11 @@ func (r *restoreFlags) plan(ctx context.Context, p *process.Process, node *host.
 			nodes = r.id.nodes(ctx, p, node)
 		}
 	}
-	r.target.Archive, err = backup.Locate(node.Archive, cluster, dataOf(node), nodes)
-	if err != nil {
-		return nil, err
+	if hasTarget {
+		r.target.Archive, err = backup.Locate(node.Archive, cluster, dataOf(node), nodes)
+		if err != nil {
+			return nil, err
+		}
 	}
 	return backup.NewPlan(ctx, b, r.target)
 }

@@ -250,3 +250,17 @@ func (p *Process) explain(cmd *cobra.Command, err error) error {
 	}
 	return usageError{fmt.Errorf("%w; %s", err, hint)}
 }
+
+// Repeatable marks a command that is safe to run again after a signal has interrupted it. Its error then says so, in place of
+// whatever the cancellation has caused.
+func Repeatable(cmd *cobra.Command) *cobra.Command {
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		err := run(cmd, args)
+		if err != nil && cmd.Context().Err() != nil {
+			return errors.New("interrupted; run the command again")
+		}
+		return err
+	}
+	return cmd
+}
