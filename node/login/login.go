@@ -248,7 +248,7 @@ func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest)
 	}
 	a, err := s.verifyPassword(ctx, v, typed(want.Name), password)
 	if err != nil {
-		return nil, s.explainWrong(err)
+		return nil, s.explainWrong(ctx, err)
 	}
 	return s.admit(ctx, v, a)
 }

@@ -22,6 +22,7 @@ const registeredWithin = time.Minute
 // history is a game.Accounts that knows its restores; see gormstore.Store.
 type history interface {
 	Restores() game.Restores
+	LossAccepted(context.Context) (time.Time, error)
 	Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
 }
 
@@ -50,13 +51,17 @@ func (s *Service) asGuest(ctx context.Context, req *linkpb.Request) (*linkpb.Req
 }
 
 // explainWrong adds a recent restore to the refusal of a password, whether or not the account exists.
-func (s *Service) explainWrong(err error) error {
+func (s *Service) explainWrong(ctx context.Context, err error) error {
 	store, known := s.cfg.Accounts.(history)
 	if !known || game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_LOGIN_WRONG {
 		return err
 	}
 	r, recent := store.Restores().Recent(s.cfg.Now())
 	if !recent {
+		return err
+	}
+	accepted, unknown := store.LossAccepted(ctx)
+	if unknown != nil || accepted.After(r.At) { // the database has since gone back to another time, which nobody knows
 		return err
 	}
 	return game.Errorf(wirepb.Code_LOGIN_WRONG, "Wrong name or password. %v Later accounts and passwords are lost.", r)

@@ -2,6 +2,7 @@ package login
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -15,9 +16,12 @@ type restored struct {
 	*memory
 	restore  game.Restore
 	departed []game.PlayerID
+	accepted time.Time
 }
 
 func (r restored) Restores() game.Restores { return game.Restores{r.restore} }
+
+func (r restored) LossAccepted(context.Context) (time.Time, error) { return r.accepted, nil }
 
 func (r restored) Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error) {
 	return r.departed, nil
@@ -59,5 +63,17 @@ func TestAnAccountThatARestoreHasLost(t *testing.T) {
 				t.Errorf("registering again: %v, %v", code, again)
 			}
 		})
+	}
+}
+
+func TestAWrongLoginNamesOnlyTheLatestLoss(t *testing.T) {
+	w := newWorld(t)
+	restore := game.Restore{To: w.now.Add(-2 * time.Hour), At: w.now.Add(-time.Hour)}
+	for accepted, named := range map[time.Duration]bool{-time.Minute: true, time.Minute: false} {
+		w.s.cfg.Accounts = restored{memory: w.db, restore: restore, accepted: restore.At.Add(accepted)}
+		err := w.s.explainWrong(t.Context(), game.Errorf(wirepb.Code_LOGIN_WRONG, "Wrong name or password."))
+		if strings.Contains(err.Error(), restore.String()) != named {
+			t.Errorf("with a loss accepted %v after the restore: %v", accepted, err)
+		}
 	}
 }

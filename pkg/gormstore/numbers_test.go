@@ -88,7 +88,11 @@ func TestNoNumberIsUsedAgainAfterAnAcceptedLoss(t *testing.T) {
 	older := running.dump()
 	seen := useNumbers(t, running.Store, nil)
 	nodes := open(t, "sqlite:"+older.file) // they keep running
-	must(t, open(t, "sqlite:"+older.file).AcceptLoss(t.Context(), time.Now()))
+	now := time.Now()
+	must(t, open(t, "sqlite:"+older.file).AcceptLoss(t.Context(), now))
+	if at, err := nodes.LossAccepted(t.Context()); err != nil || at.UnixMilli() != now.UnixMilli() {
+		t.Errorf("the loss was accepted at %v: %v", at, err)
+	}
 	useNumbers(t, nodes, seen)
 }
 

@@ -31,6 +31,13 @@ func (s *Store) AcceptLoss(ctx context.Context, now time.Time) error {
 	return nil
 }
 
+// LossAccepted returns the time of the last AcceptLoss, or the Unix epoch.
+func (s *Store) LossAccepted(ctx context.Context) (time.Time, error) {
+	var accepted mark
+	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(db.Where("name = ?", acceptedMark).Take(&accepted).Error) })
+	return time.UnixMilli(accepted.Reached), s.unavailable(err)
+}
+
 // Location names the database without its credentials, as sqlite:PATH or mysql://HOST:PORT/DATABASE.
 func (s *Store) Location() string {
 	kind, rest, _ := strings.Cut(s.cfg.DSN, ":")
