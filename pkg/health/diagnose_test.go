@@ -342,6 +342,9 @@ func TestObstacles(t *testing.T) {
 		"revoked":                 {func(c *cluster) { c.members.Revoked = []*linkpb.Certificate{{Serial: "gateway-1"}} }, nodes + " gateway-1"},
 		"gateway with a new CA":   {func(c *cluster) { c.reports["gateway-1"].Certificate.Issuers = []uint64{2} }, nodes + " gateway-1"},
 		"damaged files":           {func(c *cluster) { c.reports["node-2"].RestartObstacles = []string{"cannot load"} }, "node-2"},
+		"database is down":        {func(c *cluster) { c.have(nodes, DatabaseDegraded, 60) }, nodes},
+		"one node lacks it":       {func(c *cluster) { c.have("node-2", DatabaseDegraded, 60) }, ""},
+		"database is behind":      {func(c *cluster) { c.have(nodes, DatabaseDegraded, 60); c.have(nodes, DatabaseBehind, 60) }, ""},
 		"without certificates":    {func(c *cluster) { c.reports["node-2"].Certificate = nil }, ""},
 		"expired and unreachable": {func(c *cluster) { c.lose("node-2", x509.CertificateInvalidError{Reason: x509.Expired}) }, "node-2"},
 	} {

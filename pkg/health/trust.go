@@ -52,14 +52,23 @@ func distrust(process, peers string) string {
 	return fmt.Sprintf("%s cannot open a link with %s: one side's ca.crt lacks the other's CA", process, peers)
 }
 
-// Obstacles says why a process or its peers could not link again if it were restarted. Open links hide these faults, because only
-// a handshake checks a certificate.
+// reachesDatabase reports whether a process is a node whose database would let it start. One that is behind does.
+func reachesDatabase(r *reporter) bool {
+	own := Conditions(r.Conditions)
+	return r.isNode() && (!own.Has(DatabaseDegraded) || own.Has(DatabaseBehind))
+}
+
+// Obstacles says why a process could not start again, or it or its peers could not link again, if it were restarted. Open links hide
+// the latter, because only a handshake checks a certificate.
 func (f Findings) Obstacles(role, name string) (obstacles []string) {
 	live := f.reporters()
 	i := slices.IndexFunc(live, func(r *reporter) bool { return r.role == role && r.name == name })
 	if i >= 0 {
 		for _, why := range live[i].RestartObstacles {
 			obstacles = append(obstacles, fmt.Sprintf("%v %s", live[i], why))
+		}
+		if live[i].isNode() && !slices.ContainsFunc(live, reachesDatabase) {
+			obstacles = append(obstacles, fmt.Sprintf("no node can use the database, and %v cannot start again until the database is back", live[i]))
 		}
 	} else if role == peer.RoleNode && outOfDate(f.Nodes[name].Err) {
 		obstacles = append(obstacles, "the cluster certificate of "+label(role, name)+" has expired; renew it first")
