@@ -184,7 +184,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
 	}
 	if s.cfg.Database == MariaDB { // nodes use the least-privilege account
-		spec.Database = "file:" + filepath.Join(spec.accounts(), gormstore.Service+".dsn")
+		spec.Database = spec.account(gormstore.Service)
 	}
 	return spec
 }
@@ -221,6 +221,27 @@ const database = "teahouse"
 
 // accounts returns the directory with the DSN files of the cluster's own MariaDB.
 func (r roleSpec) accounts() string { return filepath.Join(r.Data, MariaDB, "accounts") }
+
+// account returns the DSN of one of those accounts.
+func (r roleSpec) account(role string) string {
+	return "file:" + filepath.Join(r.accounts(), role+".dsn")
+}
+
+// migrate updates the schema of the cluster's own MariaDB, which a node's account may not do. In an upgrade, only the node has the new
+// binary. A database that is down migrates when it starts.
+func (r roleSpec) migrate(ctx context.Context, logger *slog.Logger) error {
+	if r.Database != r.account(gormstore.Service) {
+		return nil
+	}
+	store, err := gormstore.Open(ctx, gormstore.Config{DSN: r.account(gormstore.Migration), Logger: logger})
+	if err == nil {
+		err = errors.Join(store.Migrate(ctx), store.Close())
+	}
+	if errors.Is(err, gormstore.ErrUnreachable) {
+		return nil
+	}
+	return err
+}
 
 func makeAccounts(ctx context.Context, dsn, folder string) error {
 	store, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn})
@@ -421,6 +442,9 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 	case roleRedis:
 		return r.runRedis(ctx, ready)
 	case roleNode:
+		if err := r.migrate(ctx, logger); err != nil {
+			return err
+		}
 		defer teardown.Async(logger)()
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
