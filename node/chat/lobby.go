@@ -192,6 +192,7 @@ func (l *lobby) lost(err error) {
 
 // watch polls the mutes, the limit on public chat and the database's health until ctx ends.
 func (l *lobby) watch(ctx context.Context) {
+	started := false // before the first success, the node may still be proving its database
 	for {
 		muted, err := l.mutes(ctx)
 		pause := mutesEvery
@@ -199,9 +200,12 @@ func (l *lobby) watch(ctx context.Context) {
 		case ctx.Err() != nil:
 			return
 		case err != nil:
-			l.lost(err)
+			if started {
+				l.lost(err)
+			}
 			pause = tryAgain
 		default:
+			started = true
 			l.mu.Lock()
 			l.muted = muted
 			l.mu.Unlock()

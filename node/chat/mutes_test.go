@@ -55,6 +55,7 @@ func TestLastKnownMutesOutlastARestart(t *testing.T) {
 	for _, when := range []string{"before", "after"} {
 		synctest.Test(t, func(t *testing.T) {
 			s.cfg.Talks = refusing{} // the database fails before the mutes are read
+			s.lobby.lost(errors.New("gone"))
 			go s.lobby.watch(t.Context())
 			synctest.Wait()
 			for player, want := range map[game.PlayerID]bool{1: true, 2: false} {
@@ -68,6 +69,23 @@ func TestLastKnownMutesOutlastARestart(t *testing.T) {
 		})
 		s, _ = New(cfg)
 	}
+}
+
+// A node's first calls fail until it has proven its database. It may be ready before it polls again.
+func TestAFailedFirstPollCostsNoHistory(t *testing.T) {
+	cfg := newRig(t, nil).cfg
+	cfg.Talks = refusing{}
+	synctest.Test(t, func(t *testing.T) {
+		s, err := New(cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		go s.lobby.watch(t.Context())
+		synctest.Wait()
+		if s.lobby.databaseDown.Load() {
+			t.Error("the next message would not be saved")
+		}
+	})
 }
 
 func TestEveryMuteIsEnforcedAtTables(t *testing.T) {
