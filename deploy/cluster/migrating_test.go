@@ -2,7 +2,9 @@ package cluster
 
 import (
 	"bufio"
+	"errors"
 	"io"
+	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -10,6 +12,9 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"teahouse/pkg/daemon"
+	"teahouse/pkg/gormstore"
 )
 
 // A child is waited for as long as it reports a migration, and no longer.
@@ -71,5 +76,39 @@ func TestClientWaitsForMigration(t *testing.T) {
 				t.Errorf("the supervisor responds: %v, but the error is %v", responds, err)
 			}
 		})
+	}
+}
+
+// In an upgrade the database keeps running, and a node's own account may not change the schema.
+func TestANodeMigratesTheClustersMariaDB(t *testing.T) {
+	t.Parallel()
+	ctx, node := t.Context(), roleSpec{Data: t.TempDir()}
+	node.Database = node.account(gormstore.Service)
+	db, err := daemon.StartMariaDB(ctx, filepath.Join(node.Data, MariaDB))
+	if errors.Is(err, daemon.ErrNotInstalled) {
+		t.Skip(err)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Stop()
+	with := func(dsn string, f func(*gormstore.Store) error) error {
+		store, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn})
+		if err != nil {
+			return err
+		}
+		return errors.Join(f(store), store.Close())
+	}
+	err = errors.Join(db.CreateDatabase(ctx, database), makeAccounts(ctx, db.DSN(database), node.accounts()),
+		with(db.DSN(database), func(s *gormstore.Store) error { return s.MigrateTo(ctx, 33) }))
+	if err != nil {
+		t.Fatal(err)
+	}
+	start := func(s *gormstore.Store) error { return s.Migrate(ctx) }
+	if with(node.Database, start) == nil {
+		t.Fatal("the node's account has migrated the schema")
+	}
+	if err := errors.Join(node.migrate(ctx, slog.New(slog.DiscardHandler)), with(node.Database, start)); err != nil {
+		t.Error(err)
 	}
 }
