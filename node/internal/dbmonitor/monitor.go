@@ -263,6 +263,11 @@ func (m *Monitor) examine(found gormstore.Evidence, stampDue bool) (a gormstore.
 	if held < m.beacon {
 		m.doubtLocked()
 	}
+	acceptedSince := m.loss != nil && found.AcceptedMs >= m.verdict.since.UnixMilli()
+	if acceptedSince && m.record.sameBirth(found) { // that covers all earlier writes, also those stamped by a clock that was ahead
+		m.record.StampMs, m.record.Seen = 0, gormstore.Stamp{}
+		m.unstamped = true
+	}
 	m.noteLossLocked(m.record.check(found, m.cfg.Store.Location()))
 	if !m.record.sameBirth(found) {
 		return a

@@ -54,6 +54,19 @@ func TestVerdicts(t *testing.T) {
 			c.point("abc", accepted)
 			c.want(soon, "bbb")
 		}},
+		"an accepted loss covers stamps from a clock that was ahead": {"a", func(c *cluster) {
+			older := c.original.dump()
+			c.change(func() { c.original.stamps["a-0"] += time.Hour.Milliseconds() })
+			c.write("a")
+			older.acceptLoss() // while the node still writes elsewhere
+			time.Sleep(soon)
+			c.point("a", older)
+			c.want(soon, "b")
+			c.change(older.acceptLoss)
+			c.want(soon, "+")
+			c.start("a", older)
+			c.want(soon, "+")
+		}},
 		"a single write is stamped at once": {"a", func(c *cluster) {
 			older := c.original.dump()
 			c.nodes["a"].monitor.Wrote()
