@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/status"
 )
 
-// defaultTokenFile returns the token file beside the operator's certificate, and creates it if it is missing. Whoever can read
+// defaultTokenFile returns the token file beside the operator's certificate, and creates it if it is missing. A user who can read
 // that directory has an operator's rights anyway.
 func defaultTokenFile(dir string, log *slog.Logger) (string, error) {
 	file := filepath.Join(dir, admin.TokenFile)

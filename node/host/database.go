@@ -61,12 +61,7 @@ func (n *node) migrate(ctx context.Context) error {
 func (n *node) openMonitor(ctx context.Context, record dbmonitor.Record) (err error) {
 	cfg := dbmonitor.Config{
 		Node: n.name, Disk: n.disk.ID(), Birth: n.birth, Store: n.store, Logger: n.log,
-		Members: func() (names []string) {
-			for _, m := range n.member.View().Members.GetMembers() {
-				names = append(names, m.Name)
-			}
-			return names
-		},
+		Members:     n.memberNames,
 		Settlements: func() (time.Time, error) { return n.settlements.Failure(settlement) },
 		// The peers and the transport are made later.
 		Ask: func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {

@@ -109,7 +109,7 @@ func (p *Policy) record(ctx context.Context) error {
 	return p.cfg.Store.SaveMarks(ctx, changes(own, recorded, p.own), changes(clusterMarks, stored, highest(cluster, p.own)))
 }
 
-// InForce returns the limits by which the leader may delete now. It reads them anew, so that a longer one takes effect at once.
+// InForce returns the limits by which the leader may delete now. It reads them each time, so that a longer one takes effect at once.
 func (p *Policy) InForce(ctx context.Context) (Limits, error) {
 	stored, err := p.cfg.Store.Marks(ctx, allMarks)
 	if err != nil {
