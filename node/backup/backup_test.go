@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -122,7 +123,7 @@ func (m *machine) restore(path, objects string, t Target) error {
 	if err != nil {
 		return err
 	}
-	t.Database, t.Archive, t.Objects, t.Data, t.Stay, t.Out = m.dsn(), m.archive, true, []string{m.data}, []string{m.file()}, io.Discard
+	t.Database, t.Archive, t.Objects, t.Data, t.Out = m.dsn(), m.archive, true, []string{m.data}, io.Discard
 	plan, err := NewPlan(m.Context(), b, t)
 	if err != nil {
 		return err
@@ -292,7 +293,7 @@ func TestARestoreChecksFirstAndDestroysNothing(t *testing.T) {
 	}
 	held, err := store.Hold(m.data)
 	m.must(err)
-	m.refuses(m.restore(m.backups, "", Target{Replace: true}), "stop its node")
+	m.refuses(m.restore(m.backups, "", Target{Replace: true}), "in use by another process")
 	m.must(held.Close())
 	node, err := gormstore.Open(t.Context(), gormstore.Config{DSN: m.dsn()})
 	m.must(err)
@@ -307,10 +308,67 @@ func TestARestoreChecksFirstAndDestroysNothing(t *testing.T) {
 	if m.must(err); used {
 		t.Error("the node's old data is still in place")
 	}
-	m.must(os.Remove(pathOf(m.archive.Dirs[0], "later"))) // as the restored cluster may
+	copies, _ := filepath.Glob(filepath.Join(m.data, asidePrefix+"*", blobsDir))
+	if len(copies) > 0 {
+		t.Errorf("the restore has copied the store to %s", copies)
+	}
 	aside, _ := filepath.Glob(filepath.Join(m.data, asidePrefix+"*", "teahouse.db"))
 	m.must(m.restore(aside[0], "", Target{Replace: true}))
 	m.wantObjects("b", "later")
+}
+
+// A node that has moved to MySQL keeps its SQLite file, which has the name under which a restore saves MySQL.
+func TestSettingAsideOverwritesNothing(t *testing.T) {
+	t.Parallel()
+	m := founded(t, "c", time.Now(), "a")
+	m.wantTaken("1 objects")
+	b, err := Open(t.Context(), m.backups, "")
+	m.must(err)
+	plan, err := NewPlan(t.Context(), b, Target{Database: m.dsn(), Archive: m.archive, Data: []string{m.data}, Replace: true, Out: io.Discard})
+	m.must(err)
+	plan.Database = "mysql://db/teahouse" // the replaced file now stands for MySQL, and the restored one for the retired file
+	m.must(plan.Run(t.Context()))
+	kept, _ := filepath.Glob(filepath.Join(m.data, asidePrefix+"*", "teahouse.db"))
+	if len(kept) != 2 {
+		t.Fatalf("of the replaced database and the node's file, it has kept %s", kept)
+	}
+	m.refuses(store.Vacate(m.data, filepath.Dir(kept[0]), func(string) bool { return false }), "file exists")
+}
+
+func TestRestoringObjectsSparesTheDisk(t *testing.T) {
+	t.Parallel()
+	m, other := founded(t, "c", time.Now(), "lost", "other's"), founded(t, "c", time.Now(), "other's")
+	m.wantTaken("2 objects")
+	m.must(os.RemoveAll(m.archive.Dirs[0]))
+	m.archive.Remote = func() (blobstore.Store, error) { return folder.Existing(other.archive.Dirs[0]), nil }
+	b, err := Open(t.Context(), m.backups, "")
+	m.must(err)
+	plan, err := NewPlan(t.Context(), b, Target{Archive: m.archive, Objects: true, MinFree: 1 << 60, Out: io.Discard})
+	m.must(err)
+	m.refuses(plan.Run(t.Context()), "must stay free")
+	plan.MinFree = 0
+	m.must(plan.Run(t.Context()))
+	got := slices.Collect(maps.Keys(m.files(m.archive.Dirs[0])))
+	if !slices.Equal(got, []string{pathOf(m.archive.Dirs[0], "lost")}) {
+		t.Errorf("the node has %s, want only the lost object", got)
+	}
+}
+
+func TestOnlyTheRemoteStoreIsGivenUp(t *testing.T) {
+	t.Parallel()
+	m := founded(t, "c", time.Now(), "a")
+	var asked atomic.Int32
+	m.archive.Remote = func() (blobstore.Store, error) { asked.Add(1); return nil, errors.New("no certificate") }
+	ids := make([][32]byte, 2*mostFailures) // absent
+	here := blobstore.Sum([]byte("a"))
+	o, err := m.archive.each(t.Context(), append(ids, here), func(ctx context.Context, from Archive, id blobstore.ID) (bool, error) {
+		return false, from.first(func(s blobstore.Store) error { return verify(ctx, s, id) })
+	})
+	m.must(err)
+	m.refuses(o.why, "no certificate")
+	if o.failed[here] || asked.Load() > mostFailures+atOnce {
+		t.Errorf("the local object failed: %v; the remote store was asked %d times", o.failed[here], asked.Load())
+	}
 }
 
 func TestS3(t *testing.T) {

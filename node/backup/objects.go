@@ -22,7 +22,7 @@ const (
 	// atOnce is how many objects are handled at a time, and within limits the time for each.
 	atOnce = 4
 	within = 5 * time.Minute
-	// mostFailures is the number of objects that may fail for other reasons than their absence or damage, before the rest are not tried.
+	// mostFailures is the number of objects that may fail for other reasons than their absence or damage, before Remote is given up.
 	mostFailures = 100
 )
 
@@ -75,8 +75,11 @@ func (a Archive) first(use func(blobstore.Store) error) error {
 		return why
 	}
 	remote, err := a.Remote()
-	if err != nil || succeeds(remote) {
+	switch {
+	case err != nil && isLoss(why):
 		return err
+	case err == nil && succeeds(remote):
+		return nil
 	}
 	return why
 }
@@ -120,27 +123,27 @@ type outcome struct {
 	why    error // names one of the failed objects: one that is not merely absent, if there is any
 }
 
-// each calls f for the objects, several at a time.
-func each(ctx context.Context, ids [][32]byte, f func(context.Context, blobstore.ID) (copied bool, err error)) (outcome, error) {
+// each calls f for the objects, several at a time. It passes the archive on, with a Remote that fails at once after mostFailures.
+func (a Archive) each(ctx context.Context, ids [][32]byte, f func(context.Context, Archive, blobstore.ID) (copied bool, err error)) (outcome, error) {
 	o := outcome{failed: make(map[blobstore.ID]bool)}
 	var mu sync.Mutex
 	failures := 0
 	var running errgroup.Group
 	running.SetLimit(atOnce)
 	for _, id := range ids {
+		if ctx.Err() != nil {
+			break
+		}
+		from := a
 		mu.Lock()
-		hopeless := failures >= mostFailures || ctx.Err() != nil
-		if hopeless {
-			o.failed[id] = true
+		if failures >= mostFailures && a.Remote != nil {
+			from.Remote = func() (blobstore.Store, error) { return nil, errors.New("too many objects have failed") }
 		}
 		mu.Unlock()
-		if hopeless {
-			continue
-		}
 		running.Go(func() error {
 			ctx, cancel := context.WithTimeout(ctx, within)
 			defer cancel()
-			copied, err := f(ctx, id)
+			copied, err := f(ctx, from, id)
 			mu.Lock()
 			defer mu.Unlock()
 			if copied {

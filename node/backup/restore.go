@@ -28,6 +28,7 @@ type Target struct {
 	Database string // DSN; "" = the database stays
 	Archive  Archive
 	Objects  bool     // add the backup's objects to Archive
+	MinFree  uint64   // bytes that objects leave free in a directory of Archive
 	Data     []string // the data directories to empty
 	// Home is the directory in which a replaced MySQL database is set aside; "" = the first of Data, or else the backup's.
 	Home string
@@ -93,8 +94,8 @@ func (p *Plan) source() Archive {
 }
 
 func (p *Plan) checkObjects(ctx context.Context) error {
-	b, source := p.backup, p.source()
-	o, err := each(ctx, b.Objects, func(ctx context.Context, id blobstore.ID) (bool, error) {
+	b := p.backup
+	o, err := p.source().each(ctx, b.Objects, func(ctx context.Context, source Archive, id blobstore.ID) (bool, error) {
 		return false, source.first(func(from blobstore.Store) error { return verify(ctx, from, id) })
 	})
 	if err != nil {
@@ -124,7 +125,7 @@ func (p *Plan) Run(ctx context.Context) error {
 		}
 		held, err := store.Hold(dir)
 		if err != nil {
-			return err
+			return fmt.Errorf("nothing was changed: %w", err)
 		}
 		defer held.Close()
 	}
@@ -146,7 +147,8 @@ func (p *Plan) Run(ctx context.Context) error {
 		fmt.Fprintln(p.Out, "restored the database; new nodes will bootstrap the cluster from it")
 	}
 	for _, dir := range p.used {
-		if err := p.vacate(ctx, dir, filepath.Join(dir, aside)); err != nil {
+		// Not the database's directory: a node that has moved to MySQL still has a teahouse.db.
+		if err := p.vacate(dir, filepath.Join(dir, aside+"-node")); err != nil {
 			return err
 		}
 	}
@@ -171,17 +173,27 @@ func (p *Plan) restoreObjects(ctx context.Context) (err error) {
 	if len(ids) == 0 {
 		return nil
 	}
-	var to blobstore.Store
+	var disk blobstore.Store
 	if len(p.Archive.Dirs) > 0 {
-		to, err = folder.Open(folder.Config{Dir: p.Archive.Dirs[0]})
-	} else {
-		to, err = p.Archive.Remote()
+		disk, err = folder.Open(folder.Config{Dir: p.Archive.Dirs[0], MinFree: p.MinFree})
+		if err != nil {
+			return err
+		}
 	}
-	if err != nil {
-		return err
-	}
-	source := p.source()
-	o, err := each(ctx, ids, func(ctx context.Context, id blobstore.ID) (bool, error) { return transfer(ctx, source, to, id) })
+	o, err := p.source().each(ctx, ids, func(ctx context.Context, source Archive, id blobstore.ID) (bool, error) {
+		if disk == nil {
+			remote, err := source.Remote()
+			if err != nil {
+				return false, err
+			}
+			return transfer(ctx, source, remote, id)
+		}
+		inService := Archive{Dirs: p.Archive.Dirs[:1], Remote: source.Remote} // a running node holds only its share of the objects
+		if inService.first(func(from blobstore.Store) error { return verify(ctx, from, id) }) == nil {
+			return false, nil
+		}
+		return transfer(ctx, source, disk, id)
+	})
 	if err != nil {
 		return err
 	}
@@ -192,27 +204,13 @@ func (p *Plan) restoreObjects(ctx context.Context) (err error) {
 	return nil
 }
 
-// vacate sets a node's data aside. Its objects stay in service. They also get hard links in aside, because the restored cluster deletes
-// those that it does not know, which the replaced database needs.
-func (p *Plan) vacate(ctx context.Context, dir, aside string) error {
-	links, err := folder.Open(folder.Config{Dir: filepath.Join(aside, blobsDir)})
-	if err != nil {
-		return err
-	}
-	for _, from := range p.Archive.Dirs {
-		isAnothers := slices.ContainsFunc(p.Data, func(other string) bool { return other != dir && contains(other, from) })
-		if isAnothers {
-			continue
-		}
-		if _, err := links.Adopt(ctx, from, false); err != nil && !isLoss(err) {
-			return err
-		}
-	}
-	stay := slices.Concat(p.Stay, p.Archive.Dirs)
+// vacate sets a node's data aside. Its objects stay in service.
+func (p *Plan) vacate(dir, aside string) error {
+	stay := slices.Concat(p.Stay, p.Archive.Dirs, gormstore.SQLiteFiles(p.Database))
 	if p.backup != nil {
 		stay = append(append(stay, p.backup.File), p.backup.dirs...)
 	}
-	err = store.Vacate(dir, aside, func(name string) bool {
+	err := store.Vacate(dir, aside, func(name string) bool {
 		isNamed := slices.ContainsFunc(stay, func(path string) bool { return contains(filepath.Join(dir, name), path) })
 		return isNamed || name == objects.RingDir || name == "lost+found" || strings.HasPrefix(name, asidePrefix)
 	})

@@ -144,7 +144,9 @@ func (t *taking) round(ctx context.Context) (o outcome, err error) {
 		return o, err
 	}
 	wanted := slices.DeleteFunc(slices.Clone(t.saved.Objects), func(id [32]byte) bool { return t.have[id] })
-	o, err = each(ctx, wanted, func(ctx context.Context, id blobstore.ID) (bool, error) { return transfer(ctx, t.Archive, t.blobs, id) })
+	o, err = t.Archive.each(ctx, wanted, func(ctx context.Context, from Archive, id blobstore.ID) (bool, error) {
+		return transfer(ctx, from, t.blobs, id)
+	})
 	for _, id := range wanted {
 		t.have[id] = !o.failed[id]
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 // backupSettings are the node's settings that say where its data is.
-const backupSettings = "certs db data archive registry registry-token-file"
+const backupSettings = "certs db data archive min-free registry registry-token-file"
 
 func backupCommand(p *process.Process, node *host.Config) *cobra.Command {
 	var days int
@@ -34,7 +34,7 @@ have yet. It verifies those that it has. Then it deletes expired backups. The cl
 Run it with a node's settings, as that node's user. It fetches the objects of other machines from their nodes, which needs
 --backup-certs. If it cannot get every object, it keeps the backup as TIME-SUM.incomplete.db, and fails.`,
 		Example:     "  node backup /var/lib/teahouse-backup --config /etc/teahouse/teahouse.yaml",
-		Annotations: map[string]string{process.SettingsAnnotation: backupSettings + " min-free"},
+		Annotations: map[string]string{process.SettingsAnnotation: backupSettings},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if node.Database == "" || node.Certs+id.dir == "" {
 				return errors.New("--db and --certs are required: give the node's, or its --config")
@@ -135,7 +135,7 @@ func restoreCommand(p *process.Process, node *host.Config) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "restore [BACKUP]", Short: "Restore the database and all objects, for new nodes to start on", Args: cobra.MaximumNArgs(1),
 		Long: `Restores a cluster from a directory of backups, which stands for its newest, or from one database file. It first checks the
-database and every object. It deletes nothing: what it replaces goes into a directory before-restore-TIME.
+database and every object. It deletes nothing: what it replaces goes into directories before-restore-*.
 
 Stop all nodes, and run it with one node's settings, as that node's user. For MySQL, --db needs the migration account. On every other
 node that still has data, run it with --only data. Then start the nodes as for a new cluster. Gateways may keep running.
@@ -191,9 +191,20 @@ func (r *restoreFlags) selectParts(node *host.Config, hasBackup bool) error {
 			r.target.Data = dataOf(node)
 		}
 	}
-	_, database, _ := strings.Cut(node.Database, ":") // the file of SQLite, or that with the DSN
 	r.target.Home = node.Data
-	r.target.Stay = []string{database, node.Certs, r.id.dir, node.TokenKeyFile, node.Registry.TokenFile, node.Queues}
+	r.target.MinFree = 2 * uint64(node.MinFree) // as the node's own objects leave
+	if r.target.Data == nil {
+		return nil
+	}
+	dsn, err := gormstore.ResolveDSN(node.Database)
+	if err != nil {
+		return err
+	}
+	if r.target.Database != "" {
+		r.target.Database = dsn
+	}
+	dsnFile := strings.TrimPrefix(node.Database, "file:")
+	r.target.Stay = append(gormstore.SQLiteFiles(dsn), dsnFile, node.Certs, r.id.dir, node.TokenKeyFile, node.Registry.TokenFile, node.Queues)
 	return nil
 }
 

@@ -76,3 +76,31 @@ func TestRestoreCommand(t *testing.T) {
 		}
 	}
 }
+
+func TestRestoreLeavesTheDatabaseInTheDataDirectory(t *testing.T) {
+	for _, dsn := range []string{"sqlite:DATA/x.db", "file:DATA/db.dsn"} {
+		data := t.TempDir()
+		if err := os.Chmod(data, 0o700); err != nil {
+			t.Fatal(err)
+		}
+		files := map[string]string{"disk.json": "{}", "db.dsn": "sqlite:" + data + "/x.db\n", "x.db": "", "x.db-wal": "", "x.db-shm": "", "x.db-journal": "", "x.db.lock": ""}
+		for name, text := range files {
+			if err := os.WriteFile(filepath.Join(data, name), []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		cmd := restoreCommand(new(process.Process), &host.Config{Database: strings.Replace(dsn, "DATA", data, 1), Data: data})
+		cmd.SetOut(t.Output())
+		cmd.SetArgs([]string{"--only=data", "--replace"})
+		if err := cmd.ExecuteContext(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		for name := range files {
+			_, err := os.Stat(filepath.Join(data, name))
+			stays := strings.HasPrefix(name, "x.db") || strings.HasSuffix(dsn, name)
+			if (err == nil) != stays {
+				t.Errorf("--db %s: %s should stay: %v; got %v", dsn, name, stays, err)
+			}
+		}
+	}
+}

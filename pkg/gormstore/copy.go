@@ -25,7 +25,7 @@ func Copy(ctx context.Context, sourceDSN, targetDSN string, progress io.Writer) 
 		return fmt.Errorf("gormstore: copy: source: %w", err)
 	}
 	defer func() { err = errors.Join(err, source.Close()) }()
-	if targetDSN, err = resolveDSN(targetDSN); err != nil {
+	if targetDSN, err = ResolveDSN(targetDSN); err != nil {
 		return fmt.Errorf("gormstore: copy: target: %w", err)
 	}
 	if !strings.HasPrefix(targetDSN, "mysql:") {
@@ -67,7 +67,8 @@ func UndoCopy(ctx context.Context, sourceDSN string) error {
 	return nil
 }
 
-func resolveDSN(dsn string) (string, error) {
+// ResolveDSN returns the DSN that file:FILE holds, and any other unchanged.
+func ResolveDSN(dsn string) (string, error) {
 	if file, is := strings.CutPrefix(dsn, "file:"); is {
 		return readDSN(file)
 	}
@@ -79,7 +80,7 @@ var errInUse = errors.New("stop the node first")
 // openExclusive opens a SQLite database with one connection, which locks out all other processes until Close. The result serves
 // migrations and plain SQL only.
 func openExclusive(ctx context.Context, dsn string) (*Store, error) {
-	dsn, err := resolveDSN(dsn)
+	dsn, err := ResolveDSN(dsn)
 	if err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ type Replacement struct {
 
 // NewReplacement checks that the saved database can replace the one at dsn. It changes nothing.
 func NewReplacement(ctx context.Context, saved *Saved, dsn string) (*Replacement, error) {
-	dsn, err := resolveDSN(dsn)
+	dsn, err := ResolveDSN(dsn)
 	if err != nil {
 		return nil, err
 	}
@@ -51,6 +51,15 @@ func NewReplacement(ctx context.Context, saved *Saved, dsn string) (*Replacement
 	}
 	r.Used = target.Size() > 0
 	return r, err
+}
+
+// SQLiteFiles returns all files that the database of a resolved DSN may have. MySQL has none.
+func SQLiteFiles(dsn string) []string {
+	file, isSQLite := strings.CutPrefix(dsn, "sqlite:")
+	if !isSQLite {
+		return nil
+	}
+	return []string{file, file + "-wal", file + "-shm", file + "-journal", file + ".lock"}
 }
 
 // File returns the target's file, or "" for MySQL.

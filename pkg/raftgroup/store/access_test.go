@@ -89,6 +89,12 @@ func TestForbiddenFileChangesNothing(t *testing.T) {
 		if said := fmt.Sprint(err); !strings.Contains(said, path+": permission denied") || !strings.Contains(said, fmt.Sprint("user ", os.Geteuid())) {
 			t.Errorf("%s: %v", path, err)
 		}
+		if path == filepath.Join(dir, lockFile) {
+			_, err := Hold(dir)
+			if said := fmt.Sprint(err); !strings.Contains(said, fmt.Sprint("user ", os.Geteuid())) {
+				t.Errorf("Hold: %v", err)
+			}
+		}
 		if err := os.Chmod(path, info.Mode()); err != nil {
 			t.Fatal(err)
 		}

@@ -2,13 +2,10 @@ package store
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"teahouse/pkg/durable"
 )
@@ -19,23 +16,23 @@ func Used(dir string) (bool, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
-	return err == nil, err
+	return err == nil, withUser(err, dir)
 }
 
 // Hold keeps all other processes from opening a data directory, until it is closed.
 func Hold(dir string) (io.Closer, error) {
-	lock, err := vfs.Default.Lock(filepath.Join(dir, lockFile))
-	if err != nil {
-		return nil, fmt.Errorf("cannot lock %s; stop its node first: %w", dir, err)
-	}
-	return lock, nil
+	held, err := lock(dir)
+	return held, withUser(err, dir)
 }
 
-// Vacate moves the entries of a held data directory into the directory to, except those that stay. The identity goes last, so the directory
-// counts as Used until all have moved.
+// Vacate moves the entries of a held data directory, except those that stay, into the directory to. That must not exist, so nothing is
+// overwritten. The identity goes last, so the directory counts as Used until all have moved.
 func Vacate(dir, to string, stays func(name string) bool) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
+		return err
+	}
+	if err := os.Mkdir(to, 0o700); err != nil {
 		return err
 	}
 	move := func(name string) error { return os.Rename(filepath.Join(dir, name), filepath.Join(to, name)) }
