@@ -32,7 +32,7 @@ func (w *world) operatorOfEarlierNode() operator.Buckets {
 			if err := json.NewDecoder(r.Body).Decode(&b); err != nil {
 				return nil, err
 			}
-			return httptest.NewRecorder().Result(), w.names.SetBucket(r.Context(), b)
+			return httptest.NewRecorder().Result(), w.names.ChangeBucket(r.Context(), b, game.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
 		}
 		return w.operator().Ask(r)
 	}}

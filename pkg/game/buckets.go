@@ -25,7 +25,7 @@ type Bucket struct {
 	Keep  time.Duration `json:"keep,omitempty"`  // objects expire this long after their upload; 0 = never
 	Used  int64         `json:"used"`            // bytes, including uploads in progress and objects that were just deleted
 	Made  time.Time     `json:"made"`
-	CORS  string        `json:"-"` // an S3 CORSConfiguration document; "" = none. SetBucket leaves it unchanged
+	CORS  string        `json:"-"` // an S3 CORSConfiguration document; "" = none. ChangeBucket leaves it unchanged
 }
 
 // BucketChange has the settings of a Bucket that an operator gives. A nil field leaves its setting as it is.
@@ -94,8 +94,6 @@ type Piece struct {
 type Buckets interface {
 	// Buckets lists all buckets, by name.
 	Buckets(context.Context) ([]Bucket, error)
-	// SetBucket creates a bucket, or changes its Owner, Quota and Keep.
-	SetBucket(context.Context, Bucket) error
 	// ChangeBucket applies a change to the bucket with initial's name, which starts as initial if it does not exist.
 	ChangeBucket(ctx context.Context, initial Bucket, change BucketChange) error
 	// DropBucket deletes a bucket, or fails with ErrNotFound or ErrNotEmpty.

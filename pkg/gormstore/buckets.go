@@ -66,11 +66,6 @@ func readAll[Row any](ctx context.Context, s *Store, column string, key func(Row
 	}
 }
 
-// SetBucket implements game.Buckets.
-func (s *Store) SetBucket(ctx context.Context, b game.Bucket) error {
-	return s.ChangeBucket(ctx, b, game.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
-}
-
 // ChangeBucket implements game.Buckets.
 func (s *Store) ChangeBucket(ctx context.Context, initial game.Bucket, change game.BucketChange) error {
 	b := change.Apply(initial)

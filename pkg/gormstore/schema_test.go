@@ -174,7 +174,7 @@ func furnish(t *testing.T, s *gormstore.Store) {
 		t.Fatal(err) // ErrReplaced is tolerated, because the attempt may have survived a migration's rollback
 	}
 	err = errors.Join(err, shared, dealt, begun, s.Hide(ctx, 3, true), said, asked, told, s.Complain(ctx, game.Complaint{By: 2, Number: 1, At: now}))
-	err = errors.Join(err, s.SetBucket(ctx, game.Bucket{Name: "clips", Owner: "films", Made: now}), s.AddBucketKey(ctx, game.BucketKey{Access: "A", Made: now}))
+	err = errors.Join(err, s.ChangeBucket(ctx, game.Bucket{Name: "clips", Owner: "films", Made: now}, game.BucketChange{}), s.AddBucketKey(ctx, game.BucketKey{Access: "A", Made: now}))
 	err = errors.Join(err, s.LinkExternal(ctx, 2, game.ExternalLogin{Issuer: "https://id.example", Subject: "bo"}))
 	err = errors.Join(err, s.Register(ctx, game.Account{Player: 77, Name: "Cy", Key: "cy", Created: now}), s.Delete(ctx, 77, "deleted"))
 	if err := s.Climb(ctx, game.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, game.ErrReplaced) {

@@ -135,7 +135,7 @@ func writes() []call {
 		{"RedeliverWebhooks", now, game.WebhookFilter{State: game.WebhookDropped}, 0},
 		{"ExpireWebhooks", later, 0},
 
-		{"SetBucket", game.Bucket{Name: game.ClipsBucket, Made: now}},
+		{"ChangeBucket", game.Bucket{Name: game.ClipsBucket, Made: now}, game.BucketChange{Quota: new(int64(0))}},
 		{"ChangeBucket", game.Bucket{Name: "empty", Made: now}, game.BucketChange{Quota: new(int64(9))}},
 		{"DropBucket", "empty"},
 		{"SetBucketCORS", 1, "<CORSConfiguration/>"},

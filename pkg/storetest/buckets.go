@@ -43,7 +43,8 @@ func named(all []game.Bucket, err error) func(name string) (game.Bucket, error) 
 
 func bucketOf(t *testing.T, s Store, name string, quota int64) game.Bucket {
 	t.Helper()
-	if err := s.SetBucket(t.Context(), game.Bucket{Name: name, Owner: "films", Quota: quota, Keep: time.Hour, Made: finished}); err != nil {
+	initial := game.Bucket{Name: name, Owner: "films", Keep: time.Hour, Made: finished}
+	if err := s.ChangeBucket(t.Context(), initial, game.BucketChange{Quota: &quota}); err != nil {
 		t.Fatal(err)
 	}
 	b, err := named(s.Buckets(t.Context()))(name)

@@ -25,7 +25,7 @@ func testConditionalBuckets(t *testing.T, store Store) {
 	ctx, b := t.Context(), bucketOf(t, store, "conditional", 0)
 	wantError(t, "CORS", s.SetBucketCORS(ctx, b.ID, "<规则/>"), nil)
 	if got := bucketOf(t, store, "conditional", 0).CORS; got != "<规则/>" {
-		t.Errorf("after SetBucket, the CORS configuration is %q", got)
+		t.Errorf("after ChangeBucket, the CORS configuration is %q", got)
 	}
 
 	// Of several writers that expect the same previous object, exactly one wins.
