@@ -26,6 +26,9 @@ type Policy struct {
 	HiddenClocks bool
 	// NoSpectators closes the tables to spectators, unless a queue, a room or a backend admits them.
 	NoSpectators bool
+	// OpenReplays shows every seat's events, the record and the deal's seed to a hand's players once the round is over, and the
+	// events to anyone with their link. Without it, a player reads only their own seat, and a link shows the sharer's.
+	OpenReplays bool
 	// TakesData makes clients ask a room's host for setup data. The game must be a Validator.
 	TakesData bool
 	// Teams lists the seats of each team, such as {{0, 2}, {1, 3}}; nil = every seat plays for itself. A smaller table

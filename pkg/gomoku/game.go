@@ -36,7 +36,7 @@ func (gomoku) Traits() game.Traits { return game.Traits{Policy: &policy} }
 
 var policy = game.Policy{
 	Title: "Gomoku", Help: "Take turns placing stones. The first player with five in a row, in any direction, wins.",
-	Absence: game.AbsenceAutoPlay, RatedWaits: true, DrawOffers: true, PerfectInformation: true,
+	Absence: game.AbsenceAutoPlay, RatedWaits: true, DrawOffers: true, PerfectInformation: true, OpenReplays: true,
 	BotStrengths: []game.Strength{game.Strong}, // Think has one way to play
 }
 

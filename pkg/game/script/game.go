@@ -77,7 +77,7 @@ func build(d Description) (g *Game, err error) {
 		Limit: duration(d.LimitMS), Reserve: duration(d.ReserveMS), Increment: duration(d.IncrementMS),
 		Title: d.Title, Help: d.Help, Hands: d.Hands, Teams: d.Teams, Absence: game.Absence(d.Absence),
 		UntimedRooms: d.UntimedRooms, HiddenClocks: d.HiddenClocks, NoSpectators: d.NoSpectators,
-		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation,
+		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation, OpenReplays: d.OpenReplays,
 		// Never called, because Game has its own Deal, Restore and Think.
 		Setup:  func(typed.Table) none { return none{} },
 		Active: func(*none, int) bool { return false },
@@ -85,6 +85,7 @@ func build(d Description) (g *Game, err error) {
 		View:   func(*none, int) none { return none{} },
 		Result: func(*none) ([]int64, bool) { return nil, false },
 	}
+	d.OpenReplays = false
 	if d.BotStrength != "" {
 		def.BotStrength, err = game.ParseStrength(d.BotStrength)
 		if err != nil {

@@ -76,6 +76,8 @@ type Description struct {
 	// BotStrength is typed.Game.BotStrength as a name. A table stores it in its policy and not in its copy of the description, from
 	// which release 0.6.0 would drop the key.
 	BotStrength string `json:"bot_strength,omitempty"`
+	// OpenReplays is as in game.Policy. A table stores it like BotStrength, because release 0.9.0 would drop the key.
+	OpenReplays bool `json:"open_replays,omitempty"`
 
 	Declaration
 	// Warnings are likely mistakes in the script, for its author. A table does not keep them.

@@ -34,7 +34,7 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 			Title: def.Title, Help: def.Help, Hands: def.Hands, Increment: def.Increment, Absence: def.Absence,
 			UntimedRooms: def.UntimedRooms, HiddenClocks: def.HiddenClocks, NoSpectators: def.NoSpectators, TakesData: def.Validate != nil,
 			Carries: def.Carry != nil || concludes, EndsRound: def.RoundOver != nil || concludes, Concludes: concludes,
-			OpenSeats: def.OpenSeats, DrawOffers: def.DrawOffers, PerfectInformation: def.PerfectInformation,
+			OpenSeats: def.OpenSeats, DrawOffers: def.DrawOffers, PerfectInformation: def.PerfectInformation, OpenReplays: def.OpenReplays,
 		},
 	}
 	if def.BotStrength != 0 {

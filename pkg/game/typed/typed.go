@@ -47,6 +47,7 @@ type Game[S, M, V any] struct {
 	Absence                                   game.Absence
 	UntimedRooms, HiddenClocks, NoSpectators  bool
 	OpenSeats, DrawOffers, PerfectInformation bool
+	OpenReplays                               bool
 	// BotStrength says how well the bot plays, where game.Middle is an average player. Without it, a round with bots changes no rating.
 	BotStrength game.Strength
 	// Options are the rules that queues and rooms can set; see Number, Bool and Choice.

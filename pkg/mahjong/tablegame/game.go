@@ -111,6 +111,7 @@ var policy = game.Policy{
 	Title: "Sichuan mahjong", Help: "Give up one suit, then complete four sets and a pair, or seven pairs. Play goes on after the first win.",
 	Absence:      game.AbsenceAutoPlay, // three players must not wait for one
 	BotStrengths: game.Strengths(),
+	OpenReplays:  true,
 }
 
 // newest is the current version; see Version.
