@@ -1,6 +1,6 @@
 """Teahouse game rules in Python 3.10 or later. Copy this file next to your script.
 
-Subclass Game, call serve(YourGame(), api=2), and start a node with --game "python3 yours.py".
+Subclass Game, call serve(YourGame()), and start a node with --game "python3 yours.py".
 This file implements the worker protocol with the standard library only.
 """
 
@@ -16,7 +16,7 @@ import traceback
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
-from functools import cache, cached_property
+from functools import cached_property
 from random import Random
 from types import CodeType
 from typing import Any, Generic, Literal, TypeVar
@@ -193,7 +193,7 @@ class Game(ABC, Generic[S, M]):
     bot_strength: Literal["weak", "middle", "strong"] | None = None
     options: Sequence[Option] = ()
     inventory: Inventory | None = None
-    partial_moves: bool = False  # moves may be incomplete, and move validates its input
+    partial_moves: bool = False  # free input: moves may be incomplete, so move must validate
 
     @abstractmethod
     def setup(self, table: Table) -> S:
@@ -218,7 +218,7 @@ class Game(ABC, Generic[S, M]):
     # The remaining methods are optional, and are called only if overridden.
 
     def moves(self, state: S, seat: int) -> Sequence[M]:
-        """List an active seat's legal moves. An empty list allows any move."""
+        """List an active seat's legal moves. An empty list allows none, without partial_moves."""
         raise NotImplementedError
 
     def bot(self, view: Mapping[str, Any], moves: Sequence[M], random: Random) -> M:
@@ -270,8 +270,7 @@ class Game(ABC, Generic[S, M]):
     def after_hand(self, table: Table, state: S, ending: Ending) -> Outcome | None:
         """React to the end of each hand, unless the table is voided. The state may have no result.
 
-        With this method, hands is only a limit, 10,000 by default. It needs api 2 and cluster
-        level 13.
+        With this method, hands is only a limit, 10,000 by default. It needs cluster level 13.
         """
         raise NotImplementedError
 
@@ -297,13 +296,14 @@ class Game(ABC, Generic[S, M]):
         raise NotImplementedError
 
 
-def serve(game: Game[S, M], *, api: Literal[1, 2] = 1) -> None:
+def serve(game: Game[S, M], *, api: Literal[1, 2, 3] = 2) -> None:
     """Answer the node's requests until it closes the pipe.
 
-    Pass api=2, so that each method of Game that you override is called. Without it, a method
-    that the game seems to call itself counts as a helper.
+    Each method of Game that you override is called, whatever api says.
     """
-    found = _find_functions(game, api)
+    if api not in (1, 2, 3):
+        raise ValueError(f"this version of teahouse_worker supports api 1 to 3, not {api!r}")
+    found = _find_functions(type(game))
     first = _description(game, found)
     if not os.environ.get("TEAHOUSE_WORKER"):
         command = f'teahouse-local --game "python3 {sys.argv[0]}"'
@@ -334,11 +334,12 @@ def _own(game: Game[S, M]) -> set[str]:
     return {name for scope in scopes for name in vars(scope) if not name.startswith("_")}
 
 
-_FIRST = ("moves", "bot", "timeout", "resign", "stage")
 _PHASE = ("phase", "expire")  # they count only together
-# A game written for release 0.3.0 may have helpers of these names.
-_NEWER = ("prompt", "phase", "expire", "validate", "unrated")
-# It may also have constants that are named like these settings.
+_OPTIONAL = (
+    *("moves", "bot", "timeout", "resign", "stage", "prompt", *_PHASE, "validate", "unrated"),
+    *("carry", "round_over", "finished", "after_hand"),
+)
+# The types of settings whose names an author may take for a constant. The node checks the others.
 _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "title": ("a str", lambda value: isinstance(value, str)),
     "help": ("a str", lambda value: isinstance(value, str)),
@@ -346,10 +347,6 @@ _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "teams": ("lists of seats", lambda teams: _all(teams, lambda team: _all(team, _is_whole))),
     "bot_strength": ('"weak", "middle" or "strong"', lambda v: v in ("weak", "middle", "strong")),
 }
-
-
-# A game written for release 0.4.0 may have helpers and constants of these names.
-_OF_ROUND = ("carry", "round_over", "finished")
 _ROUND_SETTINGS = ("open_seats", "draw_offers", "perfect_information")
 
 
@@ -362,16 +359,15 @@ def _all(items: object, fits: Callable[[Any], bool]) -> bool:
     return isinstance(items, (list, tuple)) and all(map(fits, items))
 
 
-@cache
-def _calls(cls: type, name: str, besides: str = "") -> bool:
-    """Report whether the author's methods, besides one, use a member of this name."""
+def _calls(cls: type, name: str) -> bool:
+    """Report whether the author's other methods use a member of this name."""
 
     def uses(code: object) -> bool:
         return isinstance(code, CodeType) and (
             name in code.co_names or any(map(uses, code.co_consts))
         )
 
-    members = (getattr(cls, key, None) for key in dir(cls) if key != besides)
+    members = (getattr(cls, key, None) for key in dir(cls) if key != name)
     return any(uses(getattr(member, "__code__", None)) for member in members)
 
 
@@ -385,110 +381,26 @@ def _parameters(cls: type, name: str) -> list[str] | None:
         return None
 
 
-@dataclass
-class _Functions:
-    """The optional methods that the worker calls."""
-
-    has: set[str]
-    warnings: list[str] = field(default_factory=list)
-    prompt_may_be_helper: bool = False  # its result is then ignored unless it is a Prompt
-
-
-def _find_functions(game: Game[S, M], api: int) -> _Functions:
-    if api not in (1, 2):
-        raise ValueError(f"this version of teahouse_worker supports api 1 and 2, not {api!r}")
-    cls: type = type(game)
-    found = _Functions({name for name in _FIRST if _overrides(cls, name)})
-    if api == 2:
-        _add_declared(cls, found)
-    else:
-        _add_inferred(game, found)
+def _find_functions(cls: type) -> set[str]:
+    """Return the optional methods that the game has. Each must fit that of Game."""
+    found = {name for name in _OPTIONAL if getattr(cls, name) not in (None, getattr(Game, name))}
+    for name in sorted(found):
+        wanted = list(inspect.signature(getattr(Game, name)).parameters)
+        given = _parameters(cls, name)
+        lacks_partner = name in _PHASE and not found.issuperset(_PHASE)
+        if given is None or lacks_partner or _state_misplaced(given, wanted):
+            pair = ", and both phase and expire" if name in _PHASE else ""
+            needs = f"the parameters of Game.{name}({', '.join(wanted)}){pair}"
+            raise TypeError(f'"{name}" needs {needs}; {_RENAME}')
+    if "after_hand" in found and found & {"carry", "round_over"}:
+        raise TypeError('"after_hand" replaces "carry" and "round_over", so remove those')
     return found
 
 
-def _overrides(cls: type, name: str) -> bool:
-    return getattr(cls, name) is not getattr(Game, name)
-
-
-def _fits(cls: type, name: str) -> bool:
-    """Report whether the game has a method that can be called like that of Game."""
-    names = _PHASE if name in _PHASE else (name,)
-    return all(_overrides(cls, each) and _parameters(cls, each) is not None for each in names)
-
-
-def _needs(name: str) -> str:
-    pair = ", and both phase and expire" if name in _PHASE else ""
-    names = ", ".join(inspect.signature(getattr(Game, name)).parameters)
-    return f"the parameters of Game.{name}({names}){pair}"
-
-
-def _state_misplaced(cls: type, name: str) -> bool:
-    parameters = _parameters(cls, name) or []
-    if name == "after_hand":
-        return "state" in parameters[:-2]
-    return name in ("carry", "round_over") and "state" in parameters[:-1]
-
-
-def _add_declared(cls: type, found: _Functions) -> None:
-    for name in (*_NEWER, *_OF_ROUND, "after_hand"):
-        if not _overrides(cls, name) or getattr(cls, name) is None:
-            continue
-        if not _fits(cls, name):
-            raise TypeError(f'"{name}" needs {_needs(name)}; if it is your own, rename it')
-        found.has.add(name)
-        if _state_misplaced(cls, name):
-            found.warnings.append(f'"{name}" gets the table first; it needs {_needs(name)}')
-    if "after_hand" in found.has and found.has & {"carry", "round_over"}:
-        raise TypeError('"after_hand" replaces "carry" and "round_over", so remove those')
-
-
-def _add_inferred(game: Game[S, M], found: _Functions) -> None:
-    """Read a script as release 0.5.0 did, and warn wherever its code decides.
-
-    Later functions need api 2.
-    """
-    cls: type = type(game)
-
-    def unfit(name: str) -> None:
-        found.warnings.append(f'"{name}" is ignored; it needs {_needs(name)}')
-
-    def unclear(name: str, effect: str = "is ignored") -> None:
-        found.warnings.append(
-            f'"{name}" {effect}, because the game calls something of that name. If it is a helper,'
-            " rename it. If Teahouse should call it, call serve(game, api=2)"
-        )
-
-    for name in (name for name in _NEWER if name in _own(game)):
-        if not _fits(cls, name):
-            unfit(name)
-        elif name == "validate" and _calls(cls, name) and not _takes_table(cls, name):
-            unclear(name)
-        else:
-            found.has.add(name)
-    found.prompt_may_be_helper = "prompt" in found.has and _calls(cls, "prompt")
-    if found.prompt_may_be_helper:
-        unclear("prompt", "may be ignored")
-
-    for name in _OF_ROUND:
-        if name not in _own(game) or not callable(getattr(game, name)):
-            continue
-        if _calls(cls, name, besides=name):
-            if _fits(cls, name):
-                unclear(name)
-        elif _fits(cls, name) and not _state_misplaced(cls, name):
-            found.has.add(name)
-        else:
-            unfit(name)
-
-    if "after_hand" in _own(game) and callable(game.after_hand):
-        found.warnings.append(
-            '"after_hand" is ignored. If it is a helper, rename it. If Teahouse should call it,'
-            " call serve(game, api=2)"
-        )
-
-
-def _takes_table(cls: type, name: str) -> bool:
-    return (_parameters(cls, name) or [""])[-1].strip("_") in ("table", "t", "")
+def _state_misplaced(given: list[str], wanted: list[str]) -> bool:
+    """Report whether a method takes the state where it gets the table."""
+    pairs = zip(reversed(given), reversed(wanted), strict=False)  # a static method has no self
+    return ("state", "table") in pairs
 
 
 def _present(members: dict[str, Any]) -> dict[str, Any]:
@@ -503,22 +415,21 @@ _SETTINGS = (
 _RENAME = "if it is your own, rename it"
 
 
-def _description(game: Game[S, M], found: _Functions) -> str:
+def _description(game: Game[S, M], found: set[str]) -> str:
     for name in dir(Game):
-        is_helper = name in ("after_hand", "inventory") and name not in found.has
-        if inspect.iscoroutinefunction(getattr(game, name)) and not is_helper:
+        if inspect.iscoroutinefunction(getattr(game, name)):
             raise TypeError(f"{name} must not be async; call asyncio.run inside it")
-    settings = {key: value for key in _SETTINGS if not callable(value := getattr(game, key))}
+    settings = {key: getattr(game, key) for key in _SETTINGS}
     if settings.get("increment_ms") and "limit_ms" not in _own(game):
         del settings["limit_ms"]
     of_round = {name: getattr(game, name) for name in _ROUND_SETTINGS}
     mistakes = _misspelt(game) + _misshapen(game)
     if mistakes:
         raise TypeError("\n".join(mistakes))
-    of_round |= {"carries": "carry" in found.has, "ends_round": "round_over" in found.has}
-    if "after_hand" in found.has:
+    of_round |= {"carries": "carry" in found, "ends_round": "round_over" in found}
+    if "after_hand" in found:
         of_round |= {"carries": True, "ends_round": True, "after_hand": True}
-    inventory = _inventory(game)
+    inventory = game.inventory
     return _dumps(
         {
             "protocol": _protocol(inventory),
@@ -526,35 +437,27 @@ def _description(game: Game[S, M], found: _Functions) -> str:
             "check": True,
             **_present(settings),
             **{key: True for key, value in of_round.items() if value is True},
-            **{k: k in found.has for k in ("moves", "bot", "timeout", "resign", "validate")},
+            **{k: k in found for k in ("moves", "bot", "timeout", "resign", "validate")},
             "options": [_present(asdict(option)) for option in game.options],
-            "warnings": found.warnings,
         }
     )
 
 
 def _misshapen(game: Game[S, M]) -> list[str]:
     """Describe each setting whose value would be ignored."""
-    cls: type = type(game)
     mistakes = []
     for name in (*_SETTINGS, *_ROUND_SETTINGS):
         value = getattr(game, name)
         shape, fits = _SHAPES.get(name, ("", lambda _: True))
         if callable(value):
-            if not _calls(cls, name, besides=name):
-                mistakes.append(f'"{name}" needs a value, not a method; {_RENAME}')
+            mistakes.append(f'"{name}" needs a value, not a method; {_RENAME}')
         elif name in _ROUND_SETTINGS and not isinstance(value, bool):
             mistakes.append(f'"{name}" needs True or False; {_RENAME}')
         elif value is not None and not fits(value):
             mistakes.append(f'"{name}" needs {shape}; {_RENAME}')
-    if isinstance(game.inventory, dict) and "initial" in game.inventory:
-        mistakes.append('"inventory" needs Inventory(initial=...)')
+    if not isinstance(game.inventory, (Inventory, type(None))):
+        mistakes.append(f'"inventory" needs Inventory(initial=...); {_RENAME}')
     return mistakes
-
-
-def _inventory(game: Game[S, M]) -> Inventory | None:
-    """A game written for release 0.7.0 may have a constant or a helper of this name."""
-    return game.inventory if isinstance(game.inventory, Inventory) else None
 
 
 def _protocol(inventory: Inventory | None) -> int:
@@ -591,7 +494,7 @@ def _misspelt(game: Game[S, M]) -> list[str]:
     mistakes = []
     for name in sorted(name for name in own - known if not name.isupper()):
         method = callable(getattr(cls, name, None))
-        if method and _calls(cls, name, besides=name):
+        if method and _calls(cls, name):
             continue
         # A helper method may resemble a method that the game has, as moved resembles move.
         others = known - own if method else known
@@ -611,7 +514,7 @@ def _misspelt(game: Game[S, M]) -> list[str]:
 _REJECTIONS = {"move": "illegal move", "validate": "invalid setup", "inventory": "invalid request"}
 
 
-def _answer(game: Game[S, M], found: _Functions, line: bytes) -> str:
+def _answer(game: Game[S, M], found: set[str], line: bytes) -> str:
     request = json.loads(line.decode(errors="replace"))
     try:
         return f'{{"id":{request["id"]},{_perform(game, found, request)}}}'
@@ -622,21 +525,21 @@ def _answer(game: Game[S, M], found: _Functions, line: bytes) -> str:
         return _dumps({"id": request["id"], "error": traceback.format_exc()})
 
 
-def _perform(game: Game[S, M], found: _Functions, request: dict[str, Any]) -> str:
+def _perform(game: Game[S, M], found: set[str], request: dict[str, Any]) -> str:
     """Return the members of a reply other than its id."""
     op = request["op"]
     if op == "bot":
         move = game.bot(request["view"], request.get("moves") or [], Random(request["seed"]))
         return '"move":' + _encode("move", move)
-    if op == "inventory" and (inventory := _inventory(game)) and inventory.change:
-        changed = inventory.change(request["inventory"], request["request"])
+    if op == "inventory" and game.inventory and game.inventory.change:
+        changed = game.inventory.change(request["inventory"], request["request"])
         if not isinstance(changed, dict):
             raise TypeError("inventory.change must return the new inventory, or raise Reject")
         return '"inventory":' + _encode("inventory", changed)
     table = _table(game, request)
     if op == "setup":
         return _position(game, found, table.seats, game.setup(table))
-    if op == "conclude" and "after_hand" in found.has:
+    if op == "conclude" and "after_hand" in found:
         return _outcome(game, table.seats, game.after_hand(table, request["state"], _ending(request)))
     if op == "check":
         return _position(game, found, table.seats, request["state"])
@@ -656,7 +559,7 @@ def _perform(game: Game[S, M], found: _Functions, request: dict[str, Any]) -> st
         if returned not in (None, True):
             raise TypeError("validate must return None, or raise Reject")
         return '"reject":null'
-    if returned is not None and returned is not request["state"]:
+    if all(returned is not allowed for allowed in (None, True, request["state"])):
         hint = "; to refuse a move, raise Reject" if op == "move" else ""
         raise TypeError(f"{op} must change the state in place and return None{hint}")
     if not table.forfeited:
@@ -691,7 +594,7 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
 
 def _player(game: Game[S, M], p: dict[str, Any], chair: int) -> Player:
     data, chair, inventory = p.get("data"), p.get("chair", chair), p.get("inventory")
-    declared = _inventory(game)
+    declared = game.inventory
     if declared and declared.fill and inventory is not None:  # the table may be older than a key
         inventory = json.loads(_dumps(declared.initial)) | inventory
     return Player(p.get("id", ""), p.get("name", ""), p["team"], data, chair, inventory)
@@ -722,7 +625,7 @@ def _outcome(game: Game[S, M], seats: int, returned: Outcome | None) -> str:
     changes = outcome.changes
     if changes is None:
         return reply
-    if not _inventory(game):
+    if not game.inventory:
         raise TypeError("changes need a game with an Inventory")
     if not isinstance(changes, (list, tuple)) or len(changes) != seats:
         raise TypeError(f"changes must be a list with a change or None for each of {seats} seats")
@@ -733,16 +636,14 @@ def _are_scores(value: object, seats: int) -> bool:
     return isinstance(value, Sequence) and len(value) == seats and all(map(_is_whole, value))
 
 
-def _conclusion(
-    game: Game[S, M], found: _Functions, table: Table, state: S, cut_short: bool
-) -> str:
+def _conclusion(game: Game[S, M], found: set[str], table: Table, state: S, cut_short: bool) -> str:
     """Call carry and round_over."""
-    ends = "round_over" in found.has and game.round_over(table, json.loads(_dumps(state)))
-    carried = game.carry(table, state) if "carry" in found.has and not cut_short else None
+    ends = "round_over" in found and game.round_over(table, json.loads(_dumps(state)))
+    carried = game.carry(table, state) if "carry" in found and not cut_short else None
     return f'"ends_round":{_dumps(bool(ends))},"carry":{_encode("carry", carried)}'
 
 
-def _position(game: Game[S, M], found: _Functions, seats: int, state: S) -> str:
+def _position(game: Game[S, M], found: set[str], seats: int, state: S) -> str:
     if not isinstance(state, (dict, list)):
         raise TypeError(f"setup must return a dict or a list, not {type(state).__name__}")
     saved = _encode("state", state)
@@ -760,33 +661,31 @@ def _position(game: Game[S, M], found: _Functions, seats: int, state: S) -> str:
         reply += f',"views":[{",".join(views)}]'
 
     current: S = json.loads(saved)
-    if "finished" in found.has:
+    if "finished" in found:
         finished = [seat for seat in range(seats) if game.finished(current, seat)]
         reply += f',"finished_seats":{_dumps(finished)}'
     result = game.result(current)
     if result is not None:
         if not _are_scores(result, seats):
             raise TypeError(f"result must return None or {seats} ints, not {result!r}")
-        if "unrated" in found.has and game.unrated(current):
+        if "unrated" in found and game.unrated(current):
             reply += ',"unrated":true'
         return f'{reply},"active":[],"result":{_dumps(list(map(int, result)))}'
 
     active = [seat for seat in range(seats) if game.active(current, seat)]
-    phase = game.phase(current) if "phase" in found.has else None
+    phase = game.phase(current) if "phase" in found else None
     if not active and not phase:
         raise ValueError("the hand has no result, and no seat is active")
     reply += f',"active":{_dumps(active)}'
     if phase:
         reply += f',"phase":{_terms(phase, Phase)}'
-    if "prompt" in found.has:
+    if "prompt" in found:
         prompts = [game.prompt(current, s) if s in active else None for s in range(seats)]
-        if found.prompt_may_be_helper:
-            prompts = [p if isinstance(p, Prompt) else None for p in prompts]
         reply += f',"prompts":[{",".join(_terms(p, Prompt) if p else "null" for p in prompts)}]'
-    if "moves" in found.has:
+    if "moves" in found:
         moves = [list(game.moves(current, s)) if s in active else None for s in range(seats)]
         reply += f',"moves":{_encode("moves", moves)}'
-    if "stage" in found.has:
+    if "stage" in found:
         stage = game.stage(current)
         if not _is_whole(stage):
             raise TypeError(f"stage must return an int, not {stage!r}")

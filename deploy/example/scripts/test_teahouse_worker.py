@@ -8,8 +8,6 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from teahouse_worker import Game
-
 NOISY = """
 import os
 from teahouse_worker import Game, Reject, serve
@@ -113,18 +111,6 @@ class WorkerTest(unittest.TestCase):
         for message, reply in zip(cases.values(), replies, strict=True):
             self.assertIn(message, reply["error"])
 
-    def test_older_helpers_are_not_called(self) -> None:
-        helpers = """
-    def hands(self, state): return state["hands"]
-    def ask(self, state): return self.hands(state)
-    def phase(self, state): return "day"
-    def validate(self, state, move): return True
-    def move("""
-        (description, reply), _ = run(["-c", NOISY.replace("\n    def move(", helpers)], move(""))
-        self.assertEqual((description.get("hands"), description["validate"]), (None, False))
-        self.assertEqual([w.split()[0] for w in description["warnings"]], ['"phase"', '"validate"'])
-        self.assertEqual((reply["active"], reply.get("phase")), ([0, 1], None))
-
     def test_a_setting_that_would_have_no_effect_is_an_error(self) -> None:
         for member, message in {
             "max_players = 4": 'did you mean "max_seats"',
@@ -134,45 +120,14 @@ class WorkerTest(unittest.TestCase):
             'hands = {"rock"}': '"hands" needs an int',
             "draw_offers = 3": "True or False",
             'inventory = {"initial": {}}': "Inventory(initial=...)",
+            "def inventory(self): pass": "Inventory(initial=...)",
+            "def hands(self): pass\n    def ask(self): self.hands()": '"hands" needs a value',
         }.items():
             replies, printed = run(["-c", NOISY.replace("def move(", f"{member}\n    def move(")])
             self.assertEqual(replies, [])
             self.assertIn(message, printed)
 
-    def test_older_helpers_with_fitting_parameters(self) -> None:
-        members = """
-    title = "Tea"
-    def prompt(self, state, seat): return "Guess!"
-    def validate(self, move): raise Reject("empty")
-    def ask(self, state): return [self.validate(self.prompt(state, seat)) for seat in (0, 1)]
-    def move("""
-        (description, reply), _ = run(["-c", NOISY.replace("\n    def move(", members)], move(""))
-        got = [description.get(key) for key in ("hands", "teams", "title", "validate")]
-        self.assertEqual(got, [None, None, "Tea", False])
-        warned = [w.split()[0] for w in description["warnings"]]
-        self.assertEqual(warned, ['"validate"', '"prompt"'])
-        self.assertEqual((reply["active"], reply["prompts"]), ([0, 1], [None, None]))
-
-    def test_members_that_predate_the_round_have_no_effect(self) -> None:
-        cases = {
-            "def finished(self, state): pass\n    def ask(self): self.finished({})": [],
-            "def round_over(self, a, b): return 1\n    def ask(self): round_over(1)": ["api=2"],
-            "def finish(self): self.open_seats()\n    def open_seats(self): self.finish()": [],
-            "carry = finished = 3": [],
-            "def finished(self, s, i): return 1\n    def ask(self): self.finished(1, 2)": ["calls"],
-            "def carry(self, state, seat): return 1": ["parameters of Game.carry"],
-        }
-        (usual, position), _ = run(["-c", NOISY], move(""))
-        for members, wanted in cases.items():
-            script = NOISY.replace("def move(", f"{members}\n    def move(")
-            replies, _ = run(["-c", script], move(""), {"op": "conclude", "state": {}})
-            warnings, replies[0]["warnings"] = replies[0]["warnings"], []
-            concluded = {"id": 7, "carry": None, "ends_round": False}
-            self.assertEqual(replies, [usual, position, concluded])
-            for text, warning in zip(wanted, warnings, strict=True):
-                self.assertIn(text, warning)
-
-    def test_api_2_calls_methods_whose_names_the_game_uses(self) -> None:
+    def test_methods_are_called_although_the_game_uses_their_names(self) -> None:
         members = """
     def carry(self, table, state): return 5
     def round_over(self, table, state): return True
@@ -180,29 +135,29 @@ class WorkerTest(unittest.TestCase):
     def validate(self, setup): pass
     def ask(self, engine): engine.carry, engine.round_over, engine.finished, engine.validate
     def move("""
-        script = NOISY.replace("\n    def move(", members).replace("Noisy())", "Noisy(), api=2)")
+        script = NOISY.replace("\n    def move(", members)
         (told, moved, ended), _ = run(["-c", script], move(""), {"op": "conclude", "state": {}})
-        got = [told[key] for key in ("carries", "ends_round", "validate", "warnings")]
-        self.assertEqual(got, [True, True, True, []])
+        got = [told[key] for key in ("carries", "ends_round", "validate")]
+        self.assertEqual(got, [True, True, True])
         self.assertEqual(moved["finished_seats"], [0, 1])
         self.assertEqual((ended["carry"], ended["ends_round"]), (5, True))
 
-        (told,), _ = run(["-c", script.replace("carry(self, table, state", "carry(self, state, t")])
-        self.assertIn('"carry" gets the table first', told["warnings"][0])
         for old, new, message in (
             ("def ask(", "def phase(", "both phase and expire"),
             ("carry(self, table, ", "carry(self, ", "Game.carry(self, table, state)"),
-            ("api=2", "api=3", "not 3"),
+            ("carry(self, table, state", "carry(self, state, t", "Game.carry(self, table, state)"),
+            ("timeout(self, table, ", "timeout(self, ", "Game.timeout(self, table, state, seat)"),
+            ("Noisy())", "Noisy(), api=4)", "not 4"),
         ):
             replies, printed = run(["-c", script.replace(old, new)])
             self.assertEqual(replies, [])
             self.assertIn(message, printed)
 
     def test_after_hand_gets_the_ending_and_its_answer_is_checked(self) -> None:
-        def conclude(returned: str, api: int = 2, **request: object) -> list:
+        def conclude(returned: str, api: str = "", **request: object) -> list:
             method = f"def after_hand(self, table, state, ending): return {returned}\n    def move("
             script = "from teahouse_worker import Outcome\n" + NOISY.replace("def move(", method)
-            script = script.replace("Noisy())", f"Noisy(), api={api})")
+            script = script.replace("Noisy())", f"Noisy(), {api})")
             return run(["-c", script], {"op": "conclude", "state": {}, "seats": 2, **request})[0]
 
         echo = "Outcome(vars(ending), True, (7, -1))"
@@ -216,21 +171,8 @@ class WorkerTest(unittest.TestCase):
         self.assertIn("2 ints", conclude("Outcome(places=[1, 1.5])")[1]["error"])
         self.assertEqual(conclude("None\n    def carry(self, table, state): pass"), [])
 
-        told, ended = conclude(echo, api=1)
-        self.assertIn("api=2", told["warnings"][0])
-        self.assertEqual(ended, {"id": 7, "ends_round": False, "carry": None})
-
-    def test_members_are_those_of_api_2(self) -> None:
-        """A game may use any other name, so a new member needs a new api number."""
-        released = """
-            absence active after_hand bot bot_strength carry draw_offers expire finished hands help
-            hidden_clocks increment_ms inventory limit_ms max_seats min_seats move moves name
-            no_spectators open_seats options partial_moves perfect_information phase prompt
-            reserve_ms resign result round_over scoring setup stage teams timeout title unrated
-            untimed_rooms validate version view
-        """
-        members = {name for name in (*vars(Game), *Game.__annotations__) if name[0] != "_"}
-        self.assertEqual(members, set(released.split()))
+        for api in "api=1", "api=2", "api=3":
+            self.assertEqual(conclude(echo, api), conclude(echo))
 
     def test_async_is_refused_at_startup(self) -> None:
         replies, printed = run(["-c", NOISY.replace("def move", "async def move")])

@@ -19,20 +19,10 @@ function methodsOf(game: object): string[] {
   return prototype && prototype !== Object.prototype ? Object.getOwnPropertyNames(prototype) : [];
 }
 
-/** Reports whether the source of one of the game's functions has such a call. */
-export function calls(game: object, call: RegExp): boolean {
-  return [...Object.keys(game), ...methodsOf(game)].map((key): unknown => Reflect.get(game, key)).some((f) => typeof f === "function" && call.test(String(f)));
-}
-
 /** Reports whether the source of one of the game's functions, besides the named one, has a text. */
 function mentions(game: object, besides: string, text: string): boolean {
   const others = [...Object.keys(game), ...methodsOf(game)].filter((key) => key !== besides).map((key): unknown => Reflect.get(game, key));
   return others.some((f) => typeof f === "function" && String(f).includes(text));
-}
-
-/** Reports whether another of the game's functions calls a method of this name. */
-export function isHelper(game: object, name: string): boolean {
-  return mentions(game, name, `.${name}(`);
 }
 
 /** Reports whether a function's first parameter is named state. */
@@ -49,7 +39,7 @@ export function misspelt(game: object, functions: readonly string[], settings: r
   const known = [...functions, ...settings];
   return [...Object.keys(game), ...methods].filter((key) => !known.includes(key) && !/^_|^[A-Z0-9_]+$/.test(key)).flatMap((key) => {
     const isFunction = methods.includes(key) || typeof Reflect.get(game, key) === "function";
-    if (isFunction && isHelper(game, key)) return [];
+    if (isFunction && mentions(game, key, `.${key}(`)) return [];
     const missing = (isFunction ? functions : settings).filter((name) => !(name in game));
     const plain = key.toLowerCase().replaceAll("_", "");
     const translated = SYNONYMS.reduce((name, [theirs, ours]) => name.replace(theirs, ours), plain);
@@ -69,18 +59,20 @@ export function refuse(mistakes: string[]): void {
   if (mistakes.length > 0) throw new TypeError(mistakes.join("\n"));
 }
 
-/** Returns a warning if a function that must change the state in place has returned a new state or a refusal, and otherwise "". */
-export function ignoredReturn(name: string, returned: unknown, state: object): string {
-  if (returned === false || returned === "INVALID_MOVE" || returned instanceof Error) {
-    const what = returned instanceof Error ? "an error" : String(returned);
-    return `${name} returned ${what}, which is ignored${name === "move" ? ': the move was accepted. To refuse it, throw new Reject("reason")' : ""}`;
-  }
-  if (typeof returned !== "object" || returned === null || returned === state) return "";
-  const resembles = Array.isArray(returned) === Array.isArray(state) && Object.keys(returned).some((key) => Object.hasOwn(state, key));
-  return resembles && !contains(state, returned) ? `${name} returned a new state, which is ignored. Change the state in place` : "";
+const WITHOUT_BRACES = /^(async\s*)?\([^)]*\)\s*=>\s*[^\s{]/;
+
+/**
+ * Throws if a function that must change the state in place has returned what may be a refusal or a new state. An arrow function
+ * without braces cannot help returning a value, such as the length after a push or what it has assigned.
+ */
+export function checkReturned(name: string, member: unknown, returned: unknown, state: object): void {
+  if (returned === undefined || returned === null || returned === true || returned === state) return;
+  const incidental = typeof returned === "number" || (returned !== false && contains(state, returned));
+  if (incidental && WITHOUT_BRACES.test(String(member))) return;
+  const hint = name === "move" ? '; to refuse a move, throw new Reject("reason")' : "";
+  throw new TypeError(`${name} must change the state in place and return nothing${hint}`);
 }
 
-/** An arrow function such as `() => (state.board = next)` returns a part of the state. */
-function contains(value: unknown, part: object, depth = 8): boolean {
+function contains(value: unknown, part: unknown, depth = 8): boolean {
   return value === part || (depth > 0 && typeof value === "object" && value !== null && Object.values(value).some((member) => contains(member, part, depth - 1)));
 }

@@ -92,17 +92,25 @@ test("random numbers follow from the seed and are uniform", async () => {
 
 const copy = (_table: unknown, state: State) => ({ ...state, hands: ["a", ""] });
 
-test.each<[string, (table: unknown, state: State) => unknown, string | undefined]>([
-  ["a new state", copy, "returned a new state"],
-  ["false", () => false, "throw new Reject"],
-  ["an error", () => new Reject("no"), "returned an error"],
-  ["the state", (_table, state) => state, undefined],
-  ["a part of the state", (_table, state) => (state.extra = { hands: [] }), undefined],
-  ["a number", (_table, state) => state.hands.push("a"), undefined],
-])("a move that returns %s", async (_, move, warning) => {
-  const reply = await ask({ move: move as never });
-  expect(reply.state).toBeDefined();
-  expect(reply.warnings).toEqual(warning && [expect.stringContaining(warning)]);
+test.each<[string, (table: unknown, state: State) => unknown, boolean]>([
+  ["a new state", copy, false],
+  ["false", (_table, state) => (state.extra = false), false],
+  ["false, later", async () => false, false],
+  ["an error", () => new Reject("no"), false],
+  ["a reason", () => "taken", false],
+  ["an object with a reason", () => ({ error: "taken" }), false],
+  ["a status", () => { return 0; }, false],
+  ["true", () => { return true; }, true],
+  ["the state", (_table, state) => state, true],
+  ["the object that it has assigned", (_table, state) => (state.extra = { hands: [] }), true],
+  ["the text that it has assigned", (_table, state) => (state.hands[0] = "rock"), true],
+  ["the length after a push", (_table, state) => state.hands.push("a"), true],
+])("a function that returns %s", async (_, member, accepted) => {
+  for (const op of ["move", "timeout", "resign", "expire"]) {
+    const reply = await ask({ phase: () => null, expire() {}, [op]: member }, { op });
+    if (accepted) expect(reply.state).toBeDefined();
+    else expect(reply).toEqual({ id: 7, error: expect.stringContaining(`${op} must change the state in place`) });
+  }
 });
 
 test.each<[object, string | RegExp]>([
@@ -116,19 +124,19 @@ test.each<[object, string | RegExp]>([
   [{ options: { n: { default: true, lable: "N" } } }, 'option "n": "lable" is not a setting'],
   [{ limitMs: Infinity }, '"limitMs" cannot be Infinity'],
   [{ limitMs: () => 5 }, '"limitMs" needs a value'],
+  [{ hands: () => [], active(this: { hands(): boolean }) { return this.hands(); } }, '"hands" needs a value'],
   [{ drawOffers: [] }, "true or false"],
   [{ hands: ["rock"], teams: ["red"], help: { en: "Guess" } }, /"help" needs a string.*\n"hands" needs.*\n"teams" needs/],
 ])("a setting that would have no effect is an error: %o", (extra, error) => {
   expect(() => description({ ...base, ...extra })).toThrow(error);
 });
 
-test.each<[object, string | undefined]>([
-  [{ deck: [1], deal(this: { deck: number[] }) { return this.deck; } }, undefined],
-  [{ phase: () => "day" }, "expire(table, state)"],
-  [{ validate: (state: State, move: string) => state.hands.includes(move) }, "a function validate(table)"],
-  [{ SIZE: 3, _cache: {}, winner() {}, hand() {}, turn() {} }, undefined],
-])("the author's own members: %o", (extra, warning) => {
-  expect(JSON.parse(description({ ...base, ...extra })).warnings).toEqual(warning && [expect.stringContaining(warning)]);
+test.each([
+  { deck: [1], deal(this: { deck: number[] }) { return this.deck; } },
+  { parry: () => 1, active(this: { parry(): boolean }) { return this.parry(); } },
+  { SIZE: 3, _cache: {}, winner() {}, hand() {}, turn() {} },
+])("the author's own members have no effect: %o", (extra) => {
+  expect(description({ ...base, ...extra })).toEqual(description(base));
 });
 
 test.each<[object, string]>([
@@ -145,69 +153,29 @@ test("validate cannot refuse by its return value", async () => {
   expect((await ask({ validate: (() => false) as never }, { op: "validate" })).error).toContain("throw Reject");
 });
 
-test("helpers that the game calls itself are not mistaken for its functions", async () => {
-  const older = {
-    prompt: () => ({ text: "Guess!" }),
-    validate(move: string) {
-      if (!move.length) throw new Reject("empty");
-    },
-    move(_table: unknown, state: State, seat: number, move: string) {
-      this.validate(move);
-      state.hands[seat] = this.prompt() && move;
-    },
-  };
-  expect(await ask(older as never)).toEqual(await ask({}));
-  expect(JSON.parse(description({ ...base, ...older } as never)).validate).toBeUndefined();
-
-  const newer = { ...older, prompt: () => ({ secret: true }), move(table: never) { this.validate(table); this.prompt(); } };
-  expect(JSON.parse(description({ ...base, ...newer } as never)).validate).toBe(true);
-  expect((await ask({ ...newer, validate() {} } as never)).prompts[0].secret).toBe(true);
-  expect((await ask({ ...newer, validate() {}, prompt: () => ({ Secret: true }) } as never)).error).toContain("secret");
-});
-
-type Helpers = Record<"finished" | "roundOver" | "carry" | "parry" | "openSeats", (...args: unknown[]) => unknown>;
-
-test.each<[object, string | undefined]>([
-  [{ finished: (state: State) => state.hands.every(Boolean), result(this: Helpers, state: State) { return this.finished(state) && [0, 0]; } }, undefined],
-  [{ roundOver: (hands: string[]) => hands[9], active(this: Helpers) { return !this.roundOver([]); } }, "api: 2"],
-  [{ carry: (state: State) => state, active(this: Helpers) { return this.carry(1); } }, "If it is a helper, rename it"],
-  [{ parry: () => 1, openSeats: () => [], active(this: Helpers) { return this.parry(this.openSeats()); } }, undefined],
-  [{ finished: (state: State, seat: number) => !!state.hands[seat], active(this: Helpers, state: State, seat: number) { return !this.finished(state, seat); } }, "api: 2"],
-  [{ carry: (state: State) => state.hands }, "a function carry(table, state)"],
-  [{ finished: (state: State) => state.extra }, "a function finished(state, seat)"],
-])("members that predate the functions and settings of a round have no effect (%#)", async (members, warning) => {
-  const { warnings, ...described } = JSON.parse(description({ ...base, ...members }));
-  expect(described).toEqual(JSON.parse(description(base)));
-  expect(warnings).toEqual(warning && [expect.stringContaining(warning)]);
-  expect(await ask(members)).not.toHaveProperty("finished_seats");
-  expect(await ask(members, { op: "conclude" })).toEqual({ id: 7, carry: null, ends_round: false });
-});
-
-test("with api 2, a function is called although the game calls something of its name", async () => {
+test("a function is called although the game calls something of its name", async () => {
   const engine = { roundOver: () => true, carry: () => 5, finished: () => true, prompt: () => ({ text: "Guess!" }) };
   const game = {
     ...base, roundOver: () => engine.roundOver(), carry: () => engine.carry(), finished: () => engine.finished(), validate() {},
     view: (): object => ({ all: [engine.roundOver(), engine.carry(), engine.finished(), engine.prompt()], checked: game.validate() }),
   };
   const reply = async (served: typeof base, op: string) =>
-    JSON.parse(await answer(served, JSON.stringify({ id: 7, op, seats: 2, state: {} }), findFunctions(served, 2)));
-  const described = JSON.parse(description(game, findFunctions(game, 2)));
+    JSON.parse(await answer(served, JSON.stringify({ id: 7, op, seats: 2, state: {} })));
+  const described = JSON.parse(description(game));
   expect([described.carries, described.ends_round, described.validate, described.warnings]).toEqual([true, true, true, undefined]);
   expect(await reply(game, "conclude")).toMatchObject({ ends_round: true, carry: 5 });
   expect((await reply(game, "setup")).finished_seats).toEqual([0, 1]);
 
   const prompting = { ...game, prompt: engine.prompt } as never;
   expect((await reply(prompting, "setup")).error).toContain("keys limitMs");
-  const warned = JSON.parse(description(prompting)).warnings.filter((text: string) => text.includes("api: 2"));
-  expect(warned.map((text: string) => text.split('"')[1])).toEqual(["validate", "prompt", "carry", "roundOver", "finished"]);
 });
 
-test("with api 2, a member that cannot be its function stops the script", () => {
-  expect(() => findFunctions({ phase: () => "day" }, 2)).toThrow("expire(table, state)");
-  expect(() => findFunctions({ prompt: "Guess!" }, 2)).toThrow("rename it");
-  expect(() => findFunctions({ validate: (a: number, b: number) => a + b }, 2)).toThrow("validate(table)");
-  expect(() => findFunctions({}, 4 as never)).toThrow("not 4");
-  expect(findFunctions({ carry: (state: State) => state, unrated: (state: State) => !state }, 2).warnings).toEqual([expect.stringContaining('"carry" gets the table first')]);
+test("a member that cannot be its function stops the script", () => {
+  expect(() => findFunctions({ phase: () => "day" })).toThrow("expire(table, state)");
+  expect(() => findFunctions({ prompt: "Guess!" })).toThrow("rename it");
+  expect(() => findFunctions({ validate: (a: number, b: number) => a + b })).toThrow("validate(table)");
+  expect(() => findFunctions({ carry: (state: State) => state })).toThrow("carry(table, state)");
+  expect(() => findFunctions({ timeout: (state: State, seat: number) => state.hands[seat] })).toThrow("timeout(table, state, seat)");
 });
 
 test("a carried value must be JSON", async () => {
@@ -219,14 +187,10 @@ test("validate may call a schema's method of the same name", () => {
   expect(JSON.parse(description({ ...base, validate: ({ data }) => schema.validate(data) })).validate).toBe(true);
 });
 
-test("helpers that predate a function of their name are not called", async () => {
-  expect(await ask({ phase: () => "day", prompt: "Guess!" } as never)).toEqual(await ask({}));
-});
-
 test("afterHand gets the ending, and its answer is checked", async () => {
   const conclude = async (afterHand: unknown, request: object = {}) => {
     const game = { ...base, afterHand } as never;
-    return JSON.parse(await answer(game, JSON.stringify({ id: 7, op: "conclude", seats: 2, state: {}, ...request }), findFunctions(game, 2)));
+    return JSON.parse(await answer(game, JSON.stringify({ id: 7, op: "conclude", seats: 2, state: {}, ...request })));
   };
   const echo = (_table: unknown, _state: unknown, ending: unknown) => ({ carry: ending, roundOver: true, places: [7, -1] });
   expect(await conclude(echo, { ending: { reason: "draw", scores: [0, 0] } })).toEqual({
@@ -239,9 +203,7 @@ test("afterHand gets the ending, and its answer is checked", async () => {
   for (const roundOver of [0, 12, "no", []]) expect((await conclude(() => ({ roundOver }))).error).toContain("roundOver must be true or false");
   for (const places of [[1], [1, 1.5], [1, Infinity], "12"]) expect((await conclude(() => ({ places }))).error).toContain("2 whole numbers");
 
-  expect(() => findFunctions({ afterHand: echo, carry: () => 1 }, 2)).toThrow("cannot have both");
-  const { warnings, ...released } = JSON.parse(description({ ...base, afterHand: echo }));
-  expect([released, warnings]).toEqual([JSON.parse(description(base)), [expect.stringContaining("api: 2")]]);
+  expect(() => findFunctions({ afterHand: echo, carry: () => 1 })).toThrow("cannot have both");
 });
 
 test("a game with an inventory declares protocol 2, and answers requests and rewards", async () => {
@@ -253,7 +215,7 @@ test("a game with an inventory declares protocol 2, and answers requests and rew
     ...base, inventory: { initial: { coins: 1 }, change, hostedChanges: true },
     afterHand: ({ players, origin, hand }) => ({ changes: hand === 1 ? [{ set: { origin, had: players[0]!.inventory } }, false] : [null] }),
   };
-  const found = findFunctions(game, 2);
+  const found = findFunctions(game);
   const call = async (request: object) => JSON.parse(await answer(game, JSON.stringify({ id: 1, seats: 2, ...request }), found));
   expect(JSON.parse(description(game, found))).toMatchObject({ protocol: 2, inventory: { initial: { coins: 1 }, change: true, hosted_changes: true } });
   expect(await call({ op: "inventory", inventory: { coins: 3 }, request: "cap" })).toEqual({ id: 1, inventory: { coins: 3, hat: "cap" } });
@@ -268,24 +230,11 @@ test("fill declares protocol 3, and completes the copies of an older table", asy
   const initial = { coins: 1, lamps: [5] };
   for (const fill of [true, undefined]) {
     const game: typeof base = { ...base, inventory: { initial, fill }, afterHand: ({ players }) => ({ carry: players.map((p) => p.inventory.lamps?.pop() ?? p.inventory.coins) }) };
-    const found = findFunctions(game, 3);
+    const found = findFunctions(game);
     const { protocol, inventory, warnings } = JSON.parse(description(game, found));
     const request = { id: 1, op: "conclude", seats: 2, players: [{ inventory: { coins: 3 } }, { inventory: { lamps: [2] } }] };
     const { carry } = JSON.parse(await answer(game, JSON.stringify(request), found));
     expect([protocol, inventory.fill, warnings, carry, initial.lamps]).toEqual([fill ? 3 : 2, fill, undefined, [fill ? 5 : 3, 2], [5]]);
-  }
-});
-
-test("fill has no meaning under api 2, where it may be the game's own member", async () => {
-  expect(() => findFunctions({ inventory: { initial: {}, fill: true } }, 2)).toThrow("api: 3");
-  for (const fill of [20, () => ({})]) {
-    const game: typeof base = { ...base, inventory: { initial: { lamps: 5 }, fill: fill as never }, afterHand: ({ players }) => ({ carry: players[0]!.inventory }) };
-    const found = findFunctions(game, 2);
-    const { protocol, inventory, warnings } = JSON.parse(description(game, found));
-    const { carry } = JSON.parse(await answer(game, JSON.stringify({ id: 1, op: "conclude", seats: 1, players: [{ inventory: { coins: 3 } }] }), found));
-    expect([protocol, inventory, carry]).toEqual([2, { initial: { lamps: 5 }, change: false }, { coins: 3 }]);
-    expect(warnings).toBeUndefined();
-    expect(() => findFunctions(game, 3)).toThrow("true or false");
   }
 });
 
@@ -309,8 +258,8 @@ test("a declaration that names its type passes it to the rules, and any other le
 });
 
 test("an inventory that would be ignored is an error", () => {
-  for (const [inventory, api] of [[{ initial: {} }, 1], [{ sword: 1 }, 2], [["sword"], 2]] as const) {
+  for (const inventory of [() => ({}), { sword: 1 }, ["sword"]]) {
     const game = { ...base, inventory: inventory as never };
-    expect(() => description(game, findFunctions(game, api))).toThrow('"inventory" needs');
+    expect(() => description(game)).toThrow('"inventory" needs');
   }
 });

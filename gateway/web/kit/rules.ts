@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { inspect } from "node:util";
 import { findFunctions, isRecord, PARAMETERS, type Functions } from "./functions";
-import { ignoredReturn, isHelper, misspelt, refuse, unknownKeys } from "./mistakes";
+import { checkReturned, misspelt, refuse, unknownKeys } from "./mistakes";
 
 /** The seat of spectators in Game.view. */
 export const PUBLIC = -1;
@@ -55,7 +55,7 @@ type Named<I, Typed, Plain> = [unknown extends I ? Plain : Typed][I extends unkn
 type NumericKey<I> = { [K in keyof I]-?: NonNullable<I[K]> extends number ? K : never }[keyof I];
 
 /**
- * Gives each player a JSON object of at most 4 KiB, which the database keeps. It needs api 2 and cluster level 15.
+ * Gives each player a JSON object of at most 4 KiB, which the database keeps. It needs cluster level 15.
  * A declaration of the type `Inventory<Wallet>` also types Player.inventory and Outcome.changes. R is the type of a request.
  */
 export interface Inventory<I = Untyped, R = Untyped> {
@@ -68,7 +68,7 @@ export interface Inventory<I = Untyped, R = Untyped> {
   change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I & object, object>>;
   /** Lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents. */
   hostedChanges?: boolean;
-  /** Missing top-level keys come from initial, for every reader and change. It needs api 3. */
+  /** Missing top-level keys come from initial, for every reader and change. */
   fill?: boolean;
 }
 
@@ -215,16 +215,16 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   setup(table: Table<O, I>): Awaitable<S>;
   /** Reports whether a seat may move now. Several may. Until the hand is over, one must, unless there is a phase. */
   active(state: S, seat: number): Awaitable<boolean>;
-  /** Applies the move of an active seat by changing the state in place, or throws Reject. Its return value is ignored. */
+  /** Applies the move of an active seat by changing the state in place, or throws Reject. It returns nothing: after false or a new state, the move fails. */
   move(table: Table<O, I>, state: S, seat: number, move: M): Awaitable<void>;
   /** Returns all that a seat, or PUBLIC, may know. It gets a copy of the state, which it may redact in place. */
   view(state: S, seat: number): Awaitable<V>;
   /** Returns the scores by seat once the hand is over, and until then undefined, null or false. */
   result(state: S): Awaitable<readonly number[] | Nothing>;
 
-  /** Lists the legal moves of an active seat. The seat is sent the list, and other moves are rejected. An empty list allows any move. */
+  /** Lists the legal moves of an active seat. The seat is sent the list, and other moves are rejected. An empty list allows none. */
   moves?(state: S, seat: number): Awaitable<readonly M[]>;
-  /** Whether moves may be incomplete, so that move must validate its input. */
+  /** Declares free input: moves may be incomplete or empty, so move must validate what it gets. */
   partialMoves?: boolean;
   /** Chooses a move from what its seat may know. Default: one of moves at random. */
   bot?(view: V, moves: M[], random: Random): Awaitable<M>;
@@ -249,7 +249,7 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   unrated?(state: S): Awaitable<boolean>;
   /**
    * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only
-   * a limit, 10,000 by default. It needs api 2 and cluster level 13.
+   * a limit, 10,000 by default. It needs cluster level 13.
    */
   afterHand?(table: Table<O, I>, state: S, ending: Ending): Awaitable<Outcome<I> | Nothing | void>;
   /** Outcome.carry for a game without afterHand. It is called only when result has ended a hand; otherwise the earlier value stays. */
@@ -292,7 +292,6 @@ interface Request<S, M, V, O extends Options> extends Pick<Table<O>, "seats" | "
 }
 
 const REQUIRED = ["setup", "active", "move", "view", "result"] as const;
-const OPTIONAL = ["moves", "bot", "timeout", "resign", "stage"] as const;
 const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation"] as const;
 const SETTINGS = [
   "name", "title", "help", "minSeats", "maxSeats", "version", "scoring", "limitMs", "reserveMs", "incrementMs", "hands", "teams", "absence",
@@ -316,7 +315,7 @@ function misshapen(game: object, name: string): string[] {
   const value: unknown = Reflect.get(game, name);
   const [type, fits] = SHAPES[name] ?? [];
   if (value === undefined) return [];
-  if (typeof value === "function") return isHelper(game, name) ? [] : [`"${name}" needs a value, not a function; if it is your own, rename it`];
+  if (typeof value === "function") return [`"${name}" needs a value, not a function; if it is your own, rename it`];
   if (typeof value === "number" && !Number.isFinite(value)) return [`"${name}" cannot be ${value}`];
   return fits && !fits(value) ? [`"${name}" needs ${type}; if it is your own, rename it`] : [];
 }
@@ -333,14 +332,13 @@ export function description<S extends object, M, V extends object, O extends Opt
   for (const name of REQUIRED) {
     if (typeof game[name] !== "function") throw new TypeError(`the game needs a function "${name}"`);
   }
-  const functions = [...REQUIRED, ...OPTIONAL, ...Object.keys(PARAMETERS), "encode"];
+  const functions = [...REQUIRED, ...Object.keys(PARAMETERS), "encode"];
   refuse([
     ...misspelt(game, functions, [...SETTINGS, ...ROUND_SETTINGS, "options", "partialMoves", "inventory", "warnings"]),
     ...[...SETTINGS, ...ROUND_SETTINGS].flatMap((name) => misshapen(game, name)),
     ...Object.entries(game.options ?? {}).flatMap(([key, option]) => (isRecord(option) ? unknownKeys(`option "${key}"`, option, OPTION_KEYS) : [])),
     ...inventoryMistakes(game.inventory, found),
   ]);
-  const warnings = [...(game.warnings ?? []), ...found.warnings];
   return JSON.stringify({
     protocol: protocolOf(found), check: true, ...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
@@ -349,7 +347,7 @@ export function description<S extends object, M, V extends object, O extends Opt
     ...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
     carries: found.has.carry ?? found.has.afterHand, ends_round: found.has.roundOver ?? found.has.afterHand, after_hand: found.has.afterHand,
     inventory: found.inventory && declaration(game.inventory!, found.fill),
-    validate: found.has.validate, warnings: warnings.length > 0 ? warnings : undefined,
+    validate: found.has.validate, warnings: game.warnings?.length ? game.warnings : undefined,
   });
 }
 
@@ -366,8 +364,8 @@ function filled(player: Partial<Player> | undefined, initial: object | undefined
 }
 
 function inventoryMistakes(inventory: unknown, found: Functions): string[] {
-  if (inventory === undefined || typeof inventory === "function") return [];
-  if (!found.inventory) return ['"inventory" needs serve(game, { api: 3 }) and an object such as { initial: { coins: 0 } }; if it is your own, rename it'];
+  if (inventory === undefined) return [];
+  if (!found.inventory) return ['"inventory" needs an object such as { initial: { coins: 0 } }; if it is your own, rename it'];
   return misspelt(inventory as object, ["change"], ["initial", "hostedChanges", "fill"]).map((mistake) => `inventory: ${mistake}`);
 }
 
@@ -428,9 +426,10 @@ async function perform<S extends object, M, V extends object, O extends Options>
   else if (op === "resign" && game.resign) returned = await game.resign(table, state, seat);
   else if (op === "expire" && game.expire) returned = await game.expire(table, state);
   else throw new Error(`unsupported request "${op}"`);
+  checkReturned(op, game[op], returned, state);
   if (forfeited) return '"forfeit":true';
   const reply = (await position(game, found, seats, state)) + (noIncrement ? ',"no_increment":true' : "");
-  const warnings = [ignoredReturn(op, returned, state), ...(game.warnings?.splice(0) ?? [])].filter(Boolean);
+  const warnings = game.warnings?.splice(0) ?? [];
   return warnings.length > 0 ? `${reply},"warnings":${JSON.stringify(warnings)}` : reply;
 }
 
@@ -508,8 +507,7 @@ async function position<S extends object, M, V extends object, O extends Options
     if (!(await game.active(state, seat))) continue;
     active.push(seat);
     const prompt = found.has.prompt && (await game.prompt!(state, seat));
-    const fromHelper = prompt && found.promptMayBeHelper && !resemblesPrompt(prompt);
-    if (prompt && !fromHelper) prompts[seat] = terms("prompt", prompt, ["limitMs", "optional", "secret"]);
+    if (prompt) prompts[seat] = terms("prompt", prompt, ["limitMs", "optional", "secret"]);
     if (!game.moves) continue;
     const list = await game.moves(state, seat);
     if (!Array.isArray(list)) throw new TypeError(`moves must return an array, not ${inspect(list)}`);
@@ -528,8 +526,6 @@ async function position<S extends object, M, V extends object, O extends Options
   }
   return reply;
 }
-
-const resemblesPrompt = (value: object): boolean => Object.keys(value).some((key) => /^limit|optional|secret/i.test(key));
 
 /** Checks and encodes a prompt or a phase. A misspelt key is an error, because it could make a secret prompt public. */
 function terms(name: "prompt" | "phase", value: Partial<Prompt & Phase>, keys: (keyof (Prompt & Phase))[]): string {

@@ -1,7 +1,7 @@
 // The entry point teahouse-client/worker: game rules in JavaScript, run by a node with --game.
 
 import { Socket } from "node:net";
-import { findFunctions, type Api } from "./functions";
+import { findFunctions } from "./functions";
 import { refuse, unknownKeys } from "./mistakes";
 import { answer, description, type Game, type Options, type Untyped } from "./rules";
 
@@ -12,12 +12,13 @@ const [REQUESTS, REPLIES] = [3, 4]; // file descriptors
 
 /**
  * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
- * Pass `{ api: 3 }`, so that each documented name means its function. Without it, a function that the game seems to call itself counts as a helper.
+ * Each documented name of the game means its function, whatever api says.
  */
-export function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, settings: { api?: Api } = {}): void {
+export function serve<S extends object, M, V extends object, O extends Options, I = Untyped>(typed: Game<S, M, V, O, I>, settings: { api?: 1 | 2 | 3 } = {}): void {
   refuse(unknownKeys("serve", settings, ["api"]));
+  if (![1, 2, 3].includes(settings.api ?? 2)) throw new TypeError(`this version of teahouse-client supports api 1 to 3, not ${JSON.stringify(settings.api)}`);
   const game = typed as Game<S, M, V, O>;
-  const found = findFunctions(game, settings.api);
+  const found = findFunctions(game);
   const first = description(game, found);
   if (!process.env.TEAHOUSE_WORKER) {
     console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);
