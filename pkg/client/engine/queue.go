@@ -23,7 +23,8 @@ type queue struct {
 	news   *wirepb.Progress // progress of this ticket or an earlier one; nil = none yet
 	lane   lane
 
-	matched uint64 // the ticket of the last Matched
+	matched uint64       // the ticket of the last Matched
+	early   game.TableID // the table that a room has named ahead of its Matched, or 0
 
 	unseated *wirepb.Unseated // from the last login: why the player has lost a chair at an open table
 }
@@ -128,6 +129,7 @@ func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 func (e *Engine) queueCommand(method string, build func(number uint64) proto.Message, reply proto.Message, done func(doubt bool, err error)) *Request {
 	var gen, number uint64
 	var doubt, open bool // open: an attempt under the current command number may have taken effect
+	e.queue.early = 0    // a command can start another stay
 	r := e.request(method, 0, nil, reply, nil, false)
 	r.lane = &e.queue.lane
 	r.payload = func() ([]byte, error) {

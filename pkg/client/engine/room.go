@@ -112,6 +112,7 @@ func (e *Engine) takeRoom(m *wirepb.Room) {
 	if table := game.TableID(m.GetTable()); table != 0 && table != e.queue.newest {
 		for _, one := range m.GetMembers() {
 			if one.GetPlayer() == e.login.GetPlayer() && one.GetPlaying() {
+				e.queue.early = table
 				e.bound(table)
 				return
 			}

@@ -117,10 +117,10 @@ func (t *Table) received(p *wirepb.Push) {
 // matched binds the player to a table. At an open table that the client knows, a new ticket starts a new stay.
 func (e *Engine) matched(m *wirepb.Matched) {
 	id := game.TableID(m.Table)
-	if m.Ticket != e.queue.matched {
+	if m.Ticket != e.queue.matched && id != e.queue.early {
 		e.endStay(id)
 	}
-	e.queue.matched = m.Ticket
+	e.queue.matched, e.queue.early = m.Ticket, 0
 	e.bound(id)
 }
 

@@ -16,6 +16,7 @@ export class Queue {
   private newest = 0n; // the last table
   ticket = 0n; // held, or 0
   announced = 0n; // the ticket of the last Matched
+  private early = 0n; // the table that a room has named ahead of its Matched, or 0
   lost = false; // the ticket is gone, and no table came of it
   why = Code.OK; // it is lost: WAS_AWAY, QUEUE_CLOSED, or OK: its round is over
   unseated: Unseated | undefined; // from the login, until the next ticket or table
@@ -40,7 +41,9 @@ export class Queue {
       this.ticket = ticket;
       this.lost = false;
     }
-    if (table !== 0n && table !== this.newest) this.bound(table);
+    if (table === 0n || table === this.newest) return;
+    this.early = table;
+    this.bound(table);
   }
 
   /** The ticket is gone; m says why if it is about this one. */
@@ -69,7 +72,8 @@ export class Queue {
 
   /** Binds the player to a table. At an open table that the client knows, a new ticket starts a new stay. */
   matched({ ticket, table }: Matched): void {
-    if (ticket !== this.announced) this.e.endStay(table);
+    if (ticket !== this.announced && table !== this.early) this.e.endStay(table);
+    this.early = 0n;
     this.announced = ticket;
     this.bound(table);
   }
@@ -164,6 +168,7 @@ export class Queue {
     let number = 0n;
     let doubt = false;
     let open = false; // an attempt under number may have taken effect
+    this.early = 0n; // a command can start another stay
     return this.e.ask({
       method, table: 0n, reply, lane: this.lane, ready: () => this.e.online,
       payload: () => {

@@ -12,6 +12,7 @@ namespace Teahouse.Engine
         private readonly List<Request> lane = new List<Request>(); // the cluster remembers only the last command, so none may overtake another
         private ulong next; // the number of this login's next command
         private ulong newest; // the last table, which a late room must not bind again
+        private ulong early; // the table that a room has named ahead of its Matched, or 0
         private ulong revision; // of the room
         private CapacityWait? capacityWait; // of this ticket or an earlier one
         private ulong unsettled; // the ticket whose last progress was unsettled, or 0
@@ -130,6 +131,7 @@ namespace Teahouse.Engine
         /// </summary>
         private Request Command<T>(string method, Func<JsonValue> build, Func<JsonValue, T> read, Action<bool, TeahouseException?, T> done)
         {
+            early = 0; // a command can start another stay
             var request = new Request<T>(protocol, method, 0, read) { Lane = lane };
             var (generation, doubt, payload) = (0, false, (JsonValue?)null);
             request.Payload = () =>
@@ -151,14 +153,16 @@ namespace Teahouse.Engine
             (revision, Room) = (room.Revision, room.Number == 0 ? null : room);
             if (room.IsCorrespondence) return;
             if (room.Ticket != 0 && Ticket == 0 && Table == 0) (Ticket, Unqueued) = (room.Ticket, null);
-            if (room.Table != 0 && room.Table != newest && room.Members.Any(member => member.Player == protocol.Player && member.IsPlaying)) Bind(room.Table);
+            if (room.Table == 0 || room.Table == newest || !room.Members.Any(member => member.Player == protocol.Player && member.IsPlaying)) return;
+            early = room.Table;
+            Bind(room.Table);
         }
 
         /// <summary>At an open table that the client knows, a new ticket starts a new stay.</summary>
         private void Matched(ulong ticket, ulong table)
         {
-            if (ticket != Announced) protocol.Seats.EndStay(table);
-            Announced = ticket;
+            if (ticket != Announced && table != early) protocol.Seats.EndStay(table);
+            (Announced, early) = (ticket, 0);
             Bind(table);
         }
 
