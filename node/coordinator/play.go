@@ -1,12 +1,9 @@
 package coordinator
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"time"
-	"unicode/utf8"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
@@ -197,14 +194,17 @@ func duration(ms *uint32) *time.Duration {
 // readData returns setup data without white space and optional escapes, which its limits do not count. null is no data. The error
 // does not quote the data, which is private.
 func readData(data []byte) ([]byte, error) {
-	var compact bytes.Buffer
-	if len(data) > 0 && (!utf8.Valid(data) || json.Compact(&compact, data) != nil) {
-		return nil, invalid("the data is not JSON")
-	}
-	if compact.Len() == 0 || compact.String() == "null" {
+	if len(data) == 0 {
 		return nil, nil
 	}
-	return utf8json.Unescape(compact.Bytes()), nil
+	compact, err := utf8json.Compact(data)
+	switch {
+	case err != nil:
+		return nil, invalid("the data %v", err)
+	case string(compact) == "null":
+		return nil, nil
+	}
+	return compact, nil
 }
 
 // validate asks the game whether a private table may start with s, and calls done once, from any goroutine. If the game has no

@@ -15,7 +15,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
@@ -313,11 +312,10 @@ func (r *run) choose() ([]byte, error) {
 
 // legal checks a move against the seat's list, and returns it on one line. Spacing and the order of keys do not matter.
 func (r *run) legal(move []byte) ([]byte, error) {
-	var compact bytes.Buffer
-	if !utf8.Valid(move) || json.Compact(&compact, move) != nil || absent(compact.Bytes()) {
-		return nil, game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move is one JSON value other than null")
+	move, err := game.CompactMove(move)
+	if err != nil {
+		return nil, err
 	}
-	move = compact.Bytes()
 	if r.d.PartialMoves || len(r.moves()) == 0 {
 		return move, nil
 	}
