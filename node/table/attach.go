@@ -16,6 +16,9 @@ func (t *Table) attach(a *tablepb.Attach) {
 	if err == nil && a.GetEpoch() < s.epoch && !planted.Is(planted.LowerEpoch) {
 		err = game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", a.GetEpoch(), s.epoch)
 	}
+	if err == nil {
+		err = t.admitReturn(i, s)
+	}
 	if err != nil {
 		t.reply(nil, err)
 		return

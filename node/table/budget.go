@@ -11,7 +11,7 @@ import (
 )
 
 // A table that exceeds a limit of package budget is voided, and its players are told which. A replay enforces no limit,
-// so that every archived hand stays readable.
+// so that every archived hand stays readable. share.go keeps players from exceeding the limits on the length of a hand.
 
 const (
 	// wholeStreamBytes is how much of a seat's stream a JSON game keeps. Its events are whole views, so one snapshot
@@ -28,6 +28,7 @@ const (
 // handUse is what the open hand has used of its limits.
 type handUse struct {
 	events, idleSteps uint32
+	shares            shares
 
 	// The sizes of the last step's events and of the last measured state. They are not replicated: only the leader's
 	// proposals depend on them.

@@ -73,7 +73,7 @@
 //	last hand          spectators   its record, from Watch to Unwatch; not replicated
 //	results            the round    one per hand, up to the shard's limit; Settled removes it
 //
-// Streams, records and unsettled results are also bounded in bytes: see budget.go.
+// Streams, records and unsettled results are also bounded in bytes: see budget.go. share.go divides a record among the seats.
 //
 // A rejected command leaves no state behind. Every round ends eventually, even without players (see deserted.go), and the
 // table is then removed.

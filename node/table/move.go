@@ -83,8 +83,12 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	case !t.reaches(s, m):
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", m.GetPrompt())
 	}
+	move, err := t.admitMove(i, m.GetMove())
+	if err != nil {
+		return err
+	}
 	secret := t.play.Prompt(i).Secret
-	step, err := t.playMove(i, m.GetMove())
+	step, err := t.playMove(i, move)
 	if crossed := m.GetPrompt() != s.Prompt.Number; crossed && game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_NOT_OFFERED {
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed, and the open one does not allow the move", m.GetPrompt())
 	}
@@ -109,6 +113,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	s.attend()
 	t.credit(i, step)
 	t.supervision.used.idleSteps, t.memory.idleHands = 0, 0
+	t.notePayer(i)
 	t.saving.acknowledge(i)
 	t.saving.catchUp(i)
 	t.emitStep(step)
@@ -120,6 +125,24 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	}
 	t.updatePrompts()
 	return nil
+}
+
+// admitMove returns a player's move as the game gets it and the record keeps it, or refuses it. The log and the hash that identifies a
+// resend keep the move as it was sent.
+func (t *Table) admitMove(i int, move []byte) ([]byte, error) {
+	if t.shared() && t.opened.GetJson() {
+		compact, err := game.CompactMove(move)
+		if err != nil {
+			return nil, err
+		}
+		if len(compact) < len(move) {
+			move, t.cmd.compact = compact, compact
+		}
+	}
+	if !t.affords(i, len(move)+len(t.cmd.outcome.GetDelta())) {
+		return nil, errShareUsed
+	}
+	return move, nil
 }
 
 // credit adds the time increment for a move, unless the step withholds it, and marks the seat as moved. Call it before emitStep.

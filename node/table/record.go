@@ -46,8 +46,13 @@ func (r *record) add(t *Table, e Entry) {
 	case *tablepb.Command_Move:
 		i, _, _ := t.seatOf(b.Move.GetPlayer())
 		a.Kind, a.Seat, a.Number, a.Prompt = wirepb.ArchiveEntry_MOVE, uint32(i), b.Move.GetNumber(), b.Move.GetPrompt()
-		if b.Move.GetLagMs() != 0 { // a player's network latency is private
-			a.Command = withoutLag(uint64(t.id), b.Move, e.Command.GetOutcome())
+		m := b.Move
+		if t.cmd.compact != nil {
+			m = proto.CloneOf(m)
+			m.Move = t.cmd.compact
+		}
+		if m != b.Move || m.GetLagMs() != 0 { // a player's network latency is private
+			a.Command = withoutLag(uint64(t.id), m, e.Command.GetOutcome())
 		}
 	case *tablepb.Command_Deadline:
 		a.Kind, a.Seat, a.Prompt = wirepb.ArchiveEntry_TIMER, b.Deadline.GetSeat(), b.Deadline.GetPrompt()

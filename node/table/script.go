@@ -89,7 +89,7 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 	case *tablepb.Command_Move:
 		i, s, err := t.seatOf(b.Move.GetPlayer())
 		a = script.Action{Op: script.Move, Seat: i}
-		ok = err == nil && t.reaches(s, b.Move) && b.Move.GetNumber() == s.number+1 && b.Move.GetEpoch() >= s.epoch && !s.Gone()
+		ok = err == nil && t.reaches(s, b.Move) && b.Move.GetNumber() == s.number+1 && b.Move.GetEpoch() >= s.epoch && !s.Gone() && t.affords(i, 0)
 	case *tablepb.Command_Bot:
 		a = script.Action{Op: script.Bot, Seat: int(b.Bot.GetSeat())}
 		ok = a.Seat < len(t.seats) && b.Bot.GetPrompt() != 0 && t.seats[a.Seat].Prompt.Number == b.Bot.GetPrompt()

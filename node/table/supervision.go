@@ -25,7 +25,7 @@ type supervision struct {
 func loadSupervision(m *tablepb.Table) supervision {
 	return supervision{
 		commands: m.GetCommands(), confirmed: m.GetConfirmed(), inherited: m.GetInherited(), quarantine: m.GetQuarantine(),
-		used:   handUse{events: m.GetEvents(), idleSteps: m.GetIdleSteps()},
+		used:   handUse{events: m.GetEvents(), idleSteps: m.GetIdleSteps(), shares: loadShares(m)},
 		script: scriptUse{m.GetScriptFailures(), m.GetScriptRecorded(), m.GetScriptStreamed()},
 	}
 }
@@ -35,6 +35,7 @@ func (s *supervision) save(m *tablepb.Table) {
 	m.Commands, m.Confirmed, m.Quarantine = s.commands, s.confirmed, s.quarantine
 	m.Inherited = s.inherited && m.GetTiming().GetPinned() != nil
 	m.Events, m.IdleSteps = s.used.events, s.used.idleSteps
+	s.used.shares.save(m)
 	m.ScriptFailures, m.ScriptRecorded, m.ScriptStreamed = s.script.failures, s.script.recorded, s.script.streamed
 }
 

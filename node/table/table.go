@@ -43,6 +43,7 @@ type command struct {
 	others   int
 	noOutput bool
 	outcome  *tablepb.Outcome
+	compact  []byte        // the move to record, if it is shorter than the one in the command
 	marked   int           // the number of pushes to keep if the game fails; see guard
 	prompts  []game.Prompt // each seat's prompt after the game's last step
 	out      Output
@@ -260,14 +261,10 @@ func (t *Table) apply(e Entry) Output {
 	}
 	t.cmd.outcome = e.Command.GetOutcome()
 	ok := t.guard(func() {
-		t.dispatch(e.Command)
+		t.perform(e, func() { t.dispatch(e.Command) })
 		if t.cmd.out.changed {
-			t.forfeitAfterScript()
-			t.passAbsent()
-			t.record.add(t, e)
-			t.measure()
+			t.expelSpendthrift(e)
 		}
-		t.endHand()
 	})
 	if ok {
 		t.guard(t.nextHand)
@@ -287,10 +284,24 @@ func (t *Table) apply(e Entry) Output {
 	return t.output()
 }
 
+// perform calls do for an entry's command, records the entry if it has changed the table, and ends the hand if that is over.
+func (t *Table) perform(e Entry, do func()) {
+	before := t.usage()
+	do()
+	if t.cmd.out.changed {
+		t.forfeitAfterScript()
+		t.passAbsent()
+		t.record.add(t, e)
+		t.charge(e.Command, before)
+		t.measure()
+	}
+	t.endHand()
+}
+
 // output returns the current command's output and resets the scratch state.
 func (t *Table) output() Output {
 	out := t.cmd.out
-	t.cmd.out, t.cmd.noOutput, t.cmd.outcome = Output{}, false, nil
+	t.cmd.out, t.cmd.noOutput, t.cmd.outcome, t.cmd.compact = Output{}, false, nil, nil
 	return out
 }
 

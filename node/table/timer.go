@@ -195,6 +195,7 @@ func (t *Table) missed(i int, secret bool) {
 	if t.witness.late != nil {
 		t.witness.late = append(t.witness.late, Timeout{i, t.seats[i].Prompt.Number})
 	}
+	t.supervision.used.shares.payer = 0
 	t.countAutoMove(t.seats[i])
 	t.noteLate(i)
 	t.noteMoved(i)

@@ -102,7 +102,7 @@ func seatPlayers(spec *linkpb.CreateTable, setup game.Setup) (placeholders []uin
 func timing(g game.Game, setup game.Setup) *tablepb.Timing {
 	traits := game.TraitsOf(g)
 	clock := &tablepb.Clock{Declared: true, NoAuto: true}
-	rounds := &tablepb.Rounds{Endings: true} // without draw offers and aborts, which a saved test case cannot record
+	rounds := &tablepb.Rounds{Endings: true, Shares: true} // without draw offers and aborts, which a saved test case cannot record
 	if setup.OpenSeats {
 		rounds.Open = &linkpb.OpenSeats{Chairs: uint32(g.Seats()), MinSeats: uint32(setup.Seats), CloseAfterMs: math.MaxUint32}
 	}

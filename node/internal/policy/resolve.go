@@ -112,6 +112,9 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	if versions.Leavers.At(level) {
 		t.Rounds.Leavers = true
 	}
+	if versions.Shares.At(level) {
+		t.Rounds.Shares = true
+	}
 }
 
 // botStrength returns the declared strength that is nearest to the node's, or the weaker of two. Without any, it returns the node's.

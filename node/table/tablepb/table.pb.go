@@ -2005,6 +2005,7 @@ type Rounds struct {
 	RatingPool     string                 `protobuf:"bytes,10,opt,name=rating_pool,json=ratingPool,proto3" json:"rating_pool,omitempty"`             // level 15: as in teahouse.link.v1.CreateTable
 	Inventories    *InventoryTerms        `protobuf:"bytes,11,opt,name=inventories,proto3" json:"inventories,omitempty"`                             // level 15; absent = the game has none
 	Leavers        bool                   `protobuf:"varint,12,opt,name=leavers,proto3" json:"leavers,omitempty"`                                    // level 16: the table has versions.Leavers
+	Shares         bool                   `protobuf:"varint,20,opt,name=shares,proto3" json:"shares,omitempty"`                                      // level 17: the table has versions.Shares
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2119,6 +2120,13 @@ func (x *Rounds) GetInventories() *InventoryTerms {
 func (x *Rounds) GetLeavers() bool {
 	if x != nil {
 		return x.Leavers
+	}
+	return false
+}
+
+func (x *Rounds) GetShares() bool {
+	if x != nil {
+		return x.Shares
 	}
 	return false
 }
@@ -3902,8 +3910,12 @@ type Table struct {
 	InventoryWaitMs uint64   `protobuf:"varint,200,opt,name=inventory_wait_ms,json=inventoryWaitMs,proto3" json:"inventory_wait_ms,omitempty"` // level 15: the time since which the next deal lacks an inventory; 0 = it does not
 	EndDelayed      bool     `protobuf:"varint,210,opt,name=end_delayed,json=endDelayed,proto3" json:"end_delayed,omitempty"`                  // level 16: as in teahouse.v1.TableView
 	// Level 16. Both stay 0 until a seat resigns.
-	PlayedPast    uint32 `protobuf:"varint,211,opt,name=played_past,json=playedPast,proto3" json:"played_past,omitempty"` // the number of resignations that a player's move has followed
-	PlayedHand    uint32 `protobuf:"varint,212,opt,name=played_hand,json=playedHand,proto3" json:"played_hand,omitempty"` // the last hand in which a prompt was answered, also by a bot or a timeout
+	PlayedPast uint32 `protobuf:"varint,211,opt,name=played_past,json=playedPast,proto3" json:"played_past,omitempty"` // the number of resignations that a player's move has followed
+	PlayedHand uint32 `protobuf:"varint,212,opt,name=played_hand,json=playedHand,proto3" json:"played_hand,omitempty"` // the last hand in which a prompt was answered, also by a bot or a timeout
+	// Level 17: by seat, what it has used of the open hand's record and events; absent = nothing.
+	ShareBytes    []uint32 `protobuf:"varint,230,rep,packed,name=share_bytes,json=shareBytes,proto3" json:"share_bytes,omitempty"`
+	ShareEvents   []uint32 `protobuf:"varint,231,rep,packed,name=share_events,json=shareEvents,proto3" json:"share_events,omitempty"`
+	SharePayer    uint32   `protobuf:"varint,232,opt,name=share_payer,json=sharePayer,proto3" json:"share_payer,omitempty"` // 1 + the seat that pays for the game's next step; 0 = none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4403,6 +4415,27 @@ func (x *Table) GetPlayedPast() uint32 {
 func (x *Table) GetPlayedHand() uint32 {
 	if x != nil {
 		return x.PlayedHand
+	}
+	return 0
+}
+
+func (x *Table) GetShareBytes() []uint32 {
+	if x != nil {
+		return x.ShareBytes
+	}
+	return nil
+}
+
+func (x *Table) GetShareEvents() []uint32 {
+	if x != nil {
+		return x.ShareEvents
+	}
+	return nil
+}
+
+func (x *Table) GetSharePayer() uint32 {
+	if x != nil {
+		return x.SharePayer
 	}
 	return 0
 }
@@ -6589,7 +6622,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xc3\x03\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xdb\x03\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -6606,7 +6639,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	" \x01(\tR\n" +
 	"ratingPool\x12C\n" +
 	"\vinventories\x18\v \x01(\v2!.teahouse.table.v1.InventoryTermsR\vinventories\x12\x18\n" +
-	"\aleavers\x18\f \x01(\bR\aleavers\"J\n" +
+	"\aleavers\x18\f \x01(\bR\aleavers\x12\x16\n" +
+	"\x06shares\x18\x14 \x01(\bR\x06shares\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -6760,7 +6794,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
 	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
 	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
-	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x98\x11\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x80\x12\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -6842,7 +6876,12 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\vplayed_past\x18\xd3\x01 \x01(\rR\n" +
 	"playedPast\x12 \n" +
 	"\vplayed_hand\x18\xd4\x01 \x01(\rR\n" +
-	"playedHand\"\xe4\x06\n" +
+	"playedHand\x12 \n" +
+	"\vshare_bytes\x18\xe6\x01 \x03(\rR\n" +
+	"shareBytes\x12\"\n" +
+	"\fshare_events\x18\xe7\x01 \x03(\rR\vshareEvents\x12 \n" +
+	"\vshare_payer\x18\xe8\x01 \x01(\rR\n" +
+	"sharePayer\"\xe4\x06\n" +
 	"\x06Roster\x127\n" +
 	"\n" +
 	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
