@@ -38,6 +38,8 @@ func New() game.Game {
 		MinSeats: 2,
 		Hands:    2, // each player starts once
 
+		OpenReplays: true, // nothing is hidden, so a replay may show both seats
+
 		Reserve:   3 * time.Minute,
 		Increment: 2 * time.Second,
 		// A late player also loses where a queue or room replaces the chess clock with a turn limit.

@@ -144,6 +144,7 @@ class Table:
     hand: int = 0  # its number in the round, from 1; below cluster level 12, 0 like all totals
     totals: Sequence[int] = ()  # by seat, before the stake; with this hand once it has ended
     carried: Any = None  # from the hand before
+    open_replays: bool = False  # after the round, players and their links see every seat
     open_seats: bool = False  # players come and go between hands
     # What has started the table. It is set together with Player.inventory.
     origin: Literal["queue", "room", "challenge", "backend"] | None = None
@@ -347,7 +348,7 @@ _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "teams": ("lists of seats", lambda teams: _all(teams, lambda team: _all(team, _is_whole))),
     "bot_strength": ('"weak", "middle" or "strong"', lambda v: v in ("weak", "middle", "strong")),
 }
-_ROUND_SETTINGS = ("open_seats", "draw_offers", "perfect_information")
+_ROUND_SETTINGS = ("open_seats", "draw_offers", "perfect_information", "open_replays")
 
 
 def _is_whole(value: object) -> bool:

@@ -185,8 +185,8 @@ test("a random move is not the game's own timeout", () => {
 });
 
 test("a launcher can declare draw offers, and an open table that plays one match after another", () => {
-  const described = JSON.parse(description(fromBoardgame(cards(), { drawOffers: true, openSeats: true })));
-  expect([described.draw_offers, described.open_seats, described.hands, described.warnings]).toEqual([true, true, undefined, undefined]);
+  const described = JSON.parse(description(fromBoardgame(cards(), { drawOffers: true, openSeats: true, openReplays: true })));
+  expect([described.draw_offers, described.open_seats, described.open_replays, described.hands, described.warnings]).toEqual([true, true, true, undefined, undefined]);
 });
 
 test("a timeout without a valid move forfeits", async () => {

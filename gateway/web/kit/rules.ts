@@ -194,6 +194,8 @@ export interface Settings<O extends Options = Options, I = Untyped> {
   hiddenClocks?: boolean;
   /** Closes the game's tables to spectators by default. */
   noSpectators?: boolean;
+  /** After the round, shows every seat's views to the players and through their links. By default each player gets only their own. */
+  openReplays?: boolean;
   /** Lets players come and go between hands by default. It excludes teams. */
   openSeats?: boolean;
   /** Lets the players end a hand with equal scores by agreement. */
@@ -292,7 +294,7 @@ interface Request<S, M, V, O extends Options> extends Pick<Table<O>, "seats" | "
 }
 
 const REQUIRED = ["setup", "active", "move", "view", "result"] as const;
-const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation"] as const;
+const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation", "openReplays"] as const;
 const SETTINGS = [
   "name", "title", "help", "minSeats", "maxSeats", "version", "scoring", "limitMs", "reserveMs", "incrementMs", "hands", "teams", "absence",
   "untimedRooms", "hiddenClocks", "noSpectators", "botStrength",
@@ -306,7 +308,7 @@ const SHAPES: Record<string, [string, (value: unknown) => boolean]> = {
   title: ["a string", isText], help: ["a string", isText], hands: ["a whole number", Number.isInteger],
   teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
   botStrength: ['"weak", "middle" or "strong"', (value) => value === "weak" || value === "middle" || value === "strong"],
-  openSeats: FLAG, drawOffers: FLAG, perfectInformation: FLAG,
+  openSeats: FLAG, drawOffers: FLAG, perfectInformation: FLAG, openReplays: FLAG,
 };
 const OPTION_KEYS = ["default", "label", "min", "max", "choices"];
 

@@ -210,10 +210,10 @@ var variants = map[string]variant{
 	},
 	"teams": {
 		settings: `{"name":"puppet","min_seats":4,"title":"茶","help":"Play.","hands":3,"teams":[[0,2],[1,3]],"reserve_ms":60000,"increment_ms":2000,` +
-			`"absence":"wait","untimed_rooms":true,"hidden_clocks":true,"no_spectators":true}`,
+			`"absence":"wait","untimed_rooms":true,"hidden_clocks":true,"no_spectators":true,"open_replays":true}`,
 		functions: []string{"moves"},
 		traits: `points, limit 0s, reserve 1m0s, no bots false, forfeits false, ` +
-			`{Absence:wait Hands:3 Help:Play. HiddenClocks:true Increment:2s NoSpectators:true Teams:[[0 2] [1 3]] Title:茶 UntimedRooms:true}`,
+			`{Absence:wait Hands:3 Help:Play. HiddenClocks:true Increment:2s NoSpectators:true OpenReplays:true Teams:[[0 2] [1 3]] Title:茶 UntimedRooms:true}`,
 		cases: map[string]story{
 			"a player's team":      {`deal 4 {"active":[3]}`, "3#1", `move 3 {"look":true}`, `3#2 told 0 1 2 3 public ["9007199254740995","茶3",1,{"deck":3},[3],1500,true]`},
 			"the bot answers":      {`deal 4 {"active":[0],"moves":[{"active":[1]}]}`, "0#1", `auto 0`, "1#2"},

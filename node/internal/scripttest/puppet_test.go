@@ -51,7 +51,7 @@ func puppet(v variant) game.Game {
 		Name: d.Name, Title: d.Title, Help: d.Help, MinSeats: d.MinSeats, MaxSeats: d.MaxSeats, Scoring: game.Scoring(d.Scoring),
 		Limit: ms(d.LimitMS), Reserve: ms(d.ReserveMS), Increment: ms(d.IncrementMS), Hands: d.Hands, Teams: d.Teams,
 		Absence: game.Absence(d.Absence), UntimedRooms: d.UntimedRooms, HiddenClocks: d.HiddenClocks, NoSpectators: d.NoSpectators,
-		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation, BotStrength: strength,
+		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation, OpenReplays: d.OpenReplays, BotStrength: strength,
 		Setup:  func(t typed.Table) patch { return parsed(t.Data) },
 		Active: func(s *patch, seat int) bool { return slices.Contains(get[[]int](*s, "active"), seat) },
 		Move: func(t typed.Table, s *patch, seat int, move patch) error {
