@@ -48,7 +48,7 @@ type Result struct {
 	Scripted       bool            // hands of a scripted game were replayed from their recorded positions
 	RoundsVoided   int             // each also counts as an unfinished hand
 	NewerTables    int             // not replayed, because they played a later version of the game, or used features of a later release
-	WithheldTables int             // not replayed, because their downloaded archives lack the setup data
+	WithheldTables int             // not replayed, because their downloaded archives lack private data
 	Anonymous      int             // events compared without the identities of unseated players, which a downloaded archive lacks
 }
 

@@ -41,6 +41,29 @@ func TestSimultaneousTimeoutsAllCount(t *testing.T) {
 	}
 }
 
+func TestMovesAreAuditedFromSeatRecords(t *testing.T) {
+	download := func(ours func(game.PlayerID) bool) Result {
+		s := simulateDeclared(t, -1)
+		stored, first := s.Hands[1].Archive, s.Seats[0].Player
+		joined, err := Download(first, func(p game.PlayerID) ([]byte, error) { return table.SeatRecord(stored, p) }, ours)
+		if err != nil {
+			t.Fatal(err)
+		}
+		own, _ := table.SeatRecord(stored, first)
+		if !NewSample(1, first, own).Matches(stored) || !NewSample(1, first, own).Matches(joined) || NewSample(1, s.Seats[1].Player, own).Matches(stored) {
+			t.Error("a seat's record must match the stored and the joined one, for its player only")
+		}
+		s.Hands[1] = Hand{Scores: s.Hands[1].Scores, Archive: joined}
+		return check(t, s)
+	}
+	if r := download(func(game.PlayerID) bool { return true }); !r.Clean() || r.WithheldTables != 1 {
+		t.Errorf("%+v", r)
+	}
+	if r := download(func(game.PlayerID) bool { return false }); r.LostMoves != 3 {
+		t.Errorf("with the record of one seat in four: %+v", r)
+	}
+}
+
 func TestWithheldDataIsNoFinding(t *testing.T) {
 	s := simulateDeclared(t, -1)
 	archive, err := table.Withhold(s.Hands[1].Archive)

@@ -37,7 +37,7 @@ func (c *checker) choose(o *wirepb.Opened) (err error) {
 		return nil
 	}
 	before := beforeDeal(c.table)
-	if before.GetDataWithheld() && len(before.GetScript()) == 0 {
+	if hasSeatRecords(c.table) || before.GetDataWithheld() && len(before.GetScript()) == 0 {
 		c.open, c.WithheldTables = true, 1
 		return nil
 	}

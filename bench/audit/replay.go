@@ -152,7 +152,10 @@ func (r *replayed) read(archive []byte) error {
 	if err := proto.Unmarshal(archive, &a); err != nil {
 		return err
 	}
-	for _, e := range a.GetEntries() {
+	for i, e := range a.GetEntries() {
+		if len(a.GetSeed()) == 0 && i > 0 && e.GetSeat() != a.Entries[i-1].GetSeat() { // joined seat records keep the order only within a seat
+			r.begun = 0
+		}
 		for _, p := range r.seats {
 			if int(e.GetSeat()) == p.seat {
 				p.reach.last = max(p.reach.last, e.GetPrompt()) // the hand's events for this seat extend at least to this prompt

@@ -74,7 +74,7 @@ func (r *Record) Check() (v Verdict) {
 		return v
 	}
 	if len(r.Seed) != fair.SeedLen {
-		wrong("the revealed seed has %d bytes, want %d", len(r.Seed), fair.SeedLen)
+		wrong("the revealed seed has %d bytes, want %d; only a Go game with open replays reveals one", len(r.Seed), fair.SeedLen)
 		return v
 	}
 	g, err := rules.Find(r.Game)

@@ -3,7 +3,6 @@ package swarm
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"sync"
@@ -50,7 +49,7 @@ type book struct {
 	skipped     int       // tables that could not be audited
 	err         error     // error of the first skipped table
 	swept       time.Time // when stayed last looked for overdue batches
-	samples     map[game.TableID]sample
+	samples     map[game.TableID]audit.Sample
 }
 
 // records reads the settlements and archives of a table at which player sat.
@@ -70,14 +69,8 @@ type chapter struct {
 	releases   []func() // called after the audit, to release the hand records cached for these stays (see shelf)
 }
 
-// sample is the digest of an archive that a player downloaded.
-type sample struct {
-	hand    uint32
-	archive [sha256.Size]byte
-}
-
 func newBook(l records, bound int) *book {
-	b := &book{ledger: l, bound: bound, open: make(map[game.TableID]*chapter), samples: make(map[game.TableID]sample)}
+	b := &book{ledger: l, bound: bound, open: make(map[game.TableID]*chapter), samples: make(map[game.TableID]audit.Sample)}
 	b.cond.L = &b.mu
 	return b
 }
@@ -168,9 +161,9 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 		b.skipped++
 		b.err = cmp.Or(b.err, err)
 	}
-	if s, ok := b.samples[c.id]; ok && err == nil && s.archive != sha256.Sum256(hands[s.hand].Archive) {
+	if s, ok := b.samples[c.id]; ok && err == nil && !s.Matches(hands[s.Hand].Archive) {
 		r.EventsWrong++
-		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand returned an archive that differs from the database", c.id, s.hand))
+		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand returned an archive that differs from the database", c.id, s.Hand))
 	}
 	delete(b.samples, c.id)
 	for _, release := range c.releases {
@@ -258,10 +251,10 @@ func (b *book) full() bool {
 }
 
 // sample keeps an archive that a player was given, for comparison.
-func (b *book) sample(id game.TableID, hand uint32, archive []byte) {
+func (b *book) sample(id game.TableID, hand uint32, player game.PlayerID, archive []byte) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.samples[id] = sample{hand, sha256.Sum256(archive)}
+	b.samples[id] = audit.NewSample(hand, player, archive)
 }
 
 // finish lets the auditors audit the rest and end. It may be called again.

@@ -171,7 +171,7 @@ func TestBookOvernight(t *testing.T) {
 func TestSampleIsCompared(t *testing.T) {
 	for given, want := range map[string]int{"": 1, "something": 2} {
 		b := newBook(&nothing{}, 1<<20)
-		b.sample(1, 1, []byte(given))
+		b.sample(1, 1, 1, []byte(given))
 		b.left(1, played(1), 1)
 		b.finish()
 		b.start(t.Context(), 1).Wait()

@@ -69,7 +69,7 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 		not = append(not, fmt.Sprintf("events and views of %d tables of a later release or version of the game (needs the bench of that release, or --binary FILE with that version)", r.NewerTables))
 	}
 	if r.WithheldTables > 0 {
-		not = append(not, fmt.Sprintf("events and views of %d tables with private setup data (needs the database)", r.WithheldTables))
+		not = append(not, fmt.Sprintf("events and views of %d tables with private replays or setup data (needs the database)", r.WithheldTables))
 	}
 	if r.Anonymous > 0 {
 		not = append(not, fmt.Sprintf("the identities of bystanders in %d events, whose records had to be downloaded (needs a longer --archive-after)", r.Anonymous))
@@ -108,8 +108,15 @@ func absent(err error) bool {
 // errNotOurs means that a download needs the connection of a bot, or of another swarm's player.
 var errNotOurs = errors.New("only a player of the hand can download it, and none is in this swarm")
 
-// download gets a hand's archive through the connection of one of its players.
-func (s *Swarm) download(ctx context.Context, player game.PlayerID, table game.TableID, hand uint32) ([]byte, error) {
+// download gets a hand's archive through the connection of one of its players. If the game's replays are private, it joins the records
+// of all the swarm's players in the hand.
+func (s *Swarm) download(ctx context.Context, player game.PlayerID, id game.TableID, hand uint32) ([]byte, error) {
+	return audit.Download(player, func(player game.PlayerID) ([]byte, error) { return s.downloadOwn(ctx, player, id, hand) },
+		func(player game.PlayerID) bool { return s.ours.get(player) != nil })
+}
+
+// downloadOwn calls archive.hand as a player.
+func (s *Swarm) downloadOwn(ctx context.Context, player game.PlayerID, table game.TableID, hand uint32) ([]byte, error) {
 	p := s.ours.get(player)
 	if p == nil {
 		return nil, errNotOurs

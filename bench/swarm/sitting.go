@@ -234,7 +234,7 @@ func (s *sitting) sampled() bool {
 
 // probe asks for a hand's archive and expects want.
 func (s *sitting) probe(ctx context.Context, hand uint32, want wirepb.Code) {
-	archive, err := s.s.download(ctx, s.id, s.table.ID(), hand)
+	archive, err := s.s.downloadOwn(ctx, s.id, s.table.ID(), hand)
 	if ctx.Err() != nil {
 		return
 	}
@@ -243,6 +243,6 @@ func (s *sitting) probe(ctx context.Context, hand uint32, want wirepb.Code) {
 	} else if got != want {
 		s.s.meter.count("archive.hand " + got.String())
 	} else if err == nil {
-		s.s.book.sample(s.table.ID(), hand, archive)
+		s.s.book.sample(s.table.ID(), hand, s.id, archive)
 	}
 }

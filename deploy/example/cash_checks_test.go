@@ -72,9 +72,18 @@ func (c *cashTable) checkChips() {
 func (c *cashTable) checkHand(settled webhook, gamblers map[game.PlayerID]*gambler) {
 	hand, seats := settled.Data.Hand, settled.Data.Seats
 	var replay wirepb.EventsReply
-	c.must(gamblers[seats[0].Player].client.Repeat(c.ctx, "archive.events", 0, &wirepb.EventsRequest{Table: uint64(c.id), Hand: hand}, &replay))
 	var sum int64
+	views := make([][][]byte, len(seats))
 	for i, seat := range seats {
+		c.must(gamblers[seat.Player].client.Repeat(c.ctx, "archive.events", 0, &wirepb.EventsRequest{Table: uint64(c.id), Hand: hand}, &replay))
+		for _, event := range replay.Events {
+			for _, told := range event.Told {
+				if !slices.Equal(told.Seats, []uint32{uint32(i)}) {
+					c.Errorf("hand %d: the replay of seat %d has a view of the seats %v", hand, i, told.Seats)
+				}
+				views[i] = append(views[i], told.Game)
+			}
+		}
 		sum += seat.Score
 		if name := replay.Hand.Opened.Seats[i].Name; name != gamblers[seat.Player].name || replay.Hand.Scores[i] != seat.Score {
 			c.Errorf("hand %d: the replay has %s with %d at seat %d, and the settlement %+v", hand, name, replay.Hand.Scores[i], i, seat)
@@ -82,16 +91,6 @@ func (c *cashTable) checkHand(settled webhook, gamblers map[game.PlayerID]*gambl
 	}
 	if sum != 0 {
 		c.Errorf("hand %d creates %d chips", hand, sum)
-	}
-	views := make([][][]byte, len(seats))
-	for _, event := range replay.Events {
-		for _, told := range event.Told {
-			for i := range views {
-				if len(told.Seats) == 0 || slices.Contains(told.Seats, uint32(i)) {
-					views[i] = append(views[i], told.Game)
-				}
-			}
-		}
 	}
 	for _, s := range c.stays {
 		seen := s.hands[hand]

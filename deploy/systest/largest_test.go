@@ -91,7 +91,7 @@ func ownGames() []game.Game {
 // largestGame returns version 1 of the test game for the state type S. core returns the mapState within an S.
 func largestGame[S any](core func(*S) *mapState) typed.Game[S, string, mapView] {
 	return typed.Game[S, string, mapView]{
-		Name: "compiled", MinSeats: game.MaxSeats,
+		Name: "compiled", MinSeats: game.MaxSeats, OpenReplays: true,
 		Setup:  func(typed.Table) (s S) { core(&s).Map = blankMap(); return s },
 		Active: func(s *S, seat int) bool { return core(s).Turn%game.MaxSeats == seat },
 		Move: func(_ typed.Table, state *S, _ int, move string) error {

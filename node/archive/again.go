@@ -40,6 +40,9 @@ func (s *Service) Again(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 		if err != nil {
 			return nil, err
 		}
+		if told.Info.Partial { // playing on would uncover the deal and the other seats
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this hand's replay is private, so it cannot be played on")
+		}
 		if want.Seat == 0 {
 			want.Seat = uint32(slices.Index(told.Players, player) + 1)
 		}

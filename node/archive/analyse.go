@@ -54,6 +54,9 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 		if seat < 0 || seat >= len(told.Players) {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no such seat")
 		}
+		if told.Info.Partial && seat != int(told.Info.Seat)-1 {
+			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this hand's replay is private, so only your own seat can be analysed")
+		}
 		g, _ := s.games(told.Info.Opened.Game)
 		judge, can := g.(game.Reviewer)
 		if !can {
@@ -69,11 +72,14 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 		}
 		defer leave()
 		return s.analysed.Get(ctx, of, func(ctx context.Context, of analysis) (*wirepb.AnalyseReply, error) {
-			record, err := s.record(ctx, of.key, of.reader)
+			record, filter, err := s.source(ctx, variant{reading: of.reading, scope: permitted})
 			if err != nil {
 				return nil, err
 			}
 			reply, err := analyse(ctx, record, s.games, judge, of.seat)
+			if err == nil && filter != nil {
+				err = filter.renumber(record, s.games, reply.Judgements)
+			}
 			if _, told := errors.AsType[*game.Error](err); err != nil && !told {
 				s.calls.Logger().Error("cannot analyse a hand", "table", of.key.Table, "hand", of.key.Hand, "err", err)
 				return nil, game.Errorf(wirepb.Code_INTERNAL, "")

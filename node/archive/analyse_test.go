@@ -25,6 +25,8 @@ type critic struct {
 	err   error
 }
 
+func (c critic) Traits() game.Traits { return game.TraitsOf(c.Game) }
+
 func (c critic) Review(_, view, prompt, move []byte) (game.Review, error) {
 	*c.asked++
 	var m gomokupb.Move

@@ -4,11 +4,11 @@
 //	s, err := archive.New(archive.Config{Cluster: id, Results: store, Links: store, Games: games, Pool: pool, Logger: log})
 //	dispatch.Handle("archive.events", s.Events)
 //
-// A record holds all hidden state of its hand. So only players of that hand get it, and only once the last hand of the round is
-// settled; the store decides both. Before that, archive.events can show the events of the caller's own seat. The methods have
-// scope SESSION.
+// A record holds all hidden state of its hand. So only players of that hand read it, and only once the last hand of the round is
+// settled; the store decides both. Before that, archive.events can show the events of the caller's own seat. Afterwards a player
+// still gets only that seat, unless the game has open replays (table.Private). The methods have scope SESSION.
 //
-// Each player of a hand may create a link (archive.share). With it, any client sees the same replay (archive.shared).
+// Each player of a hand may create a link (archive.share). With it, any client sees the same replay as that player (archive.shared).
 //
 // archive.analyse has the game's strong bot evaluate a seat's moves, within the compute limit of home.Thinkers.
 // archive.again continues a hand against bots from any point. Each request carries all the player's moves since that point, so it
@@ -37,6 +37,7 @@ import (
 	"teahouse/node/home"
 	"teahouse/node/internal/memo"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -98,6 +99,9 @@ func New(cfg Config) (*Service, error) {
 	}
 	games := func(name string) (game.Game, bool) {
 		g, ok := cfg.Games[name]
+		if scripted, is := g.(*script.Game); is {
+			return scripted.Current(), true
+		}
 		return g, ok
 	}
 	return &Service{

@@ -1,6 +1,7 @@
 package archive_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"log/slog"
@@ -18,13 +19,16 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
+// uploaded is the smallest record of an uploaded hand.
+var uploaded, _ = proto.Marshal(&wirepb.HandArchive{Version: 2})
+
 // results is a fake store that has only hand 2 of table 5, for player 7.
 type results struct {
 	err  error
 	hang bool
 
 	panics bool
-	record []byte // the archive to return; nil = the text "record"
+	record []byte // the archive to return; nil = uploaded
 }
 
 func (r results) Archive(ctx context.Context, key game.HandKey, p game.PlayerID) ([]byte, error) {
@@ -41,7 +45,7 @@ func (r results) Archive(ctx context.Context, key game.HandKey, p game.PlayerID)
 	if r.record != nil {
 		return r.record, r.err
 	}
-	return []byte("record"), r.err
+	return uploaded, r.err
 }
 
 func (r results) Upload(context.Context, game.HandResult, int, int) error { return r.err }
@@ -110,7 +114,7 @@ func TestHand(t *testing.T) {
 				if err := proto.Unmarshal(got.Payload, &reply); err != nil {
 					t.Fatal(err)
 				}
-				if got.Code != c.want || got.Detail == "secret" || (string(reply.Archive) == "record") != (c.want == wirepb.Code_OK) {
+				if got.Code != c.want || got.Detail == "secret" || bytes.Equal(reply.Archive, uploaded) != (c.want == wirepb.Code_OK) {
 					t.Errorf("%v, want %v", got, c.want)
 				}
 			})
@@ -119,7 +123,7 @@ func TestHand(t *testing.T) {
 }
 
 func TestDownloadOmitsSetupData(t *testing.T) {
-	before, _ := proto.Marshal(&tablepb.Table{Data: []byte("private"), Seats: []*tablepb.Seat{{Player: 7, Name: "reader"}, {Player: 8, Data: []byte("private")}}})
+	before, _ := proto.Marshal(&tablepb.Table{Game: "gomoku", Data: []byte("private"), Seats: []*tablepb.Seat{{Player: 7, Name: "reader"}, {Player: 8, Data: []byte("private")}}})
 	record, _ := proto.Marshal(&wirepb.HandArchive{Version: 1, Snapshot: before})
 	if got := string(call(t, results{record: record}, pool{}, 7, request(5, 2)).Payload); strings.Contains(got, "private") || !strings.Contains(got, "reader") {
 		t.Errorf("downloaded %q", got)

@@ -17,7 +17,7 @@ import (
 // partBytes is the most of a record that one reply holds.
 const partBytes = budget.View
 
-// download is a record with its players' current names, and without private setup data.
+// download is what one player may have of a record, with its players' current names.
 type download struct {
 	data []byte
 	sum  [sha256.Size]byte
@@ -73,8 +73,16 @@ func (s *Service) download(ctx context.Context, r reading) (*download, error) {
 	if err != nil {
 		return nil, err
 	}
-	if data, err = table.Withhold(data); err != nil {
-		return nil, err
+	private, err := table.Private(data, s.games)
+	switch {
+	case err != nil:
+	case private:
+		data, err = table.SeatRecord(data, r.reader)
+	default:
+		data, err = table.Withhold(data)
+	}
+	if err != nil {
+		return nil, refused(err)
 	}
 	data, err = table.Renamed(data, names)
 	return &download{data, sha256.Sum256(data)}, err

@@ -38,8 +38,8 @@ type reading struct {
 // variant is the cache key of a replay: the hand, its reader, and the form of its events.
 type variant struct {
 	reading
-	deltas  bool
-	partial bool // only the events of the reader's seat
+	deltas bool
+	scope  scope
 }
 
 // replayed is a cache entry for the replay of a hand.
@@ -56,9 +56,18 @@ func retellings(bytes uint64) *memo.Cache[variant, replayed] {
 
 // Events answers archive.events.
 func (s *Service) Events(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	s.events(req, reply, s.scopeOf)
+}
+
+// Evidence is Events with every seat, whatever the game declares. It is for operators, and must not serve a client's call.
+func (s *Service) Evidence(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
+	s.events(req, reply, func(*wirepb.EventsRequest) scope { return allSeats })
+}
+
+func (s *Service) events(req *linkpb.Request, reply func(*linkpb.Response), scopeOf func(*wirepb.EventsRequest) scope) {
 	var want wirepb.EventsRequest
 	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
-		told, total, err := s.part(ctx, &want, game.PlayerID(req.Player))
+		told, total, err := s.part(ctx, &want, game.PlayerID(req.Player), scopeOf(&want))
 		if err != nil {
 			return nil, err
 		}
@@ -66,7 +75,6 @@ func (s *Service) Events(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 		if answer.Hand == nil {
 			return answer, nil
 		}
-		answer.Hand.Partial = s.partial(&want)
 		names, err := s.links.Called(ctx, game.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand})
 		answer.Hand.Opened = proto.CloneOf(answer.Hand.Opened)
 		for _, seat := range answer.Hand.Opened.GetSeats() {
@@ -78,17 +86,17 @@ func (s *Service) Events(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 
 // told returns a hand without its events, for one of its players.
 func (s *Service) told(ctx context.Context, id uint64, hand uint32, reader game.PlayerID) (*table.Told, error) {
-	told, _, err := s.part(ctx, &wirepb.EventsRequest{Table: id, Hand: hand, From: math.MaxUint32}, reader)
+	told, _, err := s.part(ctx, &wirepb.EventsRequest{Table: id, Hand: hand, From: math.MaxUint32}, reader, permitted)
 	return told, err
 }
 
 // part returns a hand with some of its events from want.From on, and the number of all of them.
-func (s *Service) part(ctx context.Context, want *wirepb.EventsRequest, reader game.PlayerID) (*table.Told, int, error) {
+func (s *Service) part(ctx context.Context, want *wirepb.EventsRequest, reader game.PlayerID, seats scope) (*table.Told, int, error) {
 	key, err := s.key(want.Table, want.Hand)
 	if err != nil {
 		return nil, 0, err
 	}
-	of := variant{reading{key, reader}, want.GetDeltas() != 0, s.partial(want)}
+	of := variant{reading{key, reader}, want.GetDeltas() != 0, seats}
 	r, found := s.long.GetIfPresent(of)
 	if !found {
 		if r, err = s.retold.Get(ctx, of, s.retell); err != nil {
@@ -137,7 +145,7 @@ func page(t *table.Told, total int, from uint32, seat int) *wirepb.EventsReply {
 	if from == 0 {
 		reply.Hand = &wirepb.HandInfo{
 			Table: t.Info.Table, Hand: t.Info.Hand, Opened: t.Info.Opened, Dealer: t.Info.Dealer,
-			Scores: t.Info.Scores, Totals: t.Info.Totals, Summary: t.Info.Summary, Seat: uint32(seat),
+			Scores: t.Info.Scores, Totals: t.Info.Totals, Summary: t.Info.Summary, Seat: uint32(seat), Partial: t.Info.Partial,
 		}
 	}
 	size := proto.Size(reply.Hand)

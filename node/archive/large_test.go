@@ -27,6 +27,8 @@ type padded struct{ game.Game }
 
 type paddedHand struct{ game.Hand }
 
+func (g padded) Traits() game.Traits { return game.TraitsOf(g.Game) }
+
 func (g padded) Deal(s game.Setup) (game.Hand, error) {
 	h, err := g.Game.Deal(s)
 	return paddedHand{h}, err
@@ -120,8 +122,10 @@ func TestEventsOfALargeHand(t *testing.T) {
 }
 
 func TestLargestRecordIsDownloadedInParts(t *testing.T) {
-	store := &shelf{record: make([]byte, budget.Record)}
-	rand.NewChaCha8([32]byte{}).Read(store.record)
+	largest := &wirepb.HandArchive{Version: 2, Seed: make([]byte, budget.Record-7)} // the rest is the version, a tag and a length
+	rand.NewChaCha8([32]byte{}).Read(largest.Seed)
+	store := new(shelf)
+	store.record, _ = proto.Marshal(largest)
 	s, err := archive.New(archive.Config{Cluster: "c", Results: store, Links: &links{}, Games: games, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)

@@ -86,11 +86,12 @@ func (s *Service) Shared(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 		if err != nil {
 			return nil, refused(err)
 		}
-		told, total, err := s.part(ctx, &wirepb.EventsRequest{Table: uint64(link.Key.Table), Hand: link.Key.Hand, From: want.From, Deltas: want.Deltas}, link.Player)
+		events := &wirepb.EventsRequest{Table: uint64(link.Key.Table), Hand: link.Key.Hand, From: want.From, Deltas: want.Deltas}
+		told, total, err := s.part(ctx, events, link.Player, permitted)
 		if err != nil {
 			return nil, err
 		}
-		answer := page(told, total, want.From, 0)
+		answer := page(told, total, want.From, int(told.Info.Seat))
 		if answer.Hand != nil {
 			hidden, err := s.links.Hidden(ctx, told.Players)
 			if err != nil {

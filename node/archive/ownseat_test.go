@@ -31,7 +31,7 @@ func (s *seatShelf) SeatArchive(_ context.Context, _ game.HandKey, p game.Player
 func secretly(t *testing.T) (game.Game, []byte) {
 	type view struct{ Seen int }
 	g := typed.New(typed.Game[int, int, view]{
-		Name: "secretly", MinSeats: 2,
+		Name: "secretly", MinSeats: 2, OpenReplays: true,
 		Setup:   func(typed.Table) int { return 0 },
 		Active:  func(_ *int, seat int) bool { return seat == 1 },
 		Move:    func(typed.Table, *int, int, int) error { return nil },

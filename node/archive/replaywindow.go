@@ -113,6 +113,9 @@ func (r *replayWindow) step(ctx context.Context) (err error) {
 		r.teller = teller
 		return nil
 	}
+	if r.filter != nil {
+		hand.Info.Partial, hand.Info.Seat = true, r.filter.seat+1
+	}
 	r.hand, r.total, r.views = hand, r.told, [game.MaxSeats][]byte{}
 	if len(r.window) == r.total {
 		r.open = nil

@@ -27,7 +27,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		Spool:      filepath.Join(n.cfg.Data, "audit"),
 		Moderation: admin.Moderation{Store: n.store, Names: n.names().Of, NameKey: login.SearchKey, Seated: n.coord.Seated, MatchOf: n.coord.MatchOf, Named: n.coord.Named},
 		Accounts:   n.accounts, DeleteAccount: n.accounts.Delete, Mute: n.chat.Mute, EndLogins: n.coord.Ban, RevokeIDTokens: n.accounts.RevokeIDTokens, Announce: n.people.Announce, Retention: n.old,
-		Enforcement: n.enforcement(), Replay: n.archives.Events,
+		Enforcement: n.enforcement(), Replay: n.archives.Evidence,
 		Queues: n.coord, Clocks: n.coord, CompleteMode: n.catalog.Complete, Report: n.report, Root: n.cfg.Logger, Logger: n.log,
 		Shards: admin.Shards{View: n.member.View, Call: n.peers.Call, Owns: n.coord.Owns, GiveUp: n.restorer.GiveUp, MatchTable: n.coord.MatchTable},
 	}

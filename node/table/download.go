@@ -3,7 +3,6 @@ package table
 import (
 	"bytes"
 	"errors"
-	"fmt"
 
 	"google.golang.org/protobuf/proto"
 
@@ -12,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ErrWithheld is the error for replaying a Go game's archive from which Withhold has removed setup data.
-var ErrWithheld = errors.New("archive: a download omits the private setup data of this hand, so only the cluster that stores it can replay it")
+// ErrWithheld is the error for replaying a Go game's archive from which Withhold has removed setup data, and for replaying a SeatRecord.
+var ErrWithheld = errors.New("archive: a download omits the private data of this hand, so only the cluster that stores it can replay it")
 
 // Renamed returns the archive with the given players renamed. If no name changes, it returns the same bytes.
 func Renamed(archive []byte, names map[game.PlayerID]string) ([]byte, error) {
@@ -73,9 +72,9 @@ func hideBystanders(a *wirepb.HandArchive, m *tablepb.Table) {
 
 // edit returns an archive after f has changed it or its snapshot, or the same bytes if f reports no change.
 func edit(archive []byte, f func(*wirepb.HandArchive, *tablepb.Table) (changed bool)) ([]byte, error) {
-	a, before := new(wirepb.HandArchive), new(tablepb.Table)
-	if err := errors.Join(proto.Unmarshal(archive, a), proto.Unmarshal(a.GetSnapshot(), before)); err != nil {
-		return nil, fmt.Errorf("archive: %w", err)
+	a, before, err := decodeArchive(archive)
+	if err != nil {
+		return nil, err
 	}
 	if !f(a, before) {
 		return archive, nil

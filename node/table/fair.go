@@ -87,9 +87,11 @@ func (t *Table) prove(a *wirepb.HandArchive) {
 	}
 }
 
-// revealed returns the seeds of the last MaxHands hands. It is only for a round that is over, because a seed reveals the deal.
+// revealed returns the seeds of the last MaxHands hands. A seed reveals the deal, so it is only for a round that is over, and
+// whose replays are open.
 func (t *Table) revealed() []*wirepb.Revealed {
-	if t.secret == nil || t.Scripted() { // a script does not deal from these seeds, so they prove nothing
+	// A script does not deal from these seeds, so they prove nothing.
+	if t.secret == nil || t.Scripted() || t.timing.GetRounds().GetPrivateReplays() {
 		return nil
 	}
 	var all []*wirepb.Revealed

@@ -49,6 +49,27 @@ func fairRig(t *testing.T, hands uint32) *rig {
 	return r
 }
 
+// With the rules, a seed gives every seat's cards.
+func TestPrivateTableRevealsNoSeed(t *testing.T) {
+	for private, want := range map[bool]int{false: 1, true: 0} {
+		r := newRig(t, ``, 1)
+		r.spec.Timing.Rounds = &tablepb.Rounds{PrivateReplays: private}
+		var err error
+		if r.table, err = table.New(tabletest.Game{}, r.spec, r.now); err != nil {
+			t.Fatal(err)
+		}
+		r.attachAll()
+		r.finishHand()
+		r.apply(settledCommand(1))
+		ended := event(t, lastOf[*wirepb.TableEvent_RoundEnded](r, 0).Payload).GetRoundEnded()
+		r.want(r.attach(11, 1, 999), wirepb.Code_RESUME_INVALID)
+		var view wirepb.TableView
+		if err := proto.Unmarshal(r.out.Pushes[0].Payload, &view); err != nil || len(ended.Revealed) != want || len(view.Revealed) != want {
+			t.Errorf("private %v: the end reveals %v, and the view %v; %v", private, ended.Revealed, view.Revealed, err)
+		}
+	}
+}
+
 func TestDealIsCommittedMixedAndRevealed(t *testing.T) {
 	r := fairRig(t, 2)
 	secret := r.spec.Spec.Secret

@@ -84,6 +84,9 @@ func newReplayer(archive []byte, games func(string) (game.Game, bool), w witness
 	if err := proto.Unmarshal(archive, &a); err != nil {
 		return nil, fmt.Errorf("archive: %w", err)
 	}
+	if len(a.GetSeed()) == 0 && IsSeatRecord(archive) {
+		return nil, ErrWithheld
+	}
 	if a.GetVersion() != archiveVersion || len(a.GetSeed()) != secretBytes {
 		return nil, fmt.Errorf("archive: version %d, seed of %d bytes", a.GetVersion(), len(a.GetSeed()))
 	}

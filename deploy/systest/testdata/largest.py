@@ -31,6 +31,7 @@ def position(request: dict[str, Any]) -> dict[str, Any]:
 with open(3, "rb") as requests, open(4, "w", buffering=1, encoding="utf-8") as replies:
     options = [{"key": "bonus", "default": 1, "min": 0, "max": 9}] if VERSION >= 2 else []
     description = {"protocol": 1, "name": "scripted", "version": VERSION, "min_seats": SEATS, "options": options}
+    description["open_replays"] = True
     print(json.dumps(description), file=replies)
     for line in requests:
         print(json.dumps(position(json.loads(line)), separators=(",", ":")), file=replies)

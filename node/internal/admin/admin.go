@@ -39,7 +39,7 @@ type Config struct {
 	Accounts        Accounts
 	Moderation      Moderation
 	Enforcement     Enforcement
-	Replay          service.Handler // the handler of archive.events
+	Replay          service.Handler // answers like archive.events, with every seat
 	Mute            func(ctx context.Context, player game.PlayerID, until time.Time) error
 	EndLogins       func(*linkpb.Request, service.Reply)       // passes cluster.ban to the coordinator
 	RevokeIDTokens  func(context.Context, game.PlayerID) error // optional

@@ -71,8 +71,8 @@ func lineOf(l game.Line) *linkpb.ReportedLine {
 	return line
 }
 
-// evidence reads a replay with the rights of one of the hand's players. So the store withholds it from the moderator too until the
-// round is over.
+// evidence reads all seats of a replay, in the name of one of the hand's players. So the store withholds it from the moderator too
+// until the round is over.
 func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
 	s.work(queryTimeout, c.Reply, func(ctx context.Context, reply service.Reply) {
 		m, table := s.cfg.Moderation, game.TableID(c.Body.Table)

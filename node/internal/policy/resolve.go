@@ -112,6 +112,9 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	if versions.Leavers.At(level) {
 		t.Rounds.Leavers = true
 	}
+	if versions.PrivateReplays.At(level) {
+		t.Rounds.PrivateReplays = !declared.OpenReplays
+	}
 	if versions.Shares.At(level) {
 		t.Rounds.Shares = true
 	}

@@ -11,6 +11,25 @@ import (
 	"teahouse/pkg/versions"
 )
 
+func TestPrivateReplaysAreStoredFromTheirLevelOn(t *testing.T) {
+	for _, c := range []struct {
+		declared *game.Policy
+		level    versions.Feature
+		want     bool
+	}{
+		{nil, versions.PrivateReplays, true},
+		{&game.Policy{PerfectInformation: true}, versions.PrivateReplays, true},
+		{&game.Policy{OpenReplays: true}, versions.PrivateReplays, false},
+		{nil, versions.Leavers, false},
+	} {
+		timing := &tablepb.Timing{Clock: &tablepb.Clock{}}
+		Resolve(timing, Game{Traits: game.Traits{Policy: c.declared}}, &linkpb.CreateTable{}, c.level.Level())
+		if timing.Rounds.PrivateReplays != c.want {
+			t.Errorf("%+v at level %d: %v", c.declared, c.level, timing.Rounds)
+		}
+	}
+}
+
 func TestRoundsArePinnedFromTheirLevelOn(t *testing.T) {
 	board := Game{Traits: game.Traits{MinSeats: 2, NoBots: true, Policy: &game.Policy{PerfectInformation: true}}}
 	for name, c := range map[string]struct {

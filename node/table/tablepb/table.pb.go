@@ -2001,11 +2001,12 @@ type Rounds struct {
 	TracksPresence bool                   `protobuf:"varint,6,opt,name=tracks_presence,json=tracksPresence,proto3" json:"tracks_presence,omitempty"` // level 13: see policy.Behaviour
 	FairResults    bool                   `protobuf:"varint,7,opt,name=fair_results,json=fairResults,proto3" json:"fair_results,omitempty"`          // level 14: this and the next are as in policy.Behaviour
 	UnratedBots    bool                   `protobuf:"varint,8,opt,name=unrated_bots,json=unratedBots,proto3" json:"unrated_bots,omitempty"`
-	JudgesQuitters bool                   `protobuf:"varint,9,opt,name=judges_quitters,json=judgesQuitters,proto3" json:"judges_quitters,omitempty"` // level 15: as in policy.Behaviour
-	RatingPool     string                 `protobuf:"bytes,10,opt,name=rating_pool,json=ratingPool,proto3" json:"rating_pool,omitempty"`             // level 15: as in teahouse.link.v1.CreateTable
-	Inventories    *InventoryTerms        `protobuf:"bytes,11,opt,name=inventories,proto3" json:"inventories,omitempty"`                             // level 15; absent = the game has none
-	Leavers        bool                   `protobuf:"varint,12,opt,name=leavers,proto3" json:"leavers,omitempty"`                                    // level 16: the table has versions.Leavers
-	Shares         bool                   `protobuf:"varint,20,opt,name=shares,proto3" json:"shares,omitempty"`                                      // level 17: the table has versions.Shares
+	JudgesQuitters bool                   `protobuf:"varint,9,opt,name=judges_quitters,json=judgesQuitters,proto3" json:"judges_quitters,omitempty"`  // level 15: as in policy.Behaviour
+	RatingPool     string                 `protobuf:"bytes,10,opt,name=rating_pool,json=ratingPool,proto3" json:"rating_pool,omitempty"`              // level 15: as in teahouse.link.v1.CreateTable
+	Inventories    *InventoryTerms        `protobuf:"bytes,11,opt,name=inventories,proto3" json:"inventories,omitempty"`                              // level 15; absent = the game has none
+	Leavers        bool                   `protobuf:"varint,12,opt,name=leavers,proto3" json:"leavers,omitempty"`                                     // level 16: the table has versions.Leavers
+	PrivateReplays bool                   `protobuf:"varint,30,opt,name=private_replays,json=privateReplays,proto3" json:"private_replays,omitempty"` // level 17: the game did not declare open replays, so no seed is revealed
+	Shares         bool                   `protobuf:"varint,20,opt,name=shares,proto3" json:"shares,omitempty"`                                       // level 17: the table has versions.Shares
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2120,6 +2121,13 @@ func (x *Rounds) GetInventories() *InventoryTerms {
 func (x *Rounds) GetLeavers() bool {
 	if x != nil {
 		return x.Leavers
+	}
+	return false
+}
+
+func (x *Rounds) GetPrivateReplays() bool {
+	if x != nil {
+		return x.PrivateReplays
 	}
 	return false
 }
@@ -6622,7 +6630,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xdb\x03\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\x84\x04\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -6639,7 +6647,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	" \x01(\tR\n" +
 	"ratingPool\x12C\n" +
 	"\vinventories\x18\v \x01(\v2!.teahouse.table.v1.InventoryTermsR\vinventories\x12\x18\n" +
-	"\aleavers\x18\f \x01(\bR\aleavers\x12\x16\n" +
+	"\aleavers\x18\f \x01(\bR\aleavers\x12'\n" +
+	"\x0fprivate_replays\x18\x1e \x01(\bR\x0eprivateReplays\x12\x16\n" +
 	"\x06shares\x18\x14 \x01(\bR\x06shares\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +

@@ -90,14 +90,15 @@ func (ArchiveEntry_Kind) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_archive_proto_rawDescGZIP(), []int{2, 0}
 }
 
-// HandArchive contains every hidden tile of its hand, so it is released only after the round.
+// HandArchive contains every hidden tile of its hand, so it is released only after the round. Unless the game
+// has open replays, a player's copy has only the answers and timeouts of one seat, and cannot be replayed.
 type HandArchive struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Version       uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"` // 1, or 2 for an uploaded hand: see plain
 	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`
 	Hand          uint32                 `protobuf:"varint,3,opt,name=hand,proto3" json:"hand,omitempty"`
 	Snapshot      []byte                 `protobuf:"bytes,4,opt,name=snapshot,proto3" json:"snapshot,omitempty"` // the table just before the deal, without its secret
-	Seed          []byte                 `protobuf:"bytes,5,opt,name=seed,proto3" json:"seed,omitempty"`         // the seed of this hand's deal, 32 bytes
+	Seed          []byte                 `protobuf:"bytes,5,opt,name=seed,proto3" json:"seed,omitempty"`         // the seed of this hand's deal, 32 bytes; empty in the copy of one seat
 	Entries       []*ArchiveEntry        `protobuf:"bytes,6,rep,name=entries,proto3" json:"entries,omitempty"`
 	Plain         *PlainHand             `protobuf:"bytes,7,opt,name=plain,proto3" json:"plain,omitempty"`                                      // replaces snapshot in version 2
 	Transcript    []byte                 `protobuf:"bytes,8,opt,name=transcript,proto3" json:"transcript,omitempty"`                            // the cluster's own copy of the events; never in a download

@@ -5338,18 +5338,18 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04Make\x12\x1b.teahouse.v1.MakeBotRequest\x1a\x19.teahouse.v1.MakeBotReply\"\x86\x01\x88\xb5\x18\x01\x92\xb5\x18\bbot.make\xa2\xb5\x18U\n" +
 	"\x057329!\x12L5 bots per account. The name starts with bot- and has at most 32 characters.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/make\x90\x02\x02\x12\x8f\x01\n" +
 	"\x04Drop\x12\x1b.teahouse.v1.DropBotRequest\x1a\x19.teahouse.v1.DropBotReply\"O\x88\xb5\x18\x01\x92\xb5\x18\bbot.drop\xa2\xb5\x18\x1e\n" +
-	"\x037 !\x12\x17As for account.profile.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/drop\x90\x02\x022\xd4\x0e\n" +
+	"\x037 !\x12\x17As for account.profile.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/drop\x90\x02\x022\xc9\x0f\n" +
 	"\aArchive\x12\xb1\x01\n" +
 	"\x04Hand\x12\x18.teahouse.v1.HandRequest\x1a\x16.teahouse.v1.HandReply\"w\x88\xb5\x18\x01\x92\xb5\x18\farchive.hand\xa2\xb5\x18\\\n" +
 	"\x03 L!\x12UAs for account.profile. Without an offset, BAD_REQUEST if the record exceeds 256 KiB.\x90\x02\x01\x12\xf4\x01\n" +
 	"\x06Events\x12\x1a.teahouse.v1.EventsRequest\x1a\x18.teahouse.v1.EventsReply\"\xb3\x01\x88\xb5\x18\x01\x92\xb5\x18\x0earchive.events\xa2\xb5\x18z\n" +
 	"\x03 L!\x12s200 events or about 60 KiB per call. BUSY while a long hand is being replayed. Gateways cache replies for a minute.\xaa\xb5\x18\x18\n" +
-	"\x16/api/v1/archive/events\x90\x02\x01\x12\xf2\x01\n" +
-	"\aAnalyse\x12\x1b.teahouse.v1.AnalyseRequest\x1a\x19.teahouse.v1.AnalyseReply\"\xae\x01\x88\xb5\x18\x01\x92\xb5\x18\x0farchive.analyse\xa2\xb5\x18s\n" +
-	"\x03 L!\x12lA node runs a few analyses at a time and caches them. NOT_FOUND can also mean that the game has no analysis.\xaa\xb5\x18\x19\n" +
-	"\x17/api/v1/archive/analyse\x90\x02\x01\x12\x87\x01\n" +
-	"\x05Again\x12\x19.teahouse.v1.AgainRequest\x1a\x17.teahouse.v1.AgainReply\"J\x88\xb5\x18\x01\x92\xb5\x18\rarchive.again\xa2\xb5\x18.\n" +
-	"\b LFGHIC!\x12\"200 moves. As for archive.analyse.\x90\x02\x01\x12\xcb\x01\n" +
+	"\x16/api/v1/archive/events\x90\x02\x01\x12\xbb\x02\n" +
+	"\aAnalyse\x12\x1b.teahouse.v1.AnalyseRequest\x1a\x19.teahouse.v1.AnalyseReply\"\xf7\x01\x88\xb5\x18\x01\x92\xb5\x18\x0farchive.analyse\xa2\xb5\x18\xbb\x01\n" +
+	"\x03 L!\x12\xb3\x01A node runs a few analyses at a time and caches them. NOT_FOUND can also mean that the game has no analysis, or that the seat is another player's and the game has no open replays.\xaa\xb5\x18\x19\n" +
+	"\x17/api/v1/archive/analyse\x90\x02\x01\x12\xb3\x01\n" +
+	"\x05Again\x12\x19.teahouse.v1.AgainRequest\x1a\x17.teahouse.v1.AgainReply\"v\x88\xb5\x18\x01\x92\xb5\x18\rarchive.again\xa2\xb5\x18Z\n" +
+	"\b LFGHIC!\x12N200 moves. As for archive.analyse. NOT_FOUND unless the game has open replays.\x90\x02\x01\x12\xcb\x01\n" +
 	"\x05Share\x12\x19.teahouse.v1.ShareRequest\x1a\x17.teahouse.v1.ShareReply\"\x8d\x01\x88\xb5\x18\x01\x92\xb5\x18\rarchive.share\xa2\xb5\x18V\n" +
 	"\x03 L!\x12O100 links per player. A further link revokes the oldest, and the reply says so.\xaa\xb5\x18\x17\x12\x15/api/v1/archive/share\x90\x02\x02\x12\x90\x01\n" +
 	"\x05Links\x12\x19.teahouse.v1.LinksRequest\x1a\x17.teahouse.v1.LinksReply\"S\x88\xb5\x18\x01\x92\xb5\x18\rarchive.links\xa2\xb5\x18\x1c\n" +

@@ -169,8 +169,8 @@ type HandInfo struct {
 	Scores        []int64                `protobuf:"varint,5,rep,packed,name=scores,proto3" json:"scores,omitempty"` // by seat, with the table's stake
 	Totals        []int64                `protobuf:"varint,6,rep,packed,name=totals,proto3" json:"totals,omitempty"` // round totals, including this hand
 	Summary       []byte                 `protobuf:"bytes,7,opt,name=summary,proto3" json:"summary,omitempty"`       // as HandEnded.game
-	Seat          uint32                 `protobuf:"varint,8,opt,name=seat,proto3" json:"seat,omitempty"`            // 1 + the caller's seat; 0 = none
-	Partial       bool                   `protobuf:"varint,9,opt,name=partial,proto3" json:"partial,omitempty"`      // see EventsRequest.own_seat
+	Seat          uint32                 `protobuf:"varint,8,opt,name=seat,proto3" json:"seat,omitempty"`            // 1 + the caller's seat, or through a link to a partial hand the sharer's; 0 = none
+	Partial       bool                   `protobuf:"varint,9,opt,name=partial,proto3" json:"partial,omitempty"`      // only that seat's events: the game has no open replays, or own_seat was set
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

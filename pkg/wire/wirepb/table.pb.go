@@ -4192,7 +4192,7 @@ func (x *RatingChange) GetAfter() int64 {
 	return 0
 }
 
-// Revealed discloses the inputs of a hand's deal.
+// Revealed discloses the inputs of a hand's deal. Only a Go game with open replays sends it.
 type Revealed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`

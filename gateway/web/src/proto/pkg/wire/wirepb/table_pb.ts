@@ -2177,7 +2177,7 @@ export const RatingChangeSchema: GenMessage<RatingChange> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_table, 45);
 
 /**
- * Revealed discloses the inputs of a hand's deal.
+ * Revealed discloses the inputs of a hand's deal. Only a Go game with open replays sends it.
  *
  * @generated from message teahouse.v1.Revealed
  */
