@@ -15,14 +15,81 @@ import sys
 import traceback
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from random import Random
 from types import CodeType
-from typing import Any, Generic, Literal, TypeVar
+from typing import Any, Generic, Literal, TypeVar, cast
 
-PUBLIC = -1
-"""The seat of spectators in Game.view."""
+
+class _Spectator:
+    """The seat of spectators, or a number computed from it. It acts as an int, but is no index.
+
+    Python would read hands[-1] as the last seat's, and asks no subclass of int for its index.
+    """
+
+    def __init__(self, number: int) -> None:
+        self._number = number
+
+    def __index__(self) -> int:
+        raise IndexError("spectators have no seat")
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> type:  # for isinstance
+        return int
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._number, name)
+
+    def __reduce_ex__(self, protocol: object) -> tuple[type, tuple[int]]:  # for copy
+        return type(self), (self._number,)
+
+
+def _like_int(name: str) -> Callable[..., Any]:
+    """Return a method of int for _Spectator. A whole number that it computes is no index either."""
+
+    def method(self: _Spectator, *others: Any) -> Any:
+        others = tuple(o._number if isinstance(o, _Spectator) else o for o in others)
+        number = float(self._number) if float in map(type, others) else self._number
+        result = getattr(number, name)(*others)
+        if type(result) is not int or name in ("__int__", "__hash__"):
+            return result
+        return _Remainder(result) if name == "__mod__" else type(self)(result)
+
+    return method
+
+
+for _name in (
+    *("eq", "ne", "lt", "le", "gt", "ge", "hash", "bool", "int", "float", "repr", "format"),
+    *("neg", "pos", "abs", "invert", "round", "floor", "ceil", "trunc", "pow", "lshift", "rshift"),
+    *("add", "sub", "mul", "truediv", "floordiv", "mod", "divmod", "and", "or", "xor"),
+    *("radd", "rsub", "rmul", "rtruediv", "rfloordiv", "rmod", "rpow", "rand", "ror", "rxor"),
+):
+    setattr(_Spectator, f"__{_name}__", _like_int(f"__{_name}__"))
+
+
+class _Remainder(_Spectator):
+    """Python makes -1 % 2 the number of a seat or a team. This one equals none, also as text."""
+
+    def __eq__(self, other: object) -> bool:
+        return False
+
+    def __ne__(self, other: object) -> bool:
+        return True
+
+    def __hash__(self) -> int:
+        return 0
+
+    def __format__(self, spec: str) -> str:
+        return format(-1, spec)
+
+    def __str__(self) -> str:
+        return "-1"
+
+
+PUBLIC = cast(int, _Spectator(-1))
+"""The seat of spectators in Game.view. It equals -1, but as an index it finds nothing."""
 
 S = TypeVar("S")
 M = TypeVar("M")
@@ -144,7 +211,6 @@ class Table:
     hand: int = 0  # its number in the round, from 1; below cluster level 12, 0 like all totals
     totals: Sequence[int] = ()  # by seat, before the stake; with this hand once it has ended
     carried: Any = None  # from the hand before
-    open_replays: bool = False  # after the round, players and their links see every seat
     open_seats: bool = False  # players come and go between hands
     # What has started the table. It is set together with Player.inventory.
     origin: Literal["queue", "room", "challenge", "backend"] | None = None
@@ -187,6 +253,7 @@ class Game(ABC, Generic[S, M]):
     untimed_rooms: bool = False  # private rooms are untimed unless their host chooses otherwise
     hidden_clocks: bool = False  # opponents see a seat's full time bank, not what is left
     no_spectators: bool = False  # tables are closed to spectators by default
+    open_replays: bool = False  # after the round, players and their links see every seat
     open_seats: bool = False  # players come and go between hands by default; it excludes teams
     draw_offers: bool = False  # the players can end a hand with equal scores by agreement
     perfect_information: bool = False  # nothing is hidden, so a player can abort before moving
@@ -326,7 +393,15 @@ def serve(game: Game[S, M], *, api: Literal[1, 2, 3] = 2) -> None:
             print(_answer(game, found, line), file=replies, flush=True)
 
 
-_dumps = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode
+def _plain(value: object) -> int:
+    if isinstance(value, _Spectator):
+        return value._number
+    raise TypeError(f"JSON cannot hold an instance of {type(value).__name__}")
+
+
+_dumps = json.JSONEncoder(
+    separators=(",", ":"), ensure_ascii=False, allow_nan=False, default=_plain
+).encode
 
 
 def _own(game: Game[S, M]) -> set[str]:
@@ -644,20 +719,62 @@ def _conclusion(game: Game[S, M], found: set[str], table: Table, state: S, cut_s
     return f'"ends_round":{_dumps(bool(ends))},"carry":{_encode("carry", carried)}'
 
 
+class _RealInt(int):
+    """The seat of spectators for code that takes nothing but an int, such as json.dumps."""
+
+
+class _Seatless(list[Any]):
+    """A list in which spectators find None."""
+
+    def __getitem__(self, index: Any) -> Any:
+        return None if isinstance(index, (_Spectator, _RealInt)) else super().__getitem__(index)
+
+
+def _seatless(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: _seatless(member) for key, member in value.items()}
+    return _Seatless(map(_seatless, value)) if isinstance(value, list) else value
+
+
+def _public_view(game: Game[S, M], saved: str) -> tuple[object, str]:
+    """Return the spectators' view, and a warning if it has treated them as a seat."""
+    try:
+        return game.view(json.loads(saved), PUBLIC), ""
+    except Exception as err:  # noqa: BLE001 - the players' views do not depend on this one
+        needs_int = isinstance(err, TypeError) and "JSON serializable" in str(err)
+        warning = (
+            "view treats spectators as a seat, so they get None for that part, or an empty view."
+            f" Spectators are seat -1, so test for seat == PUBLIC first\n{traceback.format_exc()}"
+        )
+    shown: object = {}
+    if game.perfect_information:  # nothing is hidden, so "XO"[seat] does no harm
+        with suppress(Exception):
+            return game.view(json.loads(saved), -1), ""
+    with suppress(Exception):
+        shown = game.view(_seatless(json.loads(saved)), _RealInt(-1) if needs_int else PUBLIC)
+        if _dumps(shown) == _dumps(game.view(json.loads(saved), -1)):  # the view drops that part
+            warning = ""
+    return shown, warning
+
+
 def _position(game: Game[S, M], found: set[str], seats: int, state: S) -> str:
     if not isinstance(state, (dict, list)):
         raise TypeError(f"setup must return a dict or a list, not {type(state).__name__}")
     saved = _encode("state", state)
 
+    shown, warning = _public_view(game, saved)
+
     def view(seat: int) -> str:
-        text = _encode("view", game.view(json.loads(saved), seat))
+        text = _encode("view", shown if seat < 0 else game.view(json.loads(saved), seat))
         if text[0] != "{":
             raise TypeError(f"the view of seat {seat} must be a dict")
         return text
 
-    public = view(PUBLIC)
+    public = view(-1)
     views = [own if (own := view(seat)) != public else "null" for seat in range(seats)]
     reply = f'"state":{saved},"public":{public}'
+    if warning:
+        reply += f',"warnings":{_dumps([warning])}'
     if any(own != "null" for own in views):
         reply += f',"views":[{",".join(views)}]'
 

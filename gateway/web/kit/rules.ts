@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { inspect } from "node:util";
 import { findFunctions, isRecord, PARAMETERS, type Functions } from "./functions";
 import { checkReturned, misspelt, refuse, unknownKeys } from "./mistakes";
+import { publicView } from "./publicview";
 
 /** The seat of spectators in Game.view. */
 export const PUBLIC = -1;
@@ -475,22 +476,25 @@ async function finishedSeats<S extends object, M, V extends object, O extends Op
   return finished;
 }
 
-async function encodeViews<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S, replacer?: Replacer): Promise<Encoded> {
+async function encodeViews<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, seats: number, state: S, replacer?: Replacer): Promise<Encoded & { warning?: string }> {
   const saved = encode("state", state);
   const views: string[] = [];
+  const view = (seat: number) => game.view(JSON.parse(saved), seat);
+  const { shown, warning } = await publicView(view, seats);
   for (let seat = PUBLIC; seat < seats; seat++) {
-    const text = encode("view", await game.view(JSON.parse(saved), seat), replacer);
+    const text = encode("view", seat === PUBLIC ? shown : await view(seat), replacer);
     if (text[0] !== "{") throw new TypeError(`the view of seat ${seat} must be an object`);
     views.push(text);
   }
-  return { state: saved, public: views.shift()!, views };
+  return { state: saved, public: views.shift()!, views, warning };
 }
 
 async function position<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, found: Functions, seats: number, state: S, replacer?: Replacer): Promise<string> {
   if (typeof state !== "object" || state === null) throw new TypeError(`setup must return an object or an array, not ${inspect(state)}`);
-  const texts = game.encode?.(state) ?? (await encodeViews(game, seats, state, replacer));
+  const texts: Encoded & { warning?: string } = game.encode?.(state) ?? (await encodeViews(game, seats, state, replacer));
   const views = texts.views.map((own) => (own === texts.public ? "null" : own));
   let reply = `"state":${texts.state},"public":${texts.public}`;
+  if (texts.warning) reply += `,"warnings":${JSON.stringify([texts.warning])}`;
   if (views.some((own) => own !== "null")) reply += `,"views":[${views.join()}]`;
   if (found.has.finished) reply += `,"finished_seats":[${(await finishedSeats(game, seats, state)).join()}]`;
 

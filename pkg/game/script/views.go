@@ -12,11 +12,12 @@ import (
 	"teahouse/pkg/game/internal/turns"
 )
 
-// views are the public view of a frame and those of its seats. Each is a JSON object.
+// views are those of a frame's seats. Each is a JSON object. The public view is not among them: no player needs it to go on, and a
+// release must be free to hide more from spectators.
 type views [][]byte
 
 func viewsOf(f *turns.Frame) views {
-	all := views{f.Public}
+	var all views
 	for _, s := range f.Seats {
 		all = append(all, s.View)
 	}
