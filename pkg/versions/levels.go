@@ -110,6 +110,8 @@ const (
 	OwnKeys Feature = Custody
 	// Carrying gives a restored cluster its challenges, correspondence tickets and queue penalties back.
 	Carrying Feature = Custody
+	// CurrentInventories lets a hand see its table's earlier changes to inventories, and closes a player's shop during a live round.
+	CurrentInventories Feature = Custody
 	// PrivateReplays stores with a table that its game has no open replays. Such a table reveals no seed.
 	PrivateReplays Feature = Custody
 	// Shares records a JSON move in its compact form, and limits what each seat may use of a hand's record and events.

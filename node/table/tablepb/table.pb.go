@@ -1492,6 +1492,7 @@ type InventoryTerms struct {
 	Initial       []byte                 `protobuf:"bytes,1,opt,name=initial,proto3" json:"initial,omitempty"`  // for bots and new players
 	Origin        string                 `protobuf:"bytes,2,opt,name=origin,proto3" json:"origin,omitempty"`    // a game.Origin
 	Changes       bool                   `protobuf:"varint,3,opt,name=changes,proto3" json:"changes,omitempty"` // the hands may change inventories
+	Current       bool                   `protobuf:"varint,4,opt,name=current,proto3" json:"current,omitempty"` // level 17: the table applies each hand's changes to its copies
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1543,6 +1544,13 @@ func (x *InventoryTerms) GetOrigin() string {
 func (x *InventoryTerms) GetChanges() bool {
 	if x != nil {
 		return x.Changes
+	}
+	return false
+}
+
+func (x *InventoryTerms) GetCurrent() bool {
+	if x != nil {
+		return x.Current
 	}
 	return false
 }
@@ -6583,11 +6591,12 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x05Entry\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04stay\x18\x02 \x01(\x04R\x04stay\x12\x12\n" +
-	"\x04json\x18\x03 \x01(\fR\x04json\"\\\n" +
+	"\x04json\x18\x03 \x01(\fR\x04json\"v\n" +
 	"\x0eInventoryTerms\x12\x18\n" +
 	"\ainitial\x18\x01 \x01(\fR\ainitial\x12\x16\n" +
 	"\x06origin\x18\x02 \x01(\tR\x06origin\x12\x18\n" +
-	"\achanges\x18\x03 \x01(\bR\achanges\"\b\n" +
+	"\achanges\x18\x03 \x01(\bR\achanges\x12\x18\n" +
+	"\acurrent\x18\x04 \x01(\bR\acurrent\"\b\n" +
 	"\x06Budget\"\x06\n" +
 	"\x04Step\"\xf2\x01\n" +
 	"\aOutcome\x12\x12\n" +
