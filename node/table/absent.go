@@ -22,11 +22,17 @@ func (t *Table) lacksTimeout() bool {
 	return t.policy.NoStandIn && t.policy.Late == tablepb.Clock_LATE_RESIGN
 }
 
+// blocked reports whether a seat's prompt has no legal answer. Its timeout is then left to the rules, and is not the player's fault.
+func (t *Table) blocked(i int) bool { return t.policy.StrictMoves && t.play.Prompt(i).Blocked }
+
+// resignsLate reports whether a seat that has missed its deadline resigns, instead of getting the game's timeout.
+func (t *Table) resignsLate(i int) bool { return t.clock.Resigns(i) && !t.blocked(i) }
+
 // leaveUnanswered stops the clock of a timed-out prompt that must stay unanswered (see lacksTimeout), and reports whether it did.
 // A late player has resigned by now, unless the seat has finished.
 func (t *Table) leaveUnanswered(i int) bool {
 	s := t.seats[i]
-	if !t.lacksTimeout() || s.Bot {
+	if !t.lacksTimeout() || s.Bot || !s.Gone() && t.blocked(i) {
 		return false
 	}
 	if !s.Gone() {

@@ -35,7 +35,7 @@ func (t *Table) setup(seed [32]byte) game.Setup {
 		setup.Origin = game.Origin(t.inventoryTerms().GetOrigin())
 	}
 	if t.policy.Remembers {
-		setup.Endings = t.policy.Endings
+		setup.Endings, setup.StrictMoves = t.policy.Endings, t.policy.StrictMoves
 		setup.Hand, setup.Carried, setup.OpenSeats = int(t.hand), slices.Clone(t.memory.carried), t.policy.Open != nil
 	}
 	return setup

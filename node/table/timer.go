@@ -88,7 +88,7 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 				t.expire()
 			} else if !early && t.abortUnplayed(seats...) {
 				return
-			} else if !early && t.resignLate(seats, t.clock.Resigns) {
+			} else if !early && t.resignLate(seats, t.resignsLate) {
 				return // the hand may be over
 			} else if t.timeOut(seats, early); early {
 				return

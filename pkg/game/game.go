@@ -99,6 +99,8 @@ type Setup struct {
 	// Endings is set at a table created from cluster level 13 on. There the deal may decide a hand, a forfeit at an open table is
 	// left to the rules, and they are asked after a draw whether the round is over.
 	Endings bool
+	// StrictMoves is set at a table created from cluster level 17 on. Before, an empty list of legal moves allowed any move.
+	StrictMoves bool
 	// Origin says what has started the table. It is set together with Player.Inventory.
 	Origin Origin
 }
@@ -179,6 +181,8 @@ type Prompt struct {
 	OwnLimit bool
 	// Forfeits is Traits.Forfeits for this prompt alone.
 	Forfeits bool
+	// Blocked means that no answer is legal, so the seat is not to blame for its timeout.
+	Blocked bool
 	// Turn is the Serial of the first prompt in a series that other seats' moves have replaced while this seat had yet to answer;
 	// 0 = this prompt starts a turn. See Lister.
 	Turn uint32

@@ -159,9 +159,6 @@ func TestTrialChangesThePlayers(t *testing.T) {
 }
 
 func TestTrialWarns(t *testing.T) {
-	sometimes := func(d *potGame) {
-		d.Moves = func(s *pot, seat int) []int64 { return []int64{1}[:1-s.Bids[seat]%2] }
-	}
 	carries := func(d *potGame) { d.Carry = func(t typed.Table, _ *pot) any { return t.Hand } }
 	carriesUnless := func(reason game.EndReason) func(*potGame) {
 		return func(d *potGame) {
@@ -194,23 +191,19 @@ func TestTrialWarns(t *testing.T) {
 		}
 	}
 	for _, c := range []struct {
-		want    string
-		change  func(*potGame)
-		partial bool
+		want   string
+		change func(*potGame)
 	}{
-		{"sometimes empty", sometimes, false},
-		{"", sometimes, true},
-		{"", func(d *potGame) { d.Moves = func(*pot, int) []int64 { return []int64{1} } }, false},
-		{"same carried value", carries, false},
-		{"same carried value", carriesUnless(game.ByForfeit), false},
-		{"", carriesUnless(game.ByResult), false},
-		{"win by not moving", lowestWins(0), false},
-		{"", lowestWins(2), false},
-		{"", func(d *potGame) { carries(d); d.Timeout = func(_ typed.Table, s *pot, _ int) { s.Left-- } }, false},
+		{"", func(d *potGame) { d.Moves = func(*pot, int) []int64 { return []int64{1} } }},
+		{"same carried value", carries},
+		{"same carried value", carriesUnless(game.ByForfeit)},
+		{"", carriesUnless(game.ByResult)},
+		{"win by not moving", lowestWins(0)},
+		{"", lowestWins(2)},
+		{"", func(d *potGame) { carries(d); d.Timeout = func(_ typed.Table, s *pot, _ int) { s.Left-- } }},
 	} {
 		g := potting(c.change)
 		trial := newTrial(g)
-		trial.PartialMoves = c.partial
 		err := trial.Endings(setupOf(t, g, gamecase.Case{Seats: 2}))
 		if got := strings.Join(trial.Warnings(), "\n"); err != nil || !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("got %q, %v, want %q", got, err, c.want)

@@ -37,12 +37,10 @@ type Trial struct {
 	Rand *rand.Rand
 	// Move makes a move for a seat that has a prompt, and reports whether it has found one.
 	Move func(h Hand, seat int) (moved bool, err error)
-	// PartialMoves means that the rules expect moves which they have not listed.
-	PartialMoves bool
 
 	moves, timeouts, expiries, reseatings int
 	endings                               []game.EndReason // the end reasons seen since the last Summary
-	listedMoves, listedNone, reusedCarry  bool
+	reusedCarry                           bool
 	places                                []int // the seats' places after the previous hand
 	forfeitPays                           bool
 	costs                                 handCosts
@@ -65,9 +63,6 @@ func (t *Trial) Summary() string {
 
 // Warnings describes what is allowed, but probably a mistake.
 func (t *Trial) Warnings() (all []string) {
-	if t.listedMoves && t.listedNone && !t.PartialMoves {
-		all = append(all, "the list of moves is sometimes empty, which allows every move; if the seat has no legal move, it must not be active")
-	}
 	if t.reusedCarry {
 		all = append(all, "after a forfeit or a draw, the next hand gets the same carried value again, so players may meet cards that they have seen; "+
 			"let afterHand, which replaces carry, return a value after these endings too, even if it is the same")
@@ -311,7 +306,9 @@ func (t *Trial) step(r *Round, h Hand, style style) error {
 		active = nil
 	}
 	for _, seat := range active {
-		t.noteList(h.Prompt(seat))
+		if h.Prompt(seat).Blocked {
+			continue
+		}
 		if moved, err := t.Move(h, seat); moved || err != nil {
 			t.moves++
 			return err
@@ -326,11 +323,4 @@ func (t *Trial) step(r *Round, h Hand, style style) error {
 	t.timeouts += len(required)
 	_, err := h.Timeouts(required)
 	return err
-}
-
-func (t *Trial) noteList(p game.Prompt) {
-	var listed struct{ Moves []json.RawMessage }
-	_ = json.Unmarshal(p.Payload, &listed) // the hand's own payload is valid JSON
-	t.listedMoves = t.listedMoves || len(listed.Moves) > 0
-	t.listedNone = t.listedNone || len(listed.Moves) == 0
 }

@@ -138,6 +138,9 @@ func (m *Model) genericFoot() []string {
 		if q.Optional {
 			status = m.say("You may move", "你可以操作，也可以不操作")
 		}
+		if q.Moves != nil && len(q.Moves) == 0 {
+			status = m.say("You have no legal move", "你没有可用的操作")
+		}
 	}
 	keys := m.say("left, right, Enter: move   t type a move   r rules   q leave", "左右键、回车：操作   t 手动输入   r 规则   q 离开")
 	if m.entry.typing {

@@ -67,6 +67,11 @@ test("phases, stages and endIf work, and no secret is sent", async () => {
   expect(t.now.result).toEqual(pile.map((card: number) => Number(card === Math.max(...pile))));
 });
 
+test.each([false, true, "taken", 0, null])("a move that returns %o in place of G is refused", async (returned) => {
+  const t = await table<object>({ name: "g", minPlayers: 3, maxPlayers: 3, setup: () => ({}), moves: { play: () => returned as never } });
+  expect(await t.send(0, { move: "play" })).toMatchObject({ reject: "invalid move" });
+});
+
 test("the shuffle follows from the node's seed, unless the game has its own", async () => {
   const deck = async (game: Game<Cards>, seed: string) => (await table(game, {}, seed)).now.state.G.secret;
   expect(await deck(cards(), "01")).toEqual(await deck(cards(), "01"));

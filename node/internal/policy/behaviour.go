@@ -136,6 +136,8 @@ type Behaviour struct {
 	SkipsUnread bool
 	// RecordsReattach means that a hand's record has all that a replay needs of the attaches of a seat that was attached already.
 	RecordsReattach bool
+	// StrictMoves is passed to the game as game.Setup.StrictMoves.
+	StrictMoves bool
 	// Shares means that a player's JSON move is checked and recorded in its compact form, and that each seat has a share of the hand's
 	// record and events.
 	Shares bool
@@ -171,7 +173,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.FairResults, b.UnratedBots, b.JudgesQuitters = r.FairResults, r.UnratedBots, r.JudgesQuitters
 		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
 		b.WatchesQuitters, b.RecordsReattach = r.Leavers, r.Leavers
-		b.Shares = r.Shares
+		b.Shares, b.StrictMoves = r.Shares, r.Shares // both begin at level 17
 		b.BindingChanges = r.Leavers && r.Inventories.GetChanges()
 		b.SkipsUnread = r.Leavers && r.Inventories != nil && r.Open != nil
 	}

@@ -100,3 +100,29 @@ func TestWorkersMayWriteIntegersAsFloats(t *testing.T) {
 		t.Errorf("got %+v, %v", reply, err)
 	}
 }
+
+// The texts are those of the libraries of release 0.9.0.
+func TestWarningsOfAWrongResultAreErrors(t *testing.T) {
+	for warning, refused := range map[string]bool{
+		`"after_hand" is ignored. If it is a helper, rename it. If Teahouse should call it, call serve(game, api=2)`: true,
+		`"roundOver" is ignored, because the game calls something of that name`:                                      true,
+		`"carry" gets the table first; it needs a function carry(table, state)`:                                      true,
+		`the game has no name, so it is called "default"`:                                                            false,
+	} {
+		line, _ := json.Marshal(script.Description{Protocol: 1, Name: "g", MinSeats: 2, Warnings: []string{warning}})
+		if _, err := parseDescription(line); (err != nil) != refused || refused && err.Error() != warning {
+			t.Errorf("%s: got %v", warning, err)
+		}
+	}
+	for warning, refused := range map[string]bool{
+		"move returned false, which is ignored: the move was accepted": true,
+		"move returned a new state, which is ignored":                  true,
+		"playerView failed for a spectator":                            false,
+	} {
+		line := `{"id":1,"state":{},"public":{},"active":[0],"warnings":["` + warning + `"]}`
+		_, err := parseReply([]byte(line), 1, &script.Description{}, &script.Request{Op: script.Move, Seats: 2})
+		if _, is := errors.AsType[exception](err); is != refused || !refused && err != nil {
+			t.Errorf("%s: got %v", warning, err)
+		}
+	}
+}

@@ -57,7 +57,7 @@ func parseDescription(line []byte) (*script.Description, error) {
 		return nil, violation{fmt.Errorf("the first line is not a description: %w", err)}
 	}
 	d.Build = ""
-	if err := d.Validate(); err != nil {
+	if err := cmp.Or(d.Validate(), ignoredFunction(d.Warnings)); err != nil {
 		return nil, violation{err}
 	}
 	return d, nil
@@ -122,6 +122,8 @@ func parseReply(line []byte, id uint64, d *script.Description, r *script.Request
 		return nil, violation{errors.New("the reply does not have the request's id")}
 	case reply.Error != nil:
 		return nil, exception(fmt.Sprintf("%.4000s", *reply.Error))
+	case slices.ContainsFunc(reply.Warnings, ignoredReturn.MatchString):
+		return nil, exception(`move must change the state in place and return nothing; to refuse a move, throw new Reject("reason")`)
 	}
 	unescape(&reply.Reply)
 	if err := d.Check(r, &reply.Reply); err != nil {

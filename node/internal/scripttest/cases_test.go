@@ -14,6 +14,7 @@ type variant struct {
 type story []string
 
 const (
+	unlisted = "NOT_OFFERED: this is not one of the legal moves"
 	optional = `{"optional":true}`
 	day      = `"phase":{"key":"day","limit_ms":6000}`
 )
@@ -67,6 +68,12 @@ var variants = map[string]variant{
 			"stage and moves": {
 				`deal 2 {"active":[0,1]}`, "0#1 1#2", `move 0 {"stage":1}`, "0#3 1#4",
 				`move 0 {"moves":[{}]}`, "0#5 1#6", `move 0 {"stage":2}`, "NOT_OFFERED: this is not one of the legal moves",
+			},
+			"the timeout function acts for a seat without a legal move": {
+				`strict 2 {"active":[0],"note":"","on_timeout":{"active":[1],"moves":[{}]}}`, "0#1 blocked []", `move 0 {}`, unlisted, `timeout 0`, "1#2",
+			},
+			"a phase does not wait for such a seat": {
+				`strict 2 {"active":[0,1],"prompts":[{},` + optional + `],` + day + `}`, "1#1 optional blocked [] phase 1 6s", `move 1 {}`, unlisted,
 			},
 			"a limit per prompt": {
 				`deal 2 {"active":[0,1],"prompts":[{"limit_ms":86400000},{}]}`, "0#1 24h0m0s 1#2",
@@ -183,6 +190,10 @@ var variants = map[string]variant{
 			"only the marked move earns nothing": {
 				`first 3 {"active":[0,2]}`, "0#1 2#2", `move 0 {"offer":true}`, "0#3 2#2 no increment", `resign 2`, "0#3", `move 0 {}`, "0#4",
 			},
+			"an empty list allows no move, and costs no forfeit": {
+				`strict 2 {"active":[0],"moves":[{"active":[1],"moves":[]}]}`, "0#1", `move 0 {"active":[1],"moves":[]}`, "1#2 blocked []",
+				`move 1 {}`, unlisted, `lists 1 {}`, "false", `auto 1`, "1#3 blocked [] waits",
+			},
 			"a bot's timeout is no offer": {`first 2 {"active":[0],"moves":[{"offer":true}]}`, "0#1", `timeout 0`, "0#2"},
 			"a turn lasts until its seat moves": {
 				`first 2 {"active":[0,1]}`, "0#1 1#2",
@@ -208,6 +219,15 @@ var variants = map[string]variant{
 			},
 		},
 	},
+	"free input": {
+		settings:  `{"name":"puppet","min_seats":2,"partial_moves":true}`,
+		functions: []string{"moves"},
+		traits:    `points, limit 30s, reserve 0s, no bots false, forfeits false, {}`,
+		cases: map[string]story{
+			"no list limits the seat": {`strict 2 {"active":[0]}`, "0#1", `move 0 {"moves":[{}]}`, "0#2", `move 0 {"result":[1,0]}`, "result [1 0]"},
+			"a late seat forfeits":    {`strict 2 {"active":[0]}`, "0#1", `timeout 0`, "result [0 1] by timeout"},
+		},
+	},
 	"teams": {
 		settings: `{"name":"puppet","min_seats":4,"title":"茶","help":"Play.","hands":3,"teams":[[0,2],[1,3]],"reserve_ms":60000,"increment_ms":2000,` +
 			`"absence":"wait","untimed_rooms":true,"hidden_clocks":true,"no_spectators":true,"open_replays":true}`,
@@ -218,6 +238,7 @@ var variants = map[string]variant{
 			"a player's team":      {`deal 4 {"active":[3]}`, "3#1", `move 3 {"look":true}`, `3#2 told 0 1 2 3 public ["9007199254740995","茶3",1,{"deck":3},[3],1500,true]`},
 			"the bot answers":      {`deal 4 {"active":[0],"moves":[{"active":[1]}]}`, "0#1", `auto 0`, "1#2"},
 			"the flag falls":       {`deal 4 {"active":[0],"moves":[{"active":[1]}]}`, "0#1", `timeout 0`, "result [0 1 0 1] by timeout"},
+			"no seat can move":     {`strict 4 {"active":[0]}`, "0#1 blocked []", `timeout 0`, "the game has failed"},
 			"the late seat blocks": {`deal 4 {"active":[1]}`, "1#1", `timeout 1`, "result [1 0 1 0] by timeout"},
 			"the partner plays on": {`deal 4 {"active":[0,2]}`, "0#1 2#2", `timeout 0`, "2#2", `move 2 {"result":[1,0,1,0]}`, "result [1 0 1 0]"},
 			"a whole team is late": {`deal 4 {"active":[0,1,2]}`, "0#1 1#2 2#3", `timeout 0 2`, "result [0 1 0 1] by timeout"},

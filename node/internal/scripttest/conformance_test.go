@@ -2,6 +2,7 @@ package scripttest
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
@@ -133,7 +134,7 @@ func (tb *table) perform(action string) string {
 	if len(words) > 1 {
 		number, _ = strconv.Atoi(words[1])
 	}
-	if verb := words[0]; slices.Contains([]string{"deal", "old", "first", "later", "fixed", "open", "validate"}, verb) {
+	if verb := words[0]; slices.Contains([]string{"deal", "old", "first", "later", "fixed", "open", "strict", "validate"}, verb) {
 		return tb.start(verb, number, words[2])
 	}
 	before := tb.h.Snapshot()
@@ -167,6 +168,8 @@ func (tb *table) perform(action string) string {
 	switch code := game.CodeOf(err, wirepb.Code_INTERNAL); {
 	case err == nil:
 		return tb.summary(step)
+	case strings.Contains(err.Error(), "waits for a seat that has no legal move"): // a script's timeout stays pending
+		return "the game has failed"
 	case !bytes.Equal(tb.h.Snapshot(), before):
 		return "an error has changed the hand"
 	case code == wirepb.Code_INTERNAL:
@@ -194,6 +197,8 @@ func (tb *table) start(verb string, seats int, data string) string {
 		}
 	case "fixed", "open": // the other verbs set up tables below cluster level 13
 		tb.setup.Hand, tb.setup.Endings, tb.setup.OpenSeats = 1, true, verb == "open"
+	case "strict": // the other verbs set up tables below cluster level 17
+		tb.setup.Hand, tb.setup.Endings, tb.setup.StrictMoves = 1, true, true
 	case "deal":
 		tb.setup.Totals = slices.Repeat([]int64{5}, seats)
 	}
@@ -228,6 +233,7 @@ func (tb *table) summary(step game.Step) string {
 		add(p.Turn != 0, "turn %d", p.Turn)
 		add(p.OwnLimit, "%v", p.Limit)
 		add(p.Optional, "optional")
+		add(p.Blocked, "blocked %s", get[json.RawMessage](parsed(p.Payload), "moves"))
 		add(p.Secret, "secret")
 		add(p.Forfeits, "waits")
 		add(tb.h.Finished(seat), "%d finished", seat)

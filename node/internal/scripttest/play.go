@@ -33,7 +33,7 @@ type player struct {
 
 func newPlayer(g direct, second script.Worker, cfg Config) *player {
 	p := &player{cfg: cfg, second: second}
-	p.Trial = gamecase.Trial{Game: g, Move: p.move, PartialMoves: g.Worker().Describe().PartialMoves}
+	p.Trial = gamecase.Trial{Game: g, Move: p.move}
 	return p
 }
 
@@ -94,7 +94,7 @@ func (p *player) playTable(s game.Setup, print func(string)) error {
 	}
 	if !p.Moved() && p.Game.(direct).Worker().Describe().Moves {
 		return errors.New("no move was made, because moves returns an empty list on the first prompt, or only moves that are rejected. " +
-			"An empty list allows every move: list the legal ones, or for free input pass some with --move")
+			"List the legal moves, or for free input set partialMoves/partial_moves and pass some with --move")
 	}
 	if !p.Moved() {
 		return errors.New("no move was accepted; if the game has neither moves nor bot, pass some legal moves with --move")

@@ -52,8 +52,9 @@ func puppet(v variant) game.Game {
 		Limit: ms(d.LimitMS), Reserve: ms(d.ReserveMS), Increment: ms(d.IncrementMS), Hands: d.Hands, Teams: d.Teams,
 		Absence: game.Absence(d.Absence), UntimedRooms: d.UntimedRooms, HiddenClocks: d.HiddenClocks, NoSpectators: d.NoSpectators,
 		OpenSeats: d.OpenSeats, DrawOffers: d.DrawOffers, PerfectInformation: d.PerfectInformation, OpenReplays: d.OpenReplays, BotStrength: strength,
-		Setup:  func(t typed.Table) patch { return parsed(t.Data) },
-		Active: func(s *patch, seat int) bool { return slices.Contains(get[[]int](*s, "active"), seat) },
+		PartialMoves: d.PartialMoves,
+		Setup:        func(t typed.Table) patch { return parsed(t.Data) },
+		Active:       func(s *patch, seat int) bool { return slices.Contains(get[[]int](*s, "active"), seat) },
 		Move: func(t typed.Table, s *patch, seat int, move patch) error {
 			if maps.Copy(*s, move); move["reject"] != nil {
 				return errors.New(get[string](move, "reject"))

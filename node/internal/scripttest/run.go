@@ -25,10 +25,6 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// helperAdvice identifies a worker library's warnings about a function that it treats as a helper. The author may intend that, so they do
-// not fail the test.
-const helperAdvice = "If it is a helper, rename it."
-
 // Config describes a test. Its strings are JSON, and may be empty.
 type Config struct {
 	Hands    int // hands to play at each table size
@@ -66,7 +62,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		return err
 	}
 	var mu sync.Mutex
-	var notices, advice atomic.Int64
+	var notices atomic.Int64
 	print := func(text string) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -75,11 +71,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 	output := &scriptOutput{print: print}
 	pool.Logger = slog.New(output)
 	pool.Notice = func(text string) {
-		if strings.Contains(text, helperAdvice) {
-			advice.Add(1)
-		} else {
-			notices.Add(1)
-		}
+		notices.Add(1)
 		print(text)
 	}
 	workers, err := scriptpool.Start(ctx, pool)
@@ -124,10 +116,9 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 	}
 	if !g.Checks() {
 		print(g.Name() + ": warning: " + scriptpool.OutdatedLibrary)
-		advice.Add(1)
 	}
 	verdict := ": ok"
-	if p.warn(print) || advice.Load() > 0 {
+	if p.warn(print) || !g.Checks() {
 		verdict += ", but see the warnings above"
 	}
 	switch {

@@ -2,6 +2,7 @@ package gametest
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -134,10 +135,15 @@ func (s *suite) accepted(w *walk, a act) error {
 
 // answers tries each way to answer a seat's prompt: legal moves, bots, auto-play and a timeout.
 func (s *suite) answers(w *walk, seat int) error {
-	var acts []act
 	if !w.h.Prompt(seat).Optional {
-		acts = []act{w.timeout(seat), {kind: 'a', seat: seat}}
+		if err := cmp.Or(s.accepted(w, w.timeout(seat)), s.accepted(w, act{kind: 'a', seat: seat})); err != nil {
+			return err
+		}
 	}
+	if w.h.Prompt(seat).Blocked {
+		return nil
+	}
+	var acts []act
 	legal, err := w.legal(seat)
 	if err != nil {
 		return err
@@ -242,7 +248,7 @@ func (s *suite) tries(w *walk, old [][]byte) (all []try, err error) {
 	add := func(a act, perhaps bool, why string) { all = append(all, try{a, why, perhaps}) }
 	var moves [][]byte // candidate moves, which are tried for every seat
 	asked := s.asked(w.h)
-	for _, seat := range asked {
+	for _, seat := range s.able(w.h) {
 		if move, err := s.think(w, seat, game.Weak); err == nil {
 			moves = append(moves, move)
 		}

@@ -243,11 +243,16 @@ func (s *suite) asked(h game.Hand) (seats []int) {
 	return seats
 }
 
+// able lists the seats whose open prompt has a legal answer.
+func (s *suite) able(h game.Hand) []int {
+	return slices.DeleteFunc(s.asked(h), func(seat int) bool { return h.Prompt(seat).Blocked })
+}
+
 var errStuck = errors.New("the hand is not over, asks nobody and does not hold: it needs a required prompt, a hold or a phase")
 
 // next draws the next act.
 func (w *walk) next() (act, error) {
-	seats := w.asked(w.h)
+	seats := slices.DeleteFunc(w.asked(w.h), func(seat int) bool { return w.h.Prompt(seat).Blocked && w.h.Prompt(seat).Optional })
 	if w.h.Hold() > 0 && (len(seats) == 0 || w.rng.IntN(4) == 0) {
 		return act{kind: 'r'}, nil
 	}
@@ -263,7 +268,7 @@ func (w *walk) next() (act, error) {
 		style.timeout, style.auto = 0, 0
 	}
 	switch n := w.rng.IntN(100); {
-	case n < style.timeout:
+	case n < style.timeout, w.h.Prompt(seat).Blocked:
 		return w.timeout(seat), nil
 	case n < style.timeout+style.auto:
 		return act{kind: 'a', seat: seat}, nil

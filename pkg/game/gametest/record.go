@@ -51,14 +51,15 @@ type recordedHand struct {
 	Endings   bool   `json:"endings,omitempty"`
 	Carry     []byte `json:"carry,omitempty"` // the value that the hand passes to the next
 
-	Origin game.Origin `json:"origin,omitempty"`
+	Origin      game.Origin `json:"origin,omitempty"`
+	StrictMoves bool        `json:"strict_moves,omitempty"`
 }
 
 // setup returns the start of the hand, without its rules and version.
 func (h *recordedHand) setup() game.Setup {
 	return game.Setup{
 		Seed: h.Seed, Seats: h.Seats, Dealer: h.Dealer, Totals: h.Totals, Players: h.Players, Data: h.Data,
-		Hand: h.Hand, Carried: h.Carried, OpenSeats: h.OpenSeats, Endings: h.Endings, Origin: h.Origin,
+		Hand: h.Hand, Carried: h.Carried, OpenSeats: h.OpenSeats, Endings: h.Endings, Origin: h.Origin, StrictMoves: h.StrictMoves,
 	}
 }
 
@@ -128,7 +129,7 @@ func (s *suite) record(n int) (recordedHand, error) {
 		return recordedHand{}, err
 	}
 	hand := recordedHand{Rules: string(w.rules), Seed: w.setup.Seed, Seats: w.setup.Seats, Dealer: w.setup.Dealer, Totals: w.setup.Totals}
-	hand.Players, hand.Data, hand.Origin = w.setup.Players, w.setup.Data, w.setup.Origin
+	hand.Players, hand.Data, hand.Origin, hand.StrictMoves = w.setup.Players, w.setup.Data, w.setup.Origin, w.setup.StrictMoves
 	hand.Hand, hand.Carried, hand.OpenSeats, hand.Endings = w.setup.Hand, w.setup.Carried, w.setup.OpenSeats, w.setup.Endings
 	_, resigns := w.h.(game.Resigner)
 	step := recordedStep{Flow: flow(s.g, w.h, w.setup, game.Step{Events: w.events}, nil)}

@@ -106,7 +106,7 @@ func checkDeterminism(s *suite) error {
 
 // thinksTwice checks that a bot gives the same answer twice.
 func (s *suite) thinksTwice(w *walk) error {
-	seats := s.asked(w.h)
+	seats := s.able(w.h)
 	if len(seats) == 0 || w.rng.IntN(4) > 0 || s.noBots() {
 		return nil
 	}

@@ -35,8 +35,11 @@ func (p *Position) frame(seats int) turns.Frame {
 		if s.Active = active.Has(seat); !s.Active {
 			continue
 		}
-		if len(p.Moves) > 0 && !absent(p.Moves[seat]) && !bytes.HasPrefix(bytes.TrimSpace(p.Moves[seat][1:]), []byte("]")) {
+		if len(p.Moves) > 0 && !absent(p.Moves[seat]) {
 			s.Moves = p.Moves[seat]
+			if bytes.HasPrefix(bytes.TrimSpace(s.Moves[1:]), []byte("]")) {
+				s.Moves = []byte(turns.NoMoves)
+			}
 		}
 		if len(p.Prompts) > 0 {
 			q := p.Prompts[seat]

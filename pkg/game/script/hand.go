@@ -219,7 +219,7 @@ func (h *Hand) Prompt(seat int) game.Prompt {
 		}
 		h.prompts[seat] = append(b, '}')
 	}
-	p.Payload = h.prompts[seat]
+	p.Payload, p.Blocked = h.prompts[seat], h.turn.Frame.Seats[seat].Blocked()
 	return p
 }
 

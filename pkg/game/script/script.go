@@ -208,7 +208,7 @@ type Position struct {
 	Public json.RawMessage   `json:"public"`
 	Views  []json.RawMessage `json:"views"` // by seat; nil or null = Public
 	Active []int             `json:"active"`
-	Moves  []json.RawMessage `json:"moves"` // by seat, an array; nil, null or [] = any move
+	Moves  []json.RawMessage `json:"moves"` // by seat, an array; nil or null = any move
 	Stage  int64             `json:"stage"`
 	Result []int64           `json:"result"` // nil until the hand is over
 

@@ -192,7 +192,7 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 		r.request.ElapsedMS = cmp.Or(at.Seats[seat].Limit, r.referee.Limit).Milliseconds()
 		if r.d.Timeout {
 			return r.position(Timeout, nil)
-		} else if !r.d.Bot && len(r.moves()) == 0 {
+		} else if !r.d.Bot && len(r.moves()) == 0 || at.Seats[seat].Blocked() {
 			return turns.Frame{}, turns.ErrForfeit
 		}
 		f, _, err := r.bot()
@@ -211,6 +211,9 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 	before, state := r.frame, r.request.State
 	r.referee.TimeoutFunc = r.d.Timeout
 	f, err := r.referee.Timeouts(before, order, early, timeout, resign)
+	if errors.Is(err, turns.ErrBlocked) {
+		return f, fmt.Errorf("%w: %w", ErrFailed, err)
+	}
 	if f.Spares(&before) {
 		r.request.State = state
 	}
@@ -282,7 +285,14 @@ func (r *run) position(op Op, move []byte) (turns.Frame, error) {
 		return turns.Frame{}, turns.ErrForfeit
 	}
 	r.request.State = reply.State
-	return reply.frame(request.Seats), nil
+	return r.frameOf(reply), nil
+}
+
+// frameOf returns the frame of a position as this table reads it.
+func (r *run) frameOf(reply *Reply) turns.Frame {
+	f := reply.frame(r.request.Seats)
+	r.referee.Lineup.ReadEmptyLists(&f, r.d.PartialMoves)
+	return f
 }
 
 // rejection returns the text of a rejection as a player may be shown it.
@@ -290,6 +300,9 @@ func (r *Reply) rejection() string { return fmt.Sprintf("%.200s", strings.ToVali
 
 // choose returns the bot's move. The worker gets only what the seat may know.
 func (r *run) choose() ([]byte, error) {
+	if r.frame.Seats[r.request.Seat].Blocked() {
+		return nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the seat has no legal move")
+	}
 	if !r.d.Bot {
 		var listed []json.RawMessage
 		if json.Unmarshal(r.moves(), &listed) != nil || len(listed) == 0 {

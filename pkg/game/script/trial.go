@@ -83,7 +83,7 @@ func (r *run) show() (turns.Frame, error) {
 	if err != nil {
 		return turns.Frame{}, err
 	}
-	return r.referee.Settle(reply.frame(r.request.Seats), r.frame.Forfeits), nil
+	return r.referee.Settle(r.frameOf(reply), r.frame.Forfeits), nil
 }
 
 // sameRelease reports whether the frame now and the stored frame are known to come from the same release of the script.

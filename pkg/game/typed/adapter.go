@@ -22,7 +22,7 @@ type adapter struct {
 	minSeats, maxSeats int
 	scoring            game.Scoring
 	limit, reserve     time.Duration
-	bots               bool
+	bots, partialMoves bool
 	options            game.Catalogue
 	policy             game.Policy
 

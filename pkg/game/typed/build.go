@@ -29,7 +29,7 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 		minSeats: cmp.Or(def.MinSeats, def.MaxSeats), maxSeats: cmp.Or(def.MaxSeats, def.MinSeats),
 		scoring: cmp.Or(def.Scoring, game.Points), limit: def.Limit, reserve: def.Reserve,
 		bots: def.Moves != nil || def.Bot != nil, resigns: def.Resign != nil, timeouts: def.Timeout != nil, phases: def.Phase != nil,
-		validate: def.Validate,
+		validate: def.Validate, partialMoves: def.PartialMoves,
 		policy: game.Policy{
 			Title: def.Title, Help: def.Help, Hands: def.Hands, Increment: def.Increment, Absence: def.Absence,
 			UntimedRooms: def.UntimedRooms, HiddenClocks: def.HiddenClocks, NoSpectators: def.NoSpectators, TakesData: def.Validate != nil,

@@ -59,10 +59,12 @@ type action struct {
 type prompt struct {
 	Seat   int             `json:"seat"`
 	Random uint32          `json:"random"`          // seeds the bot, so that other seats cannot predict it
-	Moves  json.RawMessage `json:"moves,omitempty"` // an array
+	Moves  json.RawMessage `json:"moves,omitempty"` // an array; nil = any move
+
+	partial bool // moves that are not listed are allowed too
 }
 
-// listed returns the legal moves; none = any move.
+// listed returns the entries of Moves.
 func (p prompt) listed() (moves []json.RawMessage) {
 	_ = json.Unmarshal(p.Moves, &moves) // Moves is a JSON array or empty, and empty lists nothing
 	return moves
@@ -116,7 +118,7 @@ func (f functions[S, M, V]) allowed(p prompt, text json.RawMessage) (move M, err
 	if _, err := in.Token(); err != io.EOF || string(bytes.TrimSpace(text)) == "null" {
 		return move, game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move is one JSON value other than null")
 	}
-	if len(p.Moves) > 0 {
+	if len(p.Moves) > 0 && !p.partial {
 		canonical, err := json.Marshal(&move)
 		if err != nil || !slices.ContainsFunc(p.listed(), func(m json.RawMessage) bool { return bytes.Equal(m, canonical) }) {
 			return move, game.Errorf(wirepb.Code_NOT_OFFERED, "this is not one of the legal moves")
@@ -187,11 +189,8 @@ func (f functions[S, M, V]) show(seats int, state json.RawMessage) (turns.Frame,
 	return out, err
 }
 
-// encodeMoves returns a JSON array, or nil for no moves. It encodes pointers, so that a []byte does not become a base64 string.
+// encodeMoves returns a JSON array, which may be empty. It encodes pointers, so that a []byte does not become a base64 string.
 func encodeMoves[M any](moves []M) (json.RawMessage, error) {
-	if len(moves) == 0 {
-		return nil, nil
-	}
 	each := make([]*M, len(moves))
 	for i := range moves {
 		each[i] = &moves[i]
@@ -210,6 +209,9 @@ func (f functions[S, M, V]) view(state json.RawMessage, seat int) (json.RawMessa
 }
 
 func (f functions[S, M, V]) think(view json.RawMessage, p prompt) (json.RawMessage, error) {
+	if string(p.Moves) == turns.NoMoves {
+		return nil, turns.ErrForfeit
+	}
 	rng := rand.New(rand.NewPCG(uint64(p.Random), uint64(p.Seat)))
 	if f.def.Bot == nil {
 		listed := p.listed()

@@ -52,8 +52,11 @@ func (h *hand) derive(use string, a, b uint32) [32]byte {
 
 func (h *hand) prompt(f *turns.Frame, seat int) prompt {
 	random := h.derive("bot", uint32(seat), h.Asked[seat])
-	return prompt{Seat: seat, Random: binary.BigEndian.Uint32(random[:]), Moves: f.Seats[seat].Moves}
+	return prompt{Seat: seat, Random: binary.BigEndian.Uint32(random[:]), Moves: f.Seats[seat].Moves, partial: h.partialMoves()}
 }
+
+// partialMoves reports whether Game.PartialMoves applies. A replica of an older table may not know that setting.
+func (h *hand) partialMoves() bool { return h.StrictMoves && h.g.partialMoves }
 
 // show computes the frame of a state, and checks it.
 func (h *hand) show(state json.RawMessage) (f turns.Frame, err error) {
@@ -63,6 +66,7 @@ func (h *hand) show(state json.RawMessage) (f turns.Frame, err error) {
 	if f, err = h.g.engine.show(len(h.Serials), state); err != nil {
 		return f, err
 	}
+	h.ReadEmptyLists(&f, h.g.partialMoves)
 	for seat := game.Public; seat < len(f.Seats); seat++ {
 		view := &f.Public
 		if seat != game.Public {
@@ -163,7 +167,11 @@ func (h *hand) Move(seat int, move []byte) (game.Step, error) {
 // Lists implements game.Lister.
 func (h *hand) Lists(payload, move []byte) bool {
 	p, err := decode[prompt]("prompt", payload)
-	return err == nil && len(move) <= h.limits().move && h.g.engine.lists(*p, move)
+	if err != nil {
+		return false
+	}
+	p.partial = h.partialMoves()
+	return len(move) <= h.limits().move && h.g.engine.lists(*p, move)
 }
 
 func (h *hand) Timeout(seat int) (game.Step, error)     { return h.timeouts([]int{seat}, false) }
@@ -233,7 +241,7 @@ func (h *hand) Resign(seat int) (game.Step, error) {
 func (h *hand) Prompt(seat int) game.Prompt {
 	p := h.Hand.Prompt(seat)
 	if p.Serial != 0 {
-		p.Payload = h.prompts[seat]
+		p.Payload, p.Blocked = h.prompts[seat], h.Frame.Seats[seat].Blocked()
 	}
 	return p
 }

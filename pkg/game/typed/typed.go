@@ -70,8 +70,10 @@ type Game[S, M, V any] struct {
 	// The remaining functions are optional.
 
 	// Moves lists the legal moves of an active seat. The seat is sent the list, and any other move is rejected before
-	// Move sees it. An empty list allows any move, as for free text.
+	// Move sees it. An empty list allows none.
 	Moves func(s *S, seat int) []M
+	// PartialMoves declares free input: the lists of Moves may be incomplete or empty, so Move must validate what it gets.
+	PartialMoves bool
 	// Bot chooses a move from what its seat may know. Default: one of Moves at random. Without either, the game has
 	// no bots.
 	Bot func(view V, moves []M, rng *rand.Rand) M

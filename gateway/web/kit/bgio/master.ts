@@ -4,6 +4,7 @@ import type { Ctx, Game, LogEntry, LongFormMove, State } from "boardgame.io";
 import { Reject } from "../rules";
 import { callWith, type Engine } from "./engine";
 import { appended } from "./log";
+import { isTree } from "./secrets";
 import { clone, type Position, type Saved } from "./state";
 import type { Action } from "./view";
 
@@ -64,6 +65,8 @@ export class Master {
     // The reducer changes ctx and plugin data in place. G is protected by immer.
     const next = this.#reduce({ G, ctx: clone(ctx), plugins: clone(plugins), _stateID, _undo: SAME_TURN, _redo: [] }, { type, payload } as never);
     if (next.transients?.error) throw new Reject("invalid move"); // a plugin's reason may hold secrets, and the reducer has logged it
+    // boardgame.io takes what a move returns for the new G, even false.
+    if (isTree(G) && !isTree(next.G)) throw new TypeError("a move must return nothing, a new G or INVALID_MOVE");
     // An action without effect would restart the player's timer for free.
     if (!move && same(next.ctx, ctx) && same(next.G, G) && (type !== "PLUGIN" || same(next.plugins, plugins))) throw new Reject(`${name} has no effect now`);
     if (next.ctx.gameover === undefined && !everySeat(ctx).some((other) => this.active(next, other))) throw new Reject(`${name} would leave no player active`);

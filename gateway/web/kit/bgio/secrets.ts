@@ -2,7 +2,7 @@
 
 type Tree = Record<string, unknown> | undefined;
 
-const isTree = (value: unknown): boolean => typeof value === "object" && value !== null;
+export const isTree = (value: unknown): boolean => typeof value === "object" && value !== null;
 
 /**
  * Reports whether `shown` holds nothing that is kept from a player. Each part of it must be in every view of `seen`, or be a mask:

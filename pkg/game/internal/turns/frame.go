@@ -45,7 +45,7 @@ type Frame struct {
 type Seat struct {
 	View   []byte
 	Active bool
-	Moves  []byte // a JSON array; empty = any move
+	Moves  []byte // a JSON array; nil = any move, and NoMoves = none
 	Terms
 }
 

@@ -18,13 +18,15 @@ type Round struct {
 	Carried   json.RawMessage `json:"carried,omitempty"`
 	OpenSeats bool            `json:"open_seats,omitempty"`
 	Endings   bool            `json:"endings,omitempty"` // the table was created at cluster level 13 or later; see game.Setup.Endings
+
+	StrictMoves bool `json:"strict_moves,omitempty"` // as in game.Setup
 }
 
 func newRound(s game.Setup, seats int) (Round, error) {
 	if s.Hand == 0 {
 		return Round{OpenSeats: s.OpenSeats}, nil // a setup without a hand number, such as the one that Validate gets
 	}
-	r := Round{Number: s.Hand, Totals: s.Totals, Carried: s.Carried, OpenSeats: s.OpenSeats, Endings: s.Endings}
+	r := Round{Number: s.Hand, Totals: s.Totals, Carried: s.Carried, OpenSeats: s.OpenSeats, Endings: s.Endings, StrictMoves: s.StrictMoves}
 	if !r.Fits(seats) {
 		return r, fmt.Errorf("%d totals for %d seats", len(s.Totals), seats)
 	}

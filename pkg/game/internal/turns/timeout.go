@@ -78,7 +78,11 @@ func (r Referee) Timeouts(f Frame, late []int, early bool, timeout, resign Call)
 		if !open.Has(seat) { // an earlier timeout has replaced its prompt
 			continue
 		}
-		if !early && r.losesOnTime() && f.Seats[seat].Terms == (Terms{}) {
+		blocked := f.Seats[seat].Blocked()
+		if !early && blocked && !r.TimeoutFunc {
+			return f, ErrBlocked
+		}
+		if !early && !blocked && r.losesOnTime() && f.Seats[seat].Terms == (Terms{}) {
 			out |= SeatsOf(seat)
 			continue
 		}
@@ -147,6 +151,7 @@ func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 	if !r.Lineup.Remembers() {
 		f.Finished, f.NoIncrement = 0, false
 	}
+	f.skipBlocked()
 	out := forfeits.Out
 	if f.Forfeits = forfeits; out == 0 {
 		return f

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -25,19 +26,14 @@ func TestTrialFindsAValueCarriedBySeat(t *testing.T) {
 			return s
 		},
 		Active: func(_ *chips, seat int) bool { return seat == 0 },
-		Moves:  func(s *chips, _ int) []int { return []int{1}[:1-s.Stacks[0]%2] },
 		Move:   func(_ typed.Table, s *chips, _, _ int) error { s.Stacks[0]++; s.Over = s.Stacks[0]%2 == 0; return nil },
 		View:   func(s *chips, _ int) chips { return *s },
 		Result: func(s *chips) ([]int64, bool) { return s.Stacks, s.Over },
 		Carry:  func(_ typed.Table, s *chips) any { return s.Stacks },
 	})
-	var warnings strings.Builder
-	err := trial(g, config(t, g, []any{1}), &warnings)
+	err := trial(g, config(t, g, []any{1}), io.Discard)
 	if want := "hand 2 of a round with 2 seats, after players have come or gone"; !strings.Contains(fmt.Sprint(err), want) {
 		t.Errorf("got %v, want %q", err, want)
-	}
-	if !strings.Contains(warnings.String(), "chips: warning: the list of moves is sometimes empty") {
-		t.Errorf("the warnings are %q", &warnings)
 	}
 }
 
@@ -65,15 +61,23 @@ func TestTrialFindsACarryThatJSONWouldLose(t *testing.T) {
 	}
 }
 
-func TestAnEmptyListWithoutABot(t *testing.T) {
+func TestAnEmptyList(t *testing.T) {
 	def := counting()
-	def.Moves = func(s *int, _ int) []int { return []int{1}[:1-*s%2] }
+	def.Moves = func(s *int, seat int) []int { return []int{1}[:(1-*s%2)*(1-seat)] }
+	def.Active = func(*int, int) bool { return true }
+	def.Bot = func(_ any, moves []int, _ *rand.Rand) int { return moves[0] }
 	g := typed.New(def)
-	cfg := config(t, g, nil)
-	var warnings strings.Builder
-	if err := trial(g, cfg, &warnings); err != nil || !strings.Contains(warnings.String(), "sometimes empty") {
-		t.Errorf("got %v and %q", err, &warnings)
+	if err := trial(g, config(t, g, nil), io.Discard); !strings.Contains(fmt.Sprint(err), "no legal move") {
+		t.Errorf("got %v", err)
 	}
+
+	def.Timeout = func(_ typed.Table, s *int, _ int) { *s++ }
+	def.Prompt = func(_ *int, seat int) typed.Prompt { return typed.Prompt{Optional: seat == 1} }
+	Run(t, typed.New(def))
+
+	def.PartialMoves, def.Bot = true, nil
+	g = typed.New(def)
+	cfg := config(t, g, nil)
 	explained := 0
 	for _, p := range gametest.Promises() {
 		if lacksMove(p.Check(g, cfg)) {

@@ -38,8 +38,7 @@ func Run(t *testing.T, g game.Game, examples ...any) {
 		t.Run(p.Name, func(t *testing.T) {
 			err = p.Check(g, cfg)
 			if lacksMove(err) {
-				t.Errorf("%s: an active seat has no listed move, which allows any, so the test cannot go on. "+
-					"List its legal moves or make it inactive. For free input, write a Bot, or omit Moves and pass examples to typedtest.Run", g.Name())
+				t.Errorf("%s: an active seat may make any move, and the test knows none. Write a Bot, or pass examples to typedtest.Run", g.Name())
 			} else if err != nil {
 				t.Errorf("%s: broken: %s\n%v", g.Name(), p.Says, err)
 			}

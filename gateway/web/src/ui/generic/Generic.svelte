@@ -36,6 +36,7 @@
   const plays = $derived(!table.ended && !table.released && !own?.resigned && !own?.left && !own?.finished);
   const question = $derived(table.question);
   const moves = $derived(question?.moves ?? []);
+  const blocked = $derived(question?.moves?.length === 0); // without a list, any move may be typed
   // A prompt's own clock would mislead if the phase ends first.
   const timed = $derived(!!question?.deadline && question.reserveUntil < (table.turn?.phaseEnds ?? Infinity));
   const down = $derived(!["online", "ended"].includes(current.connection.stage));
@@ -50,6 +51,7 @@
     if (table.delayed) return delayStatus(table);
     if (table.hand === 0) return common("sitting");
     if (table.between) return table.drawn ? seats("drawn") : t("handOver");
+    if (blocked) return t("noMove");
     if (question) return t(question.optional ? "mayMove" : "yourTurn");
     const others = people.filter((p) => p.seat !== table.seat && table.turn?.seats.includes(p.seat));
     if (others.length > 0) return t("waitingFor", { names: others.map((p) => p.name).join(common("listed")) });
@@ -130,7 +132,7 @@
             <button class="button" onclick={() => (chosen = undefined)} {@attach (button) => button.focus()}>{site("cancel")}</button>
             <button class="button accent" data-call="confirm" disabled={!!current.sending} onclick={() => play(move)}>{common("confirmMove")}</button>
           </div>
-        {:else if question}
+        {:else if question && !blocked}
           <div class="row">
             {#each moves.slice(0, maxButtons) as move, i (i)}
               <button class="button" data-move disabled={!!current.sending} onclick={() => choose(move)}>{label(move)}</button>

@@ -6,6 +6,7 @@ export const en = {
   moves: "Your moves",
   yourTurn: "Your turn",
   mayMove: "You may move",
+  noMove: "You have no legal move",
   phaseEnds: "Phase ends in",
   nextPhase: "Waiting for the next phase",
   ownTeam: "{team} (yours)",

@@ -6,6 +6,7 @@ export const zh = {
   moves: "可选操作",
   yourTurn: "轮到你了",
   mayMove: "你可以操作",
+  noMove: "你没有可用的操作",
   phaseEnds: "本阶段剩余",
   nextPhase: "等待下一阶段",
   ownTeam: "{team}（我方）",
