@@ -1,0 +1,11 @@
+package starter
+
+import (
+	"testing"
+
+	"teahouse/deploy/local/internal/starter/templates/go/rules"
+	"teahouse/node/table/hostiletest"
+)
+
+// node/internal/scripttest has this test for the other languages.
+func TestHostileSeat(t *testing.T) { hostiletest.Run(t, rules.New()) }
