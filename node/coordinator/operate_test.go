@@ -155,7 +155,8 @@ func TestRoomSettingsAreValidated(t *testing.T) {
 			{&wirepb.RoomPlay{Data: []byte("12")}, accepted, true},
 			{&wirepb.RoomPlay{TurnMs: new(uint32(9000))}, accepted, false},
 			{&wirepb.RoomPlay{Data: []byte("13")}, rulesInvalid, false},
-			{&wirepb.RoomPlay{Data: []byte(strings.Repeat("1", maxRoomData+1))}, rulesInvalid, false},
+			{&wirepb.RoomPlay{Data: []byte(`"` + strings.Repeat("x", maxRoomData-1) + `"`)}, rulesInvalid, false},
+			{&wirepb.RoomPlay{Data: []byte(strings.Repeat("[", 65) + strings.Repeat("]", 65))}, rulesInvalid, false},
 			{&wirepb.RoomPlay{TurnMs: new(uint32(1 << 31))}, rulesInvalid, false},
 		} {
 			reply := new(wirepb.RoomReply)

@@ -90,11 +90,11 @@ func TestRestoreInParts(t *testing.T) {
 		db, w := storetest.NewMatches(), newTally(1)
 		moves, least := 4, 2*partBytes
 		if w.noise = 200 << 10; os.Getenv("TEAHOUSE_SLOW") != "" {
-			moves, least = 17, 2*raftgroup.MaxEntry // close to the limit of a hand's record
+			moves, least = 14, 2*raftgroup.MaxEntry // close to what players may use of a hand's record
 		}
 		old := shardOn(t, db, scriptOf(t, w))
 		old.beginMatch(scriptOf(t, w), 1, 2, 3, 4)
-		old.moveAt(1, slices.Repeat([]uint64{1}, moves)...)
+		old.moveAt(1, slices.Repeat([]uint64{1, 2, 3, 4}, 4)[:moves]...)
 		want := old.viewAt(1, 2).Game
 		time.Sleep(2 * time.Second)
 		old.close()
