@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/bench/audit"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gamepipe"
@@ -107,15 +108,15 @@ func listedMove(r *rand.Rand, prompt []byte) []byte {
 }
 
 // ownNotAudited names the audit checks that cannot be made because the game is not a built-in one.
-func (s *Swarm) ownNotAudited(scripted bool) (not []string) {
+func (s *Swarm) ownNotAudited(r audit.Result) (not []string) {
 	name := s.mode.GetGame()
 	if s.builtIn(name) != nil {
 		return nil
 	}
 	not = append(not, fmt.Sprintf("that %s shows no seat hidden information (only the game's own tests can)", name))
-	if scripted {
+	if r.Scripted {
 		not = append(not, fmt.Sprintf("that the recorded positions follow the rules of %s (the audit does not run its script)", name))
-	} else if s.own.Load() == nil {
+	} else if s.own.Load() == nil && r.WithheldTables == 0 { // no binary can replay a withheld record
 		not = append(not, fmt.Sprintf("that events and views equal a replay of each hand (needs --binary FILE with the game %s)", name))
 	}
 	if s.autoPlayed.Load() {

@@ -74,7 +74,7 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 	if r.Anonymous > 0 {
 		not = append(not, fmt.Sprintf("the identities of bystanders in %d events, whose records had to be downloaded (needs a longer --archive-after)", r.Anonymous))
 	}
-	return append(not, s.ownNotAudited(r.Scripted)...)
+	return append(not, s.ownNotAudited(r)...)
 }
 
 // asked downloads archives with archive.hand.
