@@ -30,7 +30,7 @@
   <main class="one"><p>{t("loading")}</p></main>
 {:then { hand, moments, events }}
   <Player
-    hand={{ ...hand, seat: 0 }}
+    {hand}
     {moments}
     {leave}
     step={1}

@@ -18,7 +18,7 @@ export interface Moment {
 /** Calls are what interrupts the round of draws and discards. */
 export type Call = "peng" | "gang" | "won";
 
-/** A partial hand has only the caller's events, so every seat of a moment then has the caller's state. */
+/** A partial hand has only the events of hand.seat, so every seat of a moment then has that seat's state. */
 export function moments(hand: HandInfo, events: readonly HandEvent[]): Moment[] {
   const opened = hand.opened!;
   const viewers = opened.seats.map((_, seat) => (hand.partial ? hand.seat - 1 : seat));

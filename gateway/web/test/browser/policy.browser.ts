@@ -115,6 +115,18 @@ test("two players set up a room and play, and no page mentions mahjong", async (
   await ann.check("plain-result");
   await ann.tap(".replays a");
   await ann.page.locator(".replay [data-view]").waitFor();
+  // The game has no open replays, so the replay and its link show only Ann's seat.
+  const seen = await ann.page.locator(".replay [data-view]").innerText();
+  expect(await ann.page.locator("[data-partial]").innerText()).toBe("Your view only");
+  await ann.tap("[data-does=share]");
+  const link = await ann.page.locator("dialog .link input").inputValue();
+  await ann.tap("dialog header button");
+  await ann.page.locator("dialog").waitFor({ state: "detached" });
+  const { page: stranger } = await open(on.browser, desktop);
+  await stranger.goto(link.replace(/seat=\d+/, "seat=2"));
+  expect(await stranger.locator("[data-partial]").innerText()).toMatch(/^Only the view of (?!You$)/);
+  expect(await stranger.locator(".replay [data-view]").innerText()).toBe(seen);
+  expect(await stranger.locator("[data-does=share], [data-does=again]").count()).toBe(0);
   for (const p of [ann, bob]) await visit(p.page, "#/profile", ".profile table");
 
   // A rated round changes the rating of its game.

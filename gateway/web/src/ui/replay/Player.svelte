@@ -33,6 +33,8 @@
     client?: Client; // required with together
     leave?: () => void;
     hand: HandInfo;
+    own?: boolean; // the viewer has played the hand
+    shareable?: boolean;
     moments: readonly Moment[];
     step: number; // from 1
     seat: number; // that is looked from, from 1
@@ -45,10 +47,11 @@
     talk?: () => void;
     again?: (at: number, seat: number) => void; // plays on from a moment; absent: it is not the viewer's hand
   }
-  let { hand, moments, step, seat, moved, another, keep, judged, together, show, talk, again, client, leave = back }: Props = $props();
+  let { hand, own = false, shareable = false, moments, step, seat, moved, another, keep, judged, together, show, talk, again, client, leave = back }: Props = $props();
 
   const seats = untrack(() => hand.opened!.seats.length);
-  let from = $state(untrack(() => Math.min(seats, Math.max(1, Math.trunc(seat) || 1)) - 1));
+  let chosen = $state(untrack(() => Math.min(seats, Math.max(1, Math.trunc(seat) || 1)) - 1));
+  const from = $derived(hand.partial ? hand.seat - 1 : chosen); // a partial hand has no other seat to look from
   const play = new Playback(
     untrack(() => moments),
     untrack(() => step) - 1,
@@ -59,12 +62,12 @@
   const beside = matchMedia("(min-width: 1100px)"); // the panel; on smaller screens it takes room from the table
   let panel = $state(beside.matches);
   $effect(() => (panel && !beside.matches ? closesOnBack(() => (panel = false)) : undefined));
-  onAsk((who) => (from = who));
+  onAsk((who) => (chosen = who));
 
   const now = $derived(play.now);
   const json = $derived(hand.opened!.json);
   const mahjong = $derived(hand.opened!.game === "mahjong");
-  const people = $derived(at(now, hand.seat - 1));
+  const people = $derived(at(now, own ? hand.seat - 1 : -1));
   const stake = $derived(hand.opened!.stake);
   const news = $derived(told(now, people, stake));
   // Who is looked from sits below, the next ones to his right, across and to his left.
@@ -102,7 +105,7 @@
       "+": () => play.faster(1),
       "=": () => play.faster(1),
       "-": () => play.faster(-1),
-      v: () => (from = (from + 1) % seats),
+      v: () => (chosen = (from + 1) % seats),
       i: () => (panel = !panel),
       o: () => (shows.open = !shows.open),
     };
@@ -123,7 +126,7 @@
     </a>
     <h1>{playedAt(now.seats[0]!)} · {hand.opened!.openEnded ? handName(hand.hand, hand.opened!) : t("handOf", { hand: hand.hand, hands: hand.opened!.hands }, hand.opened!.game)}</h1>
     <p>{uploaded(hand.table) ? t("uploaded") : t("table", { id: tableName(hand.table) })}</p>
-    {#if hand.partial}<span class="together" data-partial>{t("ownSeat")}</span>{/if}
+    {#if hand.partial}<span class="together" data-partial>{own ? t("ownSeat") : t("oneSeat", { name: people[from]!.name })}</span>{/if}
     {#if together}
       <span class="together" role="status">{t("together")}</span>
       {#if entry.has("chat")}<button class="button small" onclick={talk}>{t("talk")}</button>{/if}
@@ -133,7 +136,7 @@
     {#if again && play.at < moments.length - 1}
       <button class="button small" data-does="again" title={t("againSays")} onclick={() => again(play.at, from)}>{t("playOn")}</button>
     {/if}
-    {#if hand.seat > 0 && !hand.partial}<button class="button small" data-does="share" onclick={() => (sharing = true)}>{t("share")}</button>{/if}
+    {#if shareable}<button class="button small" data-does="share" onclick={() => (sharing = true)}>{t("share")}</button>{/if}
     <button class="icon" aria-pressed={panel} aria-label={t("panel")} title="{t('panel')} (I)" onclick={() => (panel = !panel)}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 5h16v14H4zM14.5 5v14" /></svg>
     </button>
@@ -182,7 +185,7 @@
         {t("file")}
         {#each keep as [kind, save] (kind)}<button class="button small" onclick={() => save().catch((err) => toast(explain(err)))}>{kind}</button>{/each}
       </p>
-      <p class="keys">{t(mahjong ? "keys" : "basicKeys", {}, hand.opened!.game)}</p>
+      <p class="keys">{t(mahjong ? "keys" : hand.partial ? "partialKeys" : "basicKeys", {}, hand.opened!.game)}</p>
     </aside>
   {/if}
 </div>

@@ -29,6 +29,7 @@
     hand: HandInfo;
     moments: Moment[];
     events: HandEvent[];
+    running: boolean; // the hand's round is not over, so it cannot be shared yet
   }
 
   const [target = "", number] = untrack(() => of.split(".")); // a link has no dot
@@ -37,11 +38,13 @@
 
   async function fetched(): Promise<Fetched> {
     const api = new Api(location.origin);
+    let running = false;
     const { hand, events } = await loadEvents(api, source).catch((err: unknown) => {
       if (!number || codeOf(err) !== Code.NOT_OVER) throw err;
+      running = true;
       return loadEvents(api, `${source}&ownSeat=true`); // the other seats stay hidden while the round runs
     });
-    return { hand, moments: moments(hand, events), events };
+    return { hand, moments: moments(hand, events), events, running };
   }
 
   /** Where the hand is played on, and by whom. */
@@ -103,7 +106,7 @@
 
 {#await coming}
   <Notice title={t("loading")} says={t("loadingSays")} />
-{:then { hand, moments, events }}
+{:then { hand, moments, events, running }}
   {#if again}
     {@const { at, seat } = again}
     <Later part={() => import("./Again.svelte")} props={{ client, hand, moments, at, seat, close: () => (again = undefined) }} />
@@ -112,10 +115,12 @@
   <Player
     {client}
     {hand}
+    own={!!number}
+    shareable={!!number && hand.seat > 0 && !running}
     {moments}
     judged={number && !hand.partial ? (seat) => judged(moments, seat) : undefined}
     together={shared && $client.room ? { link: shared, lost: () => (shared = "") } : undefined}
-    show={$client.room && !hand.partial ? (step) => void show(hand, step) : undefined}
+    show={$client.room && !running ? (step) => void show(hand, step) : undefined}
     talk={() => void peopleOf(client).open(inRoom)}
     step={from || Number(asked().get("step") ?? 1)}
     seat={asked().has("seat") ? Number(asked().get("seat")) : Math.max(hand.seat, 1)}

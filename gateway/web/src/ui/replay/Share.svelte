@@ -48,6 +48,7 @@
 <Dialog title={t("share")} {close}>
   {#if stage === "there"}
     <p>{t("shareSays")}</p>
+    <p data-shows>{t(hand.partial ? "sharesOwn" : "sharesAll")}</p>
     <div class="link">
       <input class="field" readonly value={url} aria-label={t("link")} onfocus={(e) => e.currentTarget.select()} />
       {#if isSecureContext}<button class="button accent" onclick={copy}>{t(copied ? "copied" : "copy")}</button>{/if}

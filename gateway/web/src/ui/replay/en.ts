@@ -41,6 +41,7 @@ export const en = {
   stone: "{name}: {point}",
   begun: "Game start",
   keys: "← → move · Shift + ← → call · ↑ ↓ hand · Space play · + − speed · V seat · O show hands · I panel",
+  partialKeys: "← → move · ↑ ↓ hand · Space play · + − speed · I panel",
   basicKeys: "← → move · ↑ ↓ hand · Space play · + − speed · V seat · I panel",
   "basicKeys.gomoku": "← → move · ↑ ↓ game · Space play · + − speed · V seat · I panel",
   somebody: "Player {n}",
@@ -57,6 +58,8 @@ export const en = {
   oldestEnded: "Link limit reached. Your oldest link has been disabled.",
   endLink: "Disable link",
   ended: "Link disabled.",
+  sharesOwn: "It shows all that you saw, including your own secrets, and nothing more.",
+  sharesAll: "It shows what every player saw.",
   hideName: "Hide my name in replays that others share",
   botWould: "Best moves for {name}",
   accuracy: "Accuracy · {name}",
@@ -92,4 +95,5 @@ export const en = {
   fileHand: "Hand {n} in the file:",
   tooLarge: "The file is too large.",
   ownSeat: "Your view only",
+  oneSeat: "Only the view of {name}",
 };

@@ -3,6 +3,7 @@ import { gomokuResult } from "../table/result";
 import { sitters, type Sitter } from "../table/seat";
 import { told as logged } from "../table/told";
 import { pointName, tileName } from "../table/words";
+import { playerName } from "../texts";
 import { t } from "./words";
 
 /** told says what has just happened, whoever could know it then. */
@@ -36,8 +37,8 @@ export function told({ line, by }: Moment, people: readonly Sitter[], stake: num
 export function people({ seats }: Moment, own: number): Sitter[] {
   return seats.map((table, seat) => {
     const self = sitters(table)[seat]!;
-    const other = sitters(seats[(seat + 1) % seats.length]!)[seat]!;
-    const name = table.seats[seat]?.name ? other.name : t("somebody", { n: seat + 1 }); // a shared hand may hide names
+    const given = table.seats[seat]?.name;
+    const name = given ? playerName(given) : t("somebody", { n: seat + 1 }); // a shared hand may hide names
     return seat === own ? self : { ...self, name, whom: name, own: false };
   });
 }

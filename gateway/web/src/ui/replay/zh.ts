@@ -40,6 +40,7 @@ export const zh = {
   stone: "{name}：{point}",
   begun: "对局开始",
   keys: "← → 单步 · Shift + ← → 碰杠胡 · ↑ ↓ 换局 · 空格 播放 · + − 速度 · V 视角 · O 亮牌 · I 面板",
+  partialKeys: "← → 单步 · ↑ ↓ 换局 · 空格 播放 · + − 速度 · I 面板",
   basicKeys: "← → 单步 · ↑ ↓ 换局 · 空格 播放 · + − 速度 · V 视角 · I 面板",
   somebody: "玩家 {n}",
   together: "一起看",
@@ -55,6 +56,8 @@ export const zh = {
   oldestEnded: "你的链接数量已达上限，最早的一个已停用。",
   endLink: "停用链接",
   ended: "链接已停用。",
+  sharesOwn: "链接只显示你当时看到的内容，包括只有你知道的信息。",
+  sharesAll: "链接显示每位玩家看到的内容。",
   hideName: "在他人分享的回放中隐藏我的名字",
   botWould: "{name}的推荐打法",
   accuracy: "准确率 · {name}",
@@ -87,4 +90,5 @@ export const zh = {
   fileHand: "文件中的第 {n} 局：",
   tooLarge: "文件过大。",
   ownSeat: "仅你的视角",
+  oneSeat: "仅{name}的视角",
 };
