@@ -311,7 +311,7 @@ func (r *restoring) login(p *correspondent) {
 
 func (r *restoring) open(name string, hands uint32, players ...*correspondent) *pairing {
 	r.Helper()
-	order := operator.TableOrder{Key: fmt.Sprint(time.Now().UnixNano()), Game: name, Hands: hands, Correspondence: true}
+	order := operator.TableOrder{Key: fmt.Sprint(time.Now().UnixNano()), Game: name, Hands: hands, Correspondence: true, Spectators: new(true)}
 	for _, p := range players {
 		order.Players = append(order.Players, fmt.Sprint(uint64(p.Player())))
 	}

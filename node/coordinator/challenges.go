@@ -128,19 +128,26 @@ func (c *Coordinator) readChallenge(m *wirepb.RoomPlay, players int) (*coordpb.C
 // readQueuePlay returns the settings of a challenge that names a correspondence queue.
 func (c *Coordinator) readQueuePlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 	times := m.TurnMs != nil || m.ReserveMs != nil || m.IncrementMs != nil || m.GetUntimed()
-	if times || len(m.Rules)+len(m.Data) > 0 || m.WatchS != 0 || m.Unwatched {
-		return nil, invalid("a challenge that names a queue has that queue's rules, times and spectators, and no data")
+	if times || len(m.Rules)+len(m.Data) > 0 {
+		return nil, invalid("a challenge that names a queue has that queue's rules and times, and no data")
+	}
+	if m.WatchS > maxWatch {
+		return nil, invalid("a spectator delay (watch_s) of %d seconds, at most %d", m.WatchS, maxWatch)
 	}
 	c.mu.Lock()
 	play, code := c.state.MatchPlay(m.Queue, m.Mode, m.Hands)
+	forbidden := c.state.Unwatched(play)
 	c.mu.Unlock()
 	switch {
 	case code != wirepb.Code_OK:
 		return nil, game.Errorf(code, "no correspondence queue %.64q offers this mode and number of hands", m.Queue)
 	case m.Game != "" && m.Game != play.Game:
 		return nil, invalid("mode %q of this queue plays %s", play.Mode, play.Game)
+	case m.WatchS != 0 && forbidden:
+		return nil, invalid("this queue admits no spectators")
 	}
 	play.Bots = play.Bots && m.Bots
+	play.WatchS, play.Unwatched = m.WatchS, m.Unwatched || m.WatchS == 0
 	return play, nil
 }
 

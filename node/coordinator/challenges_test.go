@@ -237,6 +237,21 @@ func TestRatingPoolDecidesTheLookup(t *testing.T) {
 	})
 }
 
+func TestChallengeIsPrivateUnlessOpened(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
+		r := cl.nodes[0]
+		for _, play := range []*wirepb.RoomPlay{{Game: "gomoku"}, {Game: "gomoku", WatchS: 5}, {Queue: "correspondence"}, {Queue: "correspondence", WatchS: 5}} {
+			a, b := r.guest(t), r.guest(t)
+			sent := r.challenge(t, "challenge.send", a, &wirepb.ChallengeSendRequest{Key: 1, LinkSeats: 1, Play: play}, wirepb.Code_OK)
+			r.challenge(t, "challenge.accept", b, &wirepb.ChallengeRequest{Link: sent.Link}, wirepb.Code_OK)
+			table, closed := cl.started(t, a, sent.Id), play.WatchS == 0
+			if table.Unwatched != closed || sent.Play.Unwatched != closed || table.WatchS != play.WatchS {
+				t.Errorf("%v gives the challenge %v and the table %v", play, sent.Play, table)
+			}
+		}
+	})
+}
+
 func TestRematchSettings(t *testing.T) {
 	days := func(n uint32) *linkpb.Timers {
 		return &linkpb.Timers{Correspondence: true, TurnMs: n * 24 * 3600 * 1000}
@@ -247,7 +262,7 @@ func TestRematchSettings(t *testing.T) {
 		bots  int
 		rated bool
 	}{
-		"private, with a bot":     {"private", &linkpb.CreateTable{Game: "cards", Rules: []byte(`{"a":1}`), Data: []byte("7"), Timers: days(1), Dealer: 2, Unwatched: true}, 1, false},
+		"private, with a bot":     {"private", &linkpb.CreateTable{Game: "cards", Rules: []byte(`{"a":1}`), Data: []byte("7"), Timers: days(1), Dealer: 2, WatchS: 5}, 1, false},
 		"of a queue":              {"correspondence", &linkpb.CreateTable{Game: "gomoku", Timers: days(3), Dealer: 1}, 0, true},
 		"the queue has new times": {"correspondence", &linkpb.CreateTable{Game: "gomoku", Timers: days(1)}, 0, false},
 		"the queue has new rules": {"correspondence", &linkpb.CreateTable{Game: "gomoku", Rules: []byte(`{"a":1}`), Timers: days(3)}, 0, false},
@@ -273,7 +288,10 @@ func TestRematchSettings(t *testing.T) {
 				if table.GetSeats()[0].Player != b.Player || table.Seats[len(players)-1].Player != a.Player || table.Unrated == c.rated || asked.Rated != c.rated {
 					t.Errorf("the table is %v", table)
 				}
-				kept := &linkpb.CreateTable{Game: table.Game, Rules: table.Rules, Data: table.Data, Timers: table.Timers, Dealer: table.Dealer, Unwatched: table.Unwatched}
+				if opened := c.last.GetWatchS() != 0; table.Unwatched == opened || asked.Play.Unwatched == opened {
+					t.Errorf("unwatched is %t at the table, and %t in the challenge", table.Unwatched, asked.Play.Unwatched)
+				}
+				kept := &linkpb.CreateTable{Game: table.Game, Rules: table.Rules, Data: table.Data, Timers: table.Timers, Dealer: table.Dealer, WatchS: table.WatchS}
 				if c.last != nil && !proto.Equal(kept, c.last) {
 					t.Errorf("the settings are %v, want %v", kept, c.last)
 				}

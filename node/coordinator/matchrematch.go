@@ -66,7 +66,7 @@ func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) 
 	}
 	play := draft.Play
 	if len(r.Settings) > 0 {
-		play.Timers, play.WatchS, play.Unwatched = last.Timers, last.WatchS, last.Unwatched
+		play.Timers, play.WatchS, play.Unwatched = last.Timers, last.WatchS, last.Unwatched || last.WatchS == 0
 		if mode := c.modeOf(summary.Queue, play.Game, play.Rules, last.RatingPool); mode != nil {
 			draft.Queue, draft.Mode, play.Rules = summary.Queue, mode.Name, mode.Rules
 		}

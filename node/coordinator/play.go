@@ -86,6 +86,9 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 		Game: m.Game, Rules: rules, Seats: uint32(seats), Bots: m.Bots,
 		WatchS: m.WatchS, Unwatched: m.Unwatched,
 	}
+	if opened := m.WatchS != 0 || from.spectators != nil; !opened && c.allows(versions.Spectators) {
+		play.Unwatched = true // as policy.Private has it, also for a shard's leader of an earlier release
+	}
 	if play.Open, err = readOpen(m, from, declared); err != nil {
 		return nil, err
 	}

@@ -50,7 +50,7 @@ func TestRoomListIsBuiltOnceASecondOutsideTheLog(t *testing.T) {
 		}
 		want := &wirepb.ListedRoom{
 			Code: code, Host: &wirepb.Person{Player: host.Player, Name: host.Name}, Taken: 1, MoreOptions: true,
-			Play: &wirepb.RoomPlay{Game: "cards", Rules: []byte(`{"cap":6}`), Hands: 4, Seats: 4, MinSeats: 2, Bots: true},
+			Play: &wirepb.RoomPlay{Game: "cards", Rules: []byte(`{"cap":6}`), Hands: 4, Seats: 4, MinSeats: 2, Bots: true, Unwatched: true},
 		}
 		synctest.Wait()
 		entries := len(cl.log.batches(t))

@@ -108,12 +108,14 @@ type Show struct {
 	worked int // bytes of the seats' events in this call of Play
 }
 
-// Open returns nil if the table allows spectators. For a practice table or an unwatched one, it returns NOT_SEATED.
+// Open returns nil if the table allows spectators. For a practice table or a private one, it returns NOT_SEATED.
 func (t *Table) Open() error {
 	if t.practice() {
 		return game.Errorf(wirepb.Code_NOT_SEATED, "somebody practises here")
 	}
-	if t.timing.GetUnwatched() {
+	// Release 0.9.0 did not mark the table of a room or a challenge as unwatched if its host had chosen nothing.
+	unopened := t.queue == privateQueue && t.key == "" && t.Delay() == 0
+	if unopened || t.timing.GetUnwatched() {
 		return game.Errorf(wirepb.Code_NOT_SEATED, "these people play among themselves")
 	}
 	return nil

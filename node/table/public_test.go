@@ -164,6 +164,17 @@ func TestPracticeIsNotShown(t *testing.T) {
 	}
 }
 
+// Release 0.9.0 has stored the tables of rooms and challenges without Unwatched.
+func TestStoredPrivateTable(t *testing.T) {
+	for watchS, want := range []game.Code{wirepb.Code_NOT_SEATED, wirepb.Code_OK} {
+		r := newRig(t, `{"turns":3}`, 1)
+		r.spec.Spec.Queue, r.spec.Timing.WatchS = "private", uint32(watchS)
+		if err := r.begin().table.Open(); game.CodeOf(err, wirepb.Code_OK) != want {
+			t.Errorf("with a delay of %d s: %v", watchS, err)
+		}
+	}
+}
+
 // A table created as Unwatched allows no spectators, even after a restore.
 func TestUnwatched(t *testing.T) {
 	r := newRig(t, `{"turns":3}`, 1)

@@ -225,6 +225,7 @@ func (t *Table) makeOpened() *wirepb.Opened {
 		return o
 	}
 	o.ReserveMs = t.clock.FullReserve()
+	o.Unwatched = t.timing.GetUnwatched() && t.timing.GetRounds().GetTellsUnwatched()
 	o.OpenEnded, o.Chairs, o.MinSeats = t.policy.OpenEnded, t.policy.Open.GetChairs(), t.policy.Open.GetMinSeats()
 	botsStay := t.HasBots() && t.policy.Open == nil
 	o.DrawOffers, o.Aborts = t.policy.DrawOffers && !botsStay, t.policy.Aborts

@@ -110,6 +110,8 @@ const (
 	OwnKeys Feature = Custody
 	// Carrying gives a restored cluster its challenges, correspondence tickets and queue penalties back.
 	Carrying Feature = Custody
+	// PrivateTables tells the coordinator and a table's players that the table is closed to spectators by default.
+	PrivateTables Feature = Custody
 	// CurrentInventories lets a hand see its table's earlier changes to inventories, and closes a player's shop during a live round.
 	CurrentInventories Feature = Custody
 	// PrivateReplays stores with a table that its game has no open replays. Such a table reveals no seed.

@@ -18,7 +18,7 @@ export interface ChallengeRequest {
   /** The game, its rules and times, as in a private room. */
   settings?: RoomSettings;
   /** A correspondence queue from which to take them. */
-  queue?: string | MatchWish;
+  queue?: string | (MatchWish & Pick<RoomSettings, "watchDelayS">);
   /** Needs accounts, and a queue with `ratedChallenges`. */
   rated?: boolean;
 }
@@ -63,7 +63,8 @@ export function wishOf(request: ChallengeRequest): ChallengeWish {
   if (unknown) throw new Refused(Code.NOT_SENT, `"${unknown}" is not part of a challenge, which has ${KEYS.join(", ")}`);
   const { players, names, linkSeats, settings, queue, rated } = request;
   if (!settings === !queue) throw new Refused(Code.NOT_SENT, "a challenge needs either settings or a queue");
-  const fromQueue = typeof queue === "string" ? { queue } : queue;
+  const wish = typeof queue === "string" ? { queue, watchDelayS: undefined } : queue;
+  const fromQueue = { ...wish, watchS: wish?.watchDelayS };
   return { players: players?.map((id) => idOf("player", id)), names, linkSeats, rated, play: settings ? playOf(settings) : fromQueue };
 }
 

@@ -142,12 +142,15 @@ func (s *State) Who(id game.PlayerID) Who {
 	case t.Unwatched:
 		who.Unwatched = true
 	case p.Room != nil && p.Room.Table() == t.ID && t.Mode.Queue == queueconfig.Private:
-		who.Unwatched = p.Room.Play().GetUnwatched()
+		who.Unwatched = p.Room.Play().GetUnwatched() || p.Room.Play().GetWatchS() == 0
 	default:
 		who.Unwatched = len(t.Players()) == 1 && s.config.Queue(t.Mode.Queue).GetUntimed()
 	}
 	return who
 }
+
+// Unwatched reports whether these settings, or their game, forbid spectators.
+func (s *State) Unwatched(play *coordpb.RoomPlay) bool { return s.config.Unwatched(play) }
 
 // Engaged reports whether a player has something to lose by staying disconnected: a live table, a ticket or a room.
 func (s *State) Engaged(id game.PlayerID) bool {

@@ -28,7 +28,7 @@ func TestRoomShowsItsTimes(t *testing.T) {
 		play.Timers = c.timers
 		p.ask(0, create(play), ok)
 		want := &wirepb.RoomPlay{
-			Game: "mahjong", Rules: play.Rules, Hands: 2, Bots: true, Seats: 4, Untimed: new(false),
+			Game: "mahjong", Rules: play.Rules, Hands: 2, Bots: true, Seats: 4, Untimed: new(false), Unwatched: true,
 			TurnMs: c.turn, ReserveMs: c.timers.ReserveMs, IncrementMs: c.timers.IncrementMs, OpenSeats: c.timers.OpenSeats,
 		}
 		if got := p.Room(p.all[0].Player).Play; !proto.Equal(got, want) {

@@ -9,6 +9,7 @@ import (
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/internal/creation"
+	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
 	"teahouse/pkg/planted"
 	"teahouse/pkg/versions"
@@ -22,6 +23,9 @@ func (s *State) confirmTable(item *outbox.Item, e *Effects) []notice {
 	}
 	if s.env.Allows(versions.Policies) {
 		t.Unwatched = s.config.Unwatched(&coordpb.RoomPlay{Game: create.Game, Unwatched: create.Unwatched, Timers: create.Timers})
+	}
+	if s.env.Allows(versions.PrivateTables) && policy.Private(create) {
+		t.Unwatched = true
 	}
 	if s.env.Allows(versions.Balancing) {
 		t.Game = create.Game

@@ -17,14 +17,15 @@ func TestWhoKnowsUnwatchedTables(t *testing.T) {
 			t.Errorf("%s: %+v", queue, who)
 		}
 	}
-	for _, want := range []bool{true, false} {
+	for watchS, want := range []bool{true, false} {
 		p, play := newPeople(t, 1), playing(4, true)
-		play.Unwatched = want
+		play.WatchS = uint32(watchS) // Unwatched is not set, as in a room of release 0.9.0
 		p.ask(0, create(play), wirepb.Code_OK)
 		p.ask(0, start, wirepb.Code_OK)
 		p.seated()
-		if who := p.Who(p.all[0].Player); who.Table == 0 || who.Unwatched != want {
-			t.Errorf("room with unwatched=%v: %+v", want, who)
+		who, shown := p.Who(p.all[0].Player), p.Room(p.all[0].Player).Play
+		if who.Table == 0 || who.Unwatched != want || p.tables.Get(who.Table).Unwatched != want || shown.Unwatched != want {
+			t.Errorf("a room with a delay of %d s: %+v, %v", watchS, who, shown)
 		}
 	}
 }

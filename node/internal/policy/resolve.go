@@ -81,7 +81,7 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 		return
 	}
 	declared := cmp.Or(g.Policy, &game.Policy{})
-	t.Unwatched = t.Unwatched || !over.Admits(!declared.NoSpectators)
+	t.Unwatched = t.Unwatched || !over.Admits(!declared.NoSpectators) || Private(spec)
 	c.Declared, c.HiddenClocks, c.NoTurnLimit = true, declared.HiddenClocks, over.NoTurnLimit
 	c.IncrementMs = *cmp.Or(over.IncrementMs, new(ms(declared.Increment)))
 	absence := declared.Absence
@@ -108,6 +108,9 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 		t.Rounds.JudgesQuitters, t.Rounds.RatingPool = true, spec.GetRatingPool()
 		t.Rounds.Inventories = inventoryTerms(declared.Inventory, spec)
 		c.TimeCredit = !over.Correspondence && !over.NoTimeCredit
+	}
+	if versions.PrivateTables.At(level) {
+		t.Rounds.TellsUnwatched = true
 	}
 	if versions.Leavers.At(level) {
 		t.Rounds.Leavers = true

@@ -2013,6 +2013,7 @@ type Rounds struct {
 	RatingPool     string                 `protobuf:"bytes,10,opt,name=rating_pool,json=ratingPool,proto3" json:"rating_pool,omitempty"`              // level 15: as in teahouse.link.v1.CreateTable
 	Inventories    *InventoryTerms        `protobuf:"bytes,11,opt,name=inventories,proto3" json:"inventories,omitempty"`                              // level 15; absent = the game has none
 	Leavers        bool                   `protobuf:"varint,12,opt,name=leavers,proto3" json:"leavers,omitempty"`                                     // level 16: the table has versions.Leavers
+	TellsUnwatched bool                   `protobuf:"varint,26,opt,name=tells_unwatched,json=tellsUnwatched,proto3" json:"tells_unwatched,omitempty"` // level 17: Opened has the field unwatched
 	PrivateReplays bool                   `protobuf:"varint,30,opt,name=private_replays,json=privateReplays,proto3" json:"private_replays,omitempty"` // level 17: the game did not declare open replays, so no seed is revealed
 	Shares         bool                   `protobuf:"varint,20,opt,name=shares,proto3" json:"shares,omitempty"`                                       // level 17: the table has versions.Shares
 	unknownFields  protoimpl.UnknownFields
@@ -2129,6 +2130,13 @@ func (x *Rounds) GetInventories() *InventoryTerms {
 func (x *Rounds) GetLeavers() bool {
 	if x != nil {
 		return x.Leavers
+	}
+	return false
+}
+
+func (x *Rounds) GetTellsUnwatched() bool {
+	if x != nil {
+		return x.TellsUnwatched
 	}
 	return false
 }
@@ -6639,7 +6647,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\x84\x04\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xad\x04\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -6657,6 +6665,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"ratingPool\x12C\n" +
 	"\vinventories\x18\v \x01(\v2!.teahouse.table.v1.InventoryTermsR\vinventories\x12\x18\n" +
 	"\aleavers\x18\f \x01(\bR\aleavers\x12'\n" +
+	"\x0ftells_unwatched\x18\x1a \x01(\bR\x0etellsUnwatched\x12'\n" +
 	"\x0fprivate_replays\x18\x1e \x01(\bR\x0eprivateReplays\x12\x16\n" +
 	"\x06shares\x18\x14 \x01(\bR\x06shares\"J\n" +
 	"\x06Pinned\x12\x18\n" +

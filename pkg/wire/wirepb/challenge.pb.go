@@ -274,7 +274,7 @@ type ChallengeSendRequest struct {
 	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`               // opponents by id
 	Names     []string               `protobuf:"bytes,3,rep,name=names,proto3" json:"names,omitempty"`                           // opponents by the name of their account
 	LinkSeats uint32                 `protobuf:"varint,4,opt,name=link_seats,json=linkSeats,proto3" json:"link_seats,omitempty"` // number of further opponents, who accept with the link
-	// Either the game, rules, hands, times, data and spectators, as in a private room; or queue, mode and hands, in which case the
+	// Either the game, rules, hands, times, data and spectators, as in a private room; or queue, mode, hands and spectators, in which case the
 	// other settings come from that correspondence queue.
 	Play          *RoomPlay `protobuf:"bytes,5,opt,name=play,proto3" json:"play,omitempty"`
 	Rated         bool      `protobuf:"varint,6,opt,name=rated,proto3" json:"rated,omitempty"` // needs accounts, and a queue with QueueInfo.rated_challenges

@@ -306,9 +306,9 @@ type RoomPlay struct {
 	Queue string                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`  // empty = a private table
 	Mode  string                 `protobuf:"bytes,7,opt,name=mode,proto3" json:"mode,omitempty"`
 	Stake uint32                 `protobuf:"varint,8,opt,name=stake,proto3" json:"stake,omitempty"`
-	// This field and the next apply to private tables only.
-	WatchS    uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"` // spectator delay in seconds, up to 3600; 0 = the cluster's default, or no spectators if the game has none
-	Unwatched bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`        // forbid spectators
+	// This field and the next apply to private tables and challenges only.
+	WatchS    uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"` // admits anyone as a spectator, with this delay in seconds, up to 3600; 0 = no spectators
+	Unwatched bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`        // forbid spectators in spite of watch_s; in replies, set whenever nobody can watch
 	// Players needed to start, and the number up to which bots fill. A request for a private table may raise it
 	// within the game's seat range. In replies, 0 = seats.
 	MinSeats uint32 `protobuf:"varint,11,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`

@@ -2409,6 +2409,7 @@ type Opened struct {
 	OpenEnded     bool                   `protobuf:"varint,16,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"`       // the rules or the players end the round, and hands is only an upper limit
 	Chairs        uint32                 `protobuf:"varint,17,opt,name=chairs,proto3" json:"chairs,omitempty"`                              // the most players that an open table holds; 0 = the seats never change
 	MinSeats      uint32                 `protobuf:"varint,18,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`          // the number of players that an open table needs to deal
+	Unwatched     bool                   `protobuf:"varint,26,opt,name=unwatched,proto3" json:"unwatched,omitempty"`                        // the table admits no spectators; an older table may not say so
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2567,6 +2568,13 @@ func (x *Opened) GetMinSeats() uint32 {
 		return x.MinSeats
 	}
 	return 0
+}
+
+func (x *Opened) GetUnwatched() bool {
+	if x != nil {
+		return x.Unwatched
+	}
+	return false
 }
 
 // Limit is the time allowed for one kind of prompt.
@@ -5035,7 +5043,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\vend_delayed\x18\x16 \x01(\v2\x17.teahouse.v1.EndDelayedH\x00R\n" +
 	"endDelayed\x12%\n" +
 	"\x04turn\x18\x0f \x01(\v2\x11.teahouse.v1.TurnR\x04turnB\x06\n" +
-	"\x04body\"\xf6\x03\n" +
+	"\x04body\"\x94\x04\n" +
 	"\x06Opened\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x14\n" +
 	"\x05rules\x18\x02 \x01(\fR\x05rules\x12+\n" +
@@ -5058,7 +5066,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\n" +
 	"open_ended\x18\x10 \x01(\bR\topenEnded\x12\x16\n" +
 	"\x06chairs\x18\x11 \x01(\rR\x06chairs\x12\x1b\n" +
-	"\tmin_seats\x18\x12 \x01(\rR\bminSeats\"V\n" +
+	"\tmin_seats\x18\x12 \x01(\rR\bminSeats\x12\x1c\n" +
+	"\tunwatched\x18\x1a \x01(\bR\tunwatched\"V\n" +
 	"\x05Limit\x12\x1a\n" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x19\n" +
 	"\blimit_ms\x18\x02 \x01(\rR\alimitMs\x12\x16\n" +

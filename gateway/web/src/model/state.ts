@@ -24,6 +24,7 @@ export interface TableState {
   untimed?: boolean; // no prompt has a time limit
   waits?: boolean; // auto-play does not take over an absent seat; its clock keeps running
   seats: Seat[]; // at an open table: of the current or last hand, so none before the first
+  unwatched?: boolean; // the table admits no spectators
   drawOffers?: boolean; // the players can agree to a draw; see offers.ts
   aborts?: boolean; // a player can abort the round before moving
   openEnded?: boolean; // the rules or the players end the round, and hands is only its limit

@@ -63,7 +63,7 @@ function opened(t: TableState, o: Opened): TableState {
     ...(o.match !== 0n && { match: o.match }), ...(o.json && { json: true }), ...(o.scoring && { scoring: o.scoring }),
     ...(o.title && { title: o.title }), ...(o.incrementMs > 0 && { incrementMs: o.incrementMs }), ...(o.waits && { waits: true }),
     ...(o.drawOffers && { drawOffers: true }), ...(o.aborts && { aborts: true }), ...(o.openEnded && { openEnded: true }),
-    ...(o.chairs > 0 && { chairs: o.chairs, minSeats: o.minSeats }),
+    ...(o.chairs > 0 && { chairs: o.chairs, minSeats: o.minSeats }), ...(o.unwatched && { unwatched: true }),
     seats: o.seats.map(newSeat),
   };
 }

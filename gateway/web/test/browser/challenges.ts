@@ -72,6 +72,9 @@ export function challenges(on: ReturnType<typeof stage>): void {
     await ann.tap("nav a[href='#/matches']");
     await ann.tap("[data-does=challenge]");
     for (const value of ["gomoku", 4, 7 * 86_400_000]) await ann.tap(`label:has([value='${value}'])`);
+    const spectators = ann.page.getByRole("group", { name: "Spectators" });
+    expect(await spectators.getByLabel("Off").isChecked()).toBe(true);
+    await spectators.getByText("Short delay").click();
     await ann.tap("form .accent");
     const link = await ann.page.locator("[data-group=sent] input").inputValue();
     await ann.page.locator("[data-guest] [data-does=register]").waitFor();
@@ -82,7 +85,7 @@ export function challenges(on: ReturnType<typeof stage>): void {
     const bob = await Player.enter(on, phone);
     await bob.page.goto(link);
     await bob.tap("form .main");
-    expect(await text(bob, "[data-challenge]")).toMatch(/五子棋.*每步7天 · 4 局/s);
+    expect(await text(bob, "[data-challenge]")).toMatch(/五子棋.*每步7天 · 4 局 · 允许观战/s);
     await bob.check("challenge-link");
     await bob.tap("[data-does=accept]");
     await listed(bob, "[data-deadline]");

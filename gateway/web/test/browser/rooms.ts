@@ -47,6 +47,28 @@ async function playRound(host: Player, guest: Player): Promise<void> {
   for (const p of [host, guest]) await shown(p, "[data-rematch=possible]");
 }
 
+export async function spectatedRoom(on: Stage): Promise<void> {
+  const [ann, bob, cy] = await Promise.all(["Ann", "Bob", "Cy"].map(async (name) => logIn(await Player.enter(on, desktop), name))) as [Player, Player, Player];
+  for (const host of [ann, bob]) {
+    await shown(host, ".hero", "Sichuan mahjong");
+    await host.tap(".side form + .button");
+    await shown(host, "[data-play]", "no spectators");
+  }
+  await bob.tap("[data-does=edit]");
+  await bob.page.getByRole("group", { name: "Spectators" }).getByText("Short delay").click();
+  await bob.tap("form .accent");
+  await shown(bob, "[data-play]", "open to spectators");
+
+  for (const [host, links, seen] of [[ann, 0, "text=does not allow spectators"], [bob, 1, ".felt .backs .tile"]] as const) {
+    await host.tap("footer .main");
+    await host.tap(".me .about");
+    const table = await host.page.locator("dialog code").innerText();
+    expect(await host.page.locator("dialog dt:visible", { hasText: "Spectator" }).count()).toBe(links);
+    await cy.page.evaluate((id) => (location.hash = `#/watch/${id}`), table);
+    await shown(cy, seen);
+  }
+}
+
 export async function listedRoom(on: Stage): Promise<void> {
   const name = "<i>Ann</i>";
   const [ann, bob, cy] = await Promise.all([

@@ -6,7 +6,7 @@ import { EnvelopeSchema } from "../../src/proto/wire.ts";
 import { closePages } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
-import { absence, listedRoom } from "./rooms.ts";
+import { absence, listedRoom, spectatedRoom } from "./rooms.ts";
 
 process.env.TEAHOUSE_ROOM_ABSENCE ??= "10s"; // in place of two minutes; only a scripted build reads it
 
@@ -71,6 +71,8 @@ test("a replay in step", async () => {
     expect(p.wrong).toEqual({});
   }
 });
+
+test("a stranger watches only the room that its host has opened", () => spectatedRoom(on));
 
 // The film is ten minutes of ffmpeg's test picture: ffmpeg -f lavfi -i testsrc=size=96x54:rate=1/5:duration=600 -c:v libvpx-vp9 -pix_fmt yuv420p -crf 63 -g 30 clip.webm
 test("a clip in step", async () => {

@@ -38,6 +38,7 @@
     play?.turnMs && matches("perMove", { time: exact(play.turnMs) }),
     play?.reserveMs && t("bank", { time: exact(play.reserveMs) }),
     play && play.hands > 0 && play.hands < openEndedHands && matches("hands", { n: play.hands }, play.game),
+    play && !play.unwatched && t("watchable"),
     play?.bots && t("bots", { n: play.seats - seats.length }),
   ]);
   /** A built-in game's rules as far as they differ from its defaults, and all those of another game. */

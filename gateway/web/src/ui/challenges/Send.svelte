@@ -14,6 +14,7 @@
   import { peopleOf } from "../people/people.svelte";
   import Editor from "../room/Editor.svelte";
   import { matchHands, roomGames } from "../room/games";
+  import Spectators from "../room/Spectators.svelte";
   import { replace } from "../route.svelte";
   import { count, explain, t as common } from "../texts";
   import * as calls from "../texts/calls";
@@ -48,6 +49,7 @@
   const ratedOffers = $derived((queues ?? []).filter((q) => q.ratedChallenges).flatMap((queue) => queue.modes.filter((m) => games.includes(m.game)).map((mode) => ({ queue, mode }))));
   let rated = $state(false);
   let picked = $state(0);
+  let watchS = $state(0);
   let hands: number | undefined = $state();
   const offer = $derived(rated ? (ratedOffers[picked] ?? ratedOffers[0]) : undefined);
   const wish = $derived(offer && wished(offer, { hands }));
@@ -86,7 +88,7 @@
       <form
         onsubmit={(e) => {
           e.preventDefault();
-          void send({ queue: wish.queue, mode: wish.mode, hands: wish.hands });
+          void send({ queue: wish.queue, mode: wish.mode, hands: wish.hands, watchS });
         }}
       >
         <p class="quiet">{t("needsAccounts")}</p>
@@ -95,6 +97,7 @@
         {#if offer.queue.hands.length > 1}
           <Choice label={common("hands", {}, offer.mode.game)} options={offer.queue.hands.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }))} bind:value={() => wish.hands, (n) => (hands = n)} />
         {/if}
+        <Spectators bind:watchS />
         <button class="button accent">{t("send")}</button>
       </form>
     {:else}

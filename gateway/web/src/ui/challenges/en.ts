@@ -25,6 +25,7 @@ export const en = {
   started: "The game has started.",
   tooLate: "Too late: the game has already started.",
   rematch: "Rematch",
+  watchable: "open to spectators",
   acceptRematch: "Accept rematch",
   rematchSent: "Rematch sent. It starts when everyone has accepted.",
   received: "{name} challenges you: {game}",

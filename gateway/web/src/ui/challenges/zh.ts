@@ -25,6 +25,7 @@ export const zh = {
   started: "对局已开始。",
   tooLate: "来不及了，对局已经开始。",
   rematch: "再来一场",
+  watchable: "允许观战",
   acceptRematch: "接受再战",
   rematchSent: "已发出再战邀请，所有人接受后开始。",
   received: "{name} 向你发起挑战：{game}",

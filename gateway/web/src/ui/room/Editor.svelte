@@ -12,6 +12,7 @@
   import { speaks, type Wish } from "../settings.svelte";
   import { count, t as common } from "../texts";
   import { matchHands, openEndedHands, roomGames, roomHands } from "./games";
+  import Spectators from "./Spectators.svelte";
   import Times, { lacksTime, type Times as RoomTimes } from "./Times.svelte";
   import { t } from "./words";
 
@@ -53,7 +54,7 @@
   // svelte-ignore state_referenced_locally
   let bots = $state(play.bots);
   // svelte-ignore state_referenced_locally
-  let behind = $state(play.unwatched ? -1 : play.watchS); // seconds; 0 = as everywhere here, -1 = nobody watches
+  let watchS = $state(play.unwatched ? 0 : play.watchS);
   // svelte-ignore state_referenced_locally
   let rules: Rules = $state.raw(differing(play.game, JSON.parse(new TextDecoder().decode(play.rules) || "{}")));
   // svelte-ignore state_referenced_locally
@@ -92,7 +93,7 @@
     }
     if (malformed || lacksTime(times)) return;
     const bytes = (json: string) => new TextEncoder().encode(json);
-    const watching = { watchS: Math.max(0, behind), unwatched: behind < 0 };
+    const watching = { watchS, unwatched: watchS === 0 };
     const openSeats = open && mayOpen;
     const seating = openSeats ? { openSeats, hands: 0 } : { openSeats: mode?.openSeats || play.openSeats ? false : undefined, hands };
     save({ game, rules: bytes(JSON.stringify(rules)), ...seating, bots: bots && !mode?.noBots, ...watching, ...times, data: bytes(data.trim()) }, data);
@@ -166,15 +167,7 @@
     </label>
   {/if}
   {#if !mode?.noBots && !challenge}<label class="one"><input type="checkbox" bind:checked={bots} /><span>{t("bots")}</span></label>{/if}
-  <Choice
-    label={t("watch")}
-    options={[
-      { value: 0, label: t("watchUsual") },
-      { value: 10, label: t("watchSoon") },
-      { value: -1, label: t("watchNobody") },
-    ]}
-    bind:value={behind}
-  />
+  <Spectators bind:watchS />
   {#if !catalogue}<Options {rules} set={(key, value) => (rules = { ...rules, [key]: value })} />{/if}
   {#if mode?.takesData}
     <label class="data">

@@ -67,7 +67,7 @@ export const en = {
   watchUsual: "Long delay",
   watchSoon: "Short delay",
   watchNobody: "Off",
-  seenSoon: "spectators on a short delay",
+  seen: "open to spectators, delayed by {time}",
   unseen: "no spectators",
   save: "Save",
   cancel: "Cancel",

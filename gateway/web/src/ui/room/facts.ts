@@ -21,7 +21,7 @@ export const facts = (p: RoomPlay): string[] => [
   p.reserveMs !== undefined && t("bank", { time: exact(p.reserveMs) }),
   p.incrementMs && t("increment", { time: exact(p.incrementMs) }),
   p.hasData && t("hasData"),
-  p.unwatched ? t("unseen") : p.watchS && t("seenSoon"),
+  p.unwatched ? t("unseen") : p.watchS && t("seen", { time: exact(p.watchS * 1000) }),
 ].filter((fact) => typeof fact === "string" && fact !== "") as string[];
 
 /** The options of a listed room, which has only those that differ from the game's defaults. */

@@ -69,7 +69,7 @@ export const zh: Translation<typeof en> = {
   watchUsual: "延迟几分钟",
   watchSoon: "延迟几秒",
   watchNobody: "禁止观战",
-  seenSoon: "允许观战，延迟几秒",
+  seen: "允许观战，延迟{time}",
   unseen: "禁止观战",
   save: "保存",
   cancel: "取消",

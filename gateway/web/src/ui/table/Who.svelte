@@ -33,7 +33,7 @@
     await navigator.clipboard.writeText(text);
     copied = text;
   }
-  const watchable = $derived(!isLone(client) && !isPractice(table) && !table.ended && !$client.room?.play?.unwatched);
+  const watchable = $derived(!isLone(client) && !isPractice(table) && !table.ended && !table.unwatched && !$client.room?.play?.unwatched);
   const watch = $derived(`${location.origin}/${address("watch", String(table.id))}`);
 </script>
 

@@ -82,7 +82,7 @@ func (c *Config) Complete(play *coordpb.RoomPlay) (*coordpb.RoomPlay, game.Code)
 	}, wirepb.Code_OK
 }
 
-// Unwatched reports whether the tables with these settings admit no spectators.
+// Unwatched reports whether these settings, or their game, forbid spectators. See also policy.Private.
 func (c *Config) Unwatched(play *coordpb.RoomPlay) bool {
 	return play.GetUnwatched() || !play.GetTimers().Admits(!c.Declaration(play.GetGame()).GetNoSpectators())
 }
@@ -93,9 +93,10 @@ func (c *Config) Show(play *coordpb.RoomPlay) *wirepb.RoomPlay {
 		play = complete
 	}
 	declared, private := c.Declaration(play.GetGame()), play.GetQueue() == ""
+	closed := c.Unwatched(play) || play.GetWatchS() == 0
 	shown := &wirepb.RoomPlay{
 		Game: play.GetGame(), Rules: play.GetRules(), Hands: play.GetHands(), Bots: play.GetBots(), Seats: play.GetSeats(), MinSeats: play.GetMinSeats(),
-		Queue: play.GetQueue(), Mode: play.GetMode(), Stake: play.GetStake(), WatchS: play.GetWatchS(), Unwatched: private && c.Unwatched(play),
+		Queue: play.GetQueue(), Mode: play.GetMode(), Stake: play.GetStake(), WatchS: play.GetWatchS(), Unwatched: private && closed,
 		Title: declared.GetTitle(), Help: declared.GetHelp(), Teams: Teams(declared, play.GetSeats()), HasData: len(play.GetData()) > 0,
 	}
 	if mayBeUntimed := play.GetUntimed() || declared.GetUntimedRooms(); private && mayBeUntimed {

@@ -58,7 +58,7 @@ namespace Teahouse
 
         internal JsonValue ToJson() => JsonValue.Map(
             ("players", JsonValue.List(Players.Select(Wire.Id).ToArray())), ("names", JsonValue.List(Names.Select(name => (JsonValue)name).ToArray())),
-            ("linkSeats", LinkSeats), ("play", Settings.ToJson()), ("rated", Rated));
+            ("linkSeats", LinkSeats), ("play", Settings.ToJson(challenge: true)), ("rated", Rated));
     }
 
     /// <summary>A proposed correspondence match.</summary>

@@ -12,7 +12,7 @@ namespace Teahouse
         /// <summary>The game's name, for a private table.</summary>
         public string Game { get; set; } = "";
 
-        /// <summary>Makes the room a party, whose members join this queue together. The other settings then do not apply.</summary>
+        /// <summary>Makes the room a party, whose members join this queue together. The other settings then do not apply, except those for spectators in a challenge.</summary>
         public QueueRequest? Queue { get; set; }
 
         /// <summary>The game's options that differ from their defaults.</summary>
@@ -51,22 +51,24 @@ namespace Teahouse
         /// <summary>Added to the time bank after each move.</summary>
         public TimeSpan? Increment { get; set; }
 
-        /// <summary>Forbid spectators.</summary>
+        /// <summary>Forbid spectators in spite of WatchDelay.</summary>
         public bool Unwatched { get; set; }
 
-        /// <summary>The spectators' delay, in whole seconds up to an hour.</summary>
+        /// <summary>Admits anyone as a spectator, with this delay in whole seconds up to an hour. Zero: nobody can watch.</summary>
         public TimeSpan WatchDelay { get; set; }
 
-        internal JsonValue ToJson()
+        internal JsonValue ToJson(bool challenge = false)
         {
             static JsonValue? Ms(TimeSpan? time) => time is TimeSpan set ? (JsonValue)(long)Math.Ceiling(set.TotalMilliseconds) : null;
+            var watchS = (long)Math.Ceiling(WatchDelay.TotalSeconds);
+            if (challenge && Queue != null) return JsonValue.Map(("queue", Queue.Queue), ("mode", Queue.Mode), ("hands", Queue.Hands), ("unwatched", Unwatched), ("watchS", watchS));
             return Queue?.ToJson() ?? JsonValue.Map(
                 ("game", Game), ("rules", Rules?.IsNull == false ? Rules : null), ("seats", Seats), ("minSeats", MinSeats), ("hands", Hands), ("bots", Bots),
                 ("data", Data?.IsNull == false ? Convert.ToBase64String(Encoding.UTF8.GetBytes(Data.ToString())) : ""),
                 ("correspondence", Correspondence), ("untimed", Untimed is bool untimed ? (JsonValue)untimed : null),
                 ("openSeats", OpenSeats is bool open ? (JsonValue)open : null),
                 ("turnMs", Ms(TurnLimit)), ("reserveMs", Ms(Reserve)), ("incrementMs", Ms(Increment)),
-                ("unwatched", Unwatched), ("watchS", (long)Math.Ceiling(WatchDelay.TotalSeconds)));
+                ("unwatched", Unwatched), ("watchS", watchS));
         }
     }
 
