@@ -1,8 +1,10 @@
 package table_test
 
 import (
+	"strings"
 	"testing"
 
+	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -21,8 +23,11 @@ func TestASeatWithoutALegalMove(t *testing.T) {
 			if code := p.send(1, &tablepb.Move{Prompt: p.prompt(1).Number, Move: []byte("1")}); code != wirepb.Code_NOT_OFFERED {
 				t.Errorf("the move gets %v", code)
 			}
-			if end := p.finish(); end.Ending != wirepb.Ending_ENDING_VOIDED || len(p.table.Ended().Abandoned) > 0 {
-				t.Errorf("the round ends with %v", end)
+			due, _ := p.table.NextDeadline()
+			late := &tablepb.Command{Table: uint64(tableID), Body: &tablepb.Command_Deadline{Deadline: p.table.Due(due)[0]}}
+			out := p.table.Apply(table.Entry{NowMS: due, Room: 100, Command: late})
+			if !p.table.Voided() || !strings.Contains(out.Void, "no legal move") {
+				t.Errorf("the deadline does not void the table: %q", out.Void)
 			}
 		})
 	}
