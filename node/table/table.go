@@ -68,6 +68,8 @@ type Output struct {
 	Answer Answer // set if a player has answered a required prompt at a live table
 	Void   string // if not empty, the command has voided the table: the reason, for the operator
 	Ended  string // set instead of Void if the table was voided for a reason other than a fault of the game
+	// Forgiven says how a Go game has failed in a call that the table has done without; see forgive.go.
+	Forgiven string
 
 	changed    bool // the command belongs in the record of the hand
 	reattached bool // the command has attached a seat that was attached at the same epoch

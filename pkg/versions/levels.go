@@ -118,6 +118,9 @@ const (
 	PrivateReplays Feature = Custody
 	// Shares records a JSON move in its compact form, and limits what each seat may use of a hand's record and events.
 	Shares Feature = Custody
+	// Trials lets a leader try a Go game's move before it logs it, limit what a seat adds to a game's state, and name the fault for
+	// which it voids a table.
+	Trials Feature = Custody
 )
 
 const (

@@ -286,7 +286,7 @@ type Command struct {
 	//	*Command_Displace
 	//	*Command_DelayEnd
 	Body          isCommand_Body `protobuf_oneof:"body"`
-	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game
+	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game; level 17: with a Go game's Move or Bot
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1294,6 +1294,7 @@ func (x *OpenTransfer) GetLoaded() bool {
 type End struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Reason        string                 `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"` // for the players
+	Fault         []byte                 `protobuf:"bytes,2,opt,name=fault,proto3" json:"fault,omitempty"`   // level 17: how the game is broken, for the operator; empty = the game is not the cause
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1335,11 +1336,18 @@ func (x *End) GetReason() string {
 	return ""
 }
 
+func (x *End) GetFault() []byte {
+	if x != nil {
+		return x.Fault
+	}
+	return nil
+}
+
 // Pause stops the clocks of a correspondence match whose game is failing or missing.
 type Pause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"`                           // the script works again, and the clocks continue
-	Failed        *Move                  `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`                        // the move on which the script has failed; absent = there is none
+	Failed        *Move                  `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`                        // the player and prompt that have no move on which the game works; absent = that is not the cause
 	FailedBot     *Bot                   `protobuf:"bytes,3,opt,name=failed_bot,json=failedBot,proto3" json:"failed_bot,omitempty"` // like failed, for a bot's move
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1629,7 +1637,8 @@ func (*Step) Descriptor() ([]byte, []int) {
 	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
 }
 
-// Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from.
+// Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from. For a Go game
+// it is the result of the leader's trial, and has only base, rejection, detail and grown.
 type Outcome struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Base      uint64                 `protobuf:"varint,1,opt,name=base,proto3" json:"base,omitempty"`           // that position: the hand's number << 32 | the number of positions applied in the hand so far
@@ -1637,11 +1646,12 @@ type Outcome struct {
 	State     []byte                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`          // the script's private state; never in an archive
 	Rejection uint32                 `protobuf:"varint,4,opt,name=rejection,proto3" json:"rejection,omitempty"` // a teahouse.v1.Code; 0 = the move is accepted
 	Detail    string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`        // of the rejection
-	Failed    bool                   `protobuf:"varint,6,opt,name=failed,proto3" json:"failed,omitempty"`       // the script failed
+	Failed    bool                   `protobuf:"varint,6,opt,name=failed,proto3" json:"failed,omitempty"`       // the script has failed on a Step; in the logs of release 0.9.0, on any command
 	Abandoned bool                   `protobuf:"varint,7,opt,name=abandoned,proto3" json:"abandoned,omitempty"` // the leader has had no worker for too long, which voids the table
 	// Level 11.
 	StateDelta    []byte `protobuf:"bytes,50,opt,name=state_delta,json=stateDelta,proto3" json:"state_delta,omitempty"` // sent instead of state: the difference from the base position's state
 	Exceeded      string `protobuf:"bytes,51,opt,name=exceeded,proto3" json:"exceeded,omitempty"`                       // the limit that the position exceeds, which voids the table
+	Grown         uint32 `protobuf:"varint,230,opt,name=grown,proto3" json:"grown,omitempty"`                           // level 17: Seat.grown after a player's move
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1737,6 +1747,13 @@ func (x *Outcome) GetExceeded() string {
 		return x.Exceeded
 	}
 	return ""
+}
+
+func (x *Outcome) GetGrown() uint32 {
+	if x != nil {
+		return x.Grown
+	}
+	return 0
 }
 
 // Create creates a table. The leader that proposes it includes all settings that may differ between the
@@ -5667,6 +5684,7 @@ type Seat struct {
 	Inventory     []byte        `protobuf:"bytes,202,opt,name=inventory,proto3" json:"inventory,omitempty"`                           // absent = a bot, a game without inventories, or not read yet
 	CreditEndMs   uint64        `protobuf:"varint,203,opt,name=credit_end_ms,json=creditEndMs,proto3" json:"credit_end_ms,omitempty"` // the log time until which the time of a displaced seat is stopped; 0 = it is not displaced
 	Credits       []*CreditSpan `protobuf:"bytes,204,rep,name=credits,proto3" json:"credits,omitempty"`                               // those of the last hour, oldest first; never in an archive
+	Grown         uint32        `protobuf:"varint,240,opt,name=grown,proto3" json:"grown,omitempty"`                                  // level 17: what its moves have added to the open hand's state or views; never in an archive
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6049,6 +6067,13 @@ func (x *Seat) GetCredits() []*CreditSpan {
 		return x.Credits
 	}
 	return nil
+}
+
+func (x *Seat) GetGrown() uint32 {
+	if x != nil {
+		return x.Grown
+	}
+	return 0
 }
 
 type Prompt struct {
@@ -6584,9 +6609,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"firstTable\x12\x14\n" +
 	"\x05count\x18\x05 \x01(\rR\x05count\x12\x14\n" +
 	"\x05cargo\x18\x06 \x01(\fR\x05cargo\x12\x16\n" +
-	"\x06loaded\x18\a \x01(\bR\x06loaded\"\x1d\n" +
+	"\x06loaded\x18\a \x01(\bR\x06loaded\"3\n" +
 	"\x03End\x12\x16\n" +
-	"\x06reason\x18\x01 \x01(\tR\x06reason\"\x83\x01\n" +
+	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x14\n" +
+	"\x05fault\x18\x02 \x01(\fR\x05fault\"\x83\x01\n" +
 	"\x05Pause\x12\x12\n" +
 	"\x04over\x18\x01 \x01(\bR\x04over\x12/\n" +
 	"\x06failed\x18\x02 \x01(\v2\x17.teahouse.table.v1.MoveR\x06failed\x125\n" +
@@ -6606,7 +6632,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achanges\x18\x03 \x01(\bR\achanges\x12\x18\n" +
 	"\acurrent\x18\x04 \x01(\bR\acurrent\"\b\n" +
 	"\x06Budget\"\x06\n" +
-	"\x04Step\"\xf2\x01\n" +
+	"\x04Step\"\x89\x02\n" +
 	"\aOutcome\x12\x12\n" +
 	"\x04base\x18\x01 \x01(\x04R\x04base\x12\x14\n" +
 	"\x05delta\x18\x02 \x01(\fR\x05delta\x12\x14\n" +
@@ -6617,7 +6643,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tabandoned\x18\a \x01(\bR\tabandoned\x12\x1f\n" +
 	"\vstate_delta\x182 \x01(\fR\n" +
 	"stateDelta\x12\x1a\n" +
-	"\bexceeded\x183 \x01(\tR\bexceeded\"\xb7\x02\n" +
+	"\bexceeded\x183 \x01(\tR\bexceeded\x12\x15\n" +
+	"\x05grown\x18\xe6\x01 \x01(\rR\x05grown\"\xb7\x02\n" +
 	"\x06Create\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x121\n" +
 	"\x06timing\x18\x02 \x01(\v2\x19.teahouse.table.v1.TimingR\x06timing\x12\x16\n" +
@@ -7018,7 +7045,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"reserve_ms\x18\x04 \x01(\rR\treserveMs\x120\n" +
 	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\x12\x1b\n" +
-	"\tcredit_ms\x18\x06 \x01(\rR\bcreditMs\"\xaa\v\n" +
+	"\tcredit_ms\x18\x06 \x01(\rR\bcreditMs\"\xc1\v\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -7078,7 +7105,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\bdefeated\x18\xc9\x01 \x01(\bR\bdefeated\x12\x1d\n" +
 	"\tinventory\x18\xca\x01 \x01(\fR\tinventory\x12#\n" +
 	"\rcredit_end_ms\x18\xcb\x01 \x01(\x04R\vcreditEndMs\x128\n" +
-	"\acredits\x18\xcc\x01 \x03(\v2\x1d.teahouse.table.v1.CreditSpanR\acredits\"\xdd\x02\n" +
+	"\acredits\x18\xcc\x01 \x03(\v2\x1d.teahouse.table.v1.CreditSpanR\acredits\x12\x15\n" +
+	"\x05grown\x18\xf0\x01 \x01(\rR\x05grown\"\xdd\x02\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +
