@@ -102,7 +102,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	fromFlag(cmd, &cfg.From)
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in")
-	flags.BoolVar(&cfg.Ranked, "ranked", false, "let the simulated clients appear on the leaderboards; for test clusters")
+	flags.BoolVar(&cfg.Ranked, "ranked", false, "let the simulated clients appear on the leaderboards, in a --queue other than bench; for test clusters")
 	playFlags(cmd, &cfg.Queue, &cfg.Mode, &cfg.Binary, runningBinary)
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; an open-ended mode has its own default")
 	flags.Float64Var(&cfg.Stay, "stay", 5, "mean number of hands after which a player leaves an open table and queues again")

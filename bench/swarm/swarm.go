@@ -412,7 +412,10 @@ func (c Config) withDefaults() (Config, error) {
 		return c, errors.New("swarm: --rate needs all players from the start; with --arrival-rate, use --pace")
 	}
 	if c.Queue == "" {
-		c.Queue = "bench"
+		c.Queue = game.LoadTestQueue
+	}
+	if c.Ranked && c.Queue == game.LoadTestQueue {
+		return c, errors.New("swarm: rounds in the queue bench reach no leaderboard; with --ranked, choose another with --queue")
 	}
 	setDefault(&c.Players, 200)
 	setDefault(&c.Duration, 30*time.Second)

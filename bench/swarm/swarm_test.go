@@ -21,7 +21,7 @@ import (
 
 func TestConfig(t *testing.T) {
 	for _, c := range []Config{{}, {State: "x", Players: -1}, {State: "x", Pace: -1}, {State: "x", SpawnRate: -1},
-		{State: "x", ArrivalRate: -1}, {State: "x", ArrivalRate: 1, SpawnRate: 1}, {State: "x", ArrivalRate: 1, Rate: 1}} {
+		{State: "x", Ranked: true}, {State: "x", ArrivalRate: -1}, {State: "x", ArrivalRate: 1, SpawnRate: 1}, {State: "x", ArrivalRate: 1, Rate: 1}} {
 		if _, err := c.withDefaults(); err == nil {
 			t.Errorf("%+v is accepted", c)
 		}

@@ -38,13 +38,13 @@ func TestRedisOutage(t *testing.T) {
 func testRedisOutage(t *testing.T, redis string) {
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
-	l := lossy{t, start(t, cluster.Config{Nodes: 3, State: state, Redis: redis}), ""}
+	l := lossy{t, start(t, cluster.Config{Nodes: 3, State: state, Redis: redis, Queues: rankedQueues(t)}), ""}
 	now := l.state()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	shown, even := watchBoard(t, now)
 
-	crowd := startCrowd(t, state)
+	crowd := startRanked(t, state)
 	eventually(t, "a board", func() bool { reply, err := shown(); return err == nil && len(reply.Lines) > 0 })
 	refused := func() bool {
 		_, err := shown()

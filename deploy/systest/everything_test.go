@@ -2,6 +2,7 @@ package systest
 
 import (
 	"context"
+	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -31,6 +32,19 @@ func startCrowd(t *testing.T, state string) *crowd {
 	return startSwarm(t, swarm.Config{State: state, Players: 40, Pace: 30 * time.Millisecond})
 }
 
+// rankedQueues returns the queue file of a cluster for startRanked.
+func rankedQueues(t *testing.T) string {
+	file := filepath.Join(t.TempDir(), "queues.json")
+	must(t, os.WriteFile(file, []byte(`{"queues": [{"name": "ranked", "modes": [{"name": "gomoku", "game": "gomoku"}], "window": 10000}]}`), 0o600))
+	return file
+}
+
+// startRanked starts a crowd that appears on the leaderboards.
+func startRanked(t *testing.T, state string) *crowd {
+	t.Helper()
+	return startSwarm(t, swarm.Config{State: state, Players: 40, Pace: 10 * time.Millisecond, Queue: "ranked", Ranked: true})
+}
+
 // leisure is the think time for swarms in tests that mostly wait, where faster play would only waste CPU.
 const leisure = 200 * time.Millisecond
 
@@ -42,7 +56,7 @@ func startLeisurely(t *testing.T, state string) *crowd {
 // startSwarm starts a crowd that plays until it is audited.
 func startSwarm(t *testing.T, cfg swarm.Config) *crowd {
 	t.Helper()
-	cfg.Duration, cfg.Logger, cfg.Ranked = time.Hour, warnings(t), true // several tests compare the leaderboards with the database
+	cfg.Duration, cfg.Logger = time.Hour, warnings(t)
 	s, err := swarm.New(cfg)
 	if err != nil {
 		t.Fatal(err)

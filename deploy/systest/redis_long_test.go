@@ -113,7 +113,7 @@ func testRedisFailover(t *testing.T, form func(redises) string) {
 	r := redises{t, make(map[string]*daemon.Daemon)}
 	state, password := filepath.Join(t.TempDir(), "state.json"), filepath.Join(t.TempDir(), "password")
 	must(t, os.WriteFile(password, []byte(redisPassword), 0o600))
-	now, err := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Redis: form(r), RedisPasswordFile: password}).State(t.Context())
+	now, err := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Redis: form(r), RedisPasswordFile: password, Queues: rankedQueues(t)}).State(t.Context())
 	must(t, err)
 	enter := func(register bool) {
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
@@ -125,7 +125,7 @@ func testRedisFailover(t *testing.T, form func(redises) string) {
 	enter(true)
 	shown, even := watchBoard(t, now)
 	whole := func() bool { reply, err := shown(); return err == nil && len(reply.Lines) > 0 && !reply.Partial }
-	leaving, staying := startCrowd(t, state), startCrowd(t, state)
+	leaving, staying := startRanked(t, state), startRanked(t, state)
 	eventually(t, "a board", whole)
 
 	// Break replication, so that the departing players' last results reach only the master, and no later hand corrects their scores.

@@ -46,13 +46,13 @@ func TestRealStack(t *testing.T) {
 
 	stateFile := filepath.Join(t.TempDir(), "state.json")
 	l := lossy{t, start(t, cluster.Config{
-		Nodes: 3, Gateways: 2, State: stateFile, Sync: true, Registry: consul.Addr(), Database: "file:" + dsnFile,
+		Nodes: 3, Gateways: 2, State: stateFile, Queues: rankedQueues(t), Sync: true, Registry: consul.Addr(), Database: "file:" + dsnFile,
 		Redis: redis.URL, RedisPasswordFile: redis.PasswordFile, RedisAccess: redisstore.Access{CAFile: redis.CAFile},
 		GatewayFlags: []string{"--trusted-proxy=127.0.0.1"},
 	}), ""}
 	state := l.state()
 	proxy, ca := startNginx(t, state.Address, state.Address) // the gateways share one address
-	crowd := startSwarm(t, swarm.Config{State: stateFile, Addr: "wss://" + proxy + "?ca=" + ca, Players: 24, Pace: leisure / 8})
+	crowd := startSwarm(t, swarm.Config{State: stateFile, Addr: "wss://" + proxy + "?ca=" + ca, Players: 24, Pace: leisure / 8, Queue: "ranked", Ranked: true})
 
 	// The test reads the future primary directly, so that only the nodes' connections depend on the switchover.
 	store, err := gormstore.Open(ctx, gormstore.Config{DSN: mysql.Replica.URL("teahouse")})

@@ -96,6 +96,9 @@ var errOtherPlayer = game.Errorf(wirepb.Code_HAS_ACCOUNT, "this user already has
 
 // external logs a verified user in. v.Player is the player to link, if any.
 func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wirepb.LoginReply, error) {
+	if v.isLoadTest() {
+		return nil, errLoadTest
+	}
 	guest := v.Player != 0 && v.Family.GetEndsUnix() == 0
 	accountless := guest || v.Player == 0
 	a, err := s.accountOf(ctx, user)

@@ -185,7 +185,7 @@ func (w *world) call(method string, in *wirepb.LoginReply, origin uint64, want, 
 	}
 	req := &linkpb.Request{Method: method, Player: in.GetPlayer(), Epoch: in.GetEpoch(), Session: 5, Origin: origin, Payload: payload}
 	if in != nil {
-		req.Family = &linkpb.Family{Number: in.Epoch, EndsUnix: in.EndsUnix}
+		req.Family = &linkpb.Family{Number: in.Epoch, EndsUnix: in.EndsUnix, Name: in.Name}
 	}
 	var answers []*linkpb.Response
 	w.s.Handlers()[method]("gateway-1", req, func(r *linkpb.Response) { answers = append(answers, r) })

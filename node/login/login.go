@@ -125,6 +125,12 @@ type visit struct {
 	idToken game.TokenTimes // zero = the request has no ID token
 }
 
+// errLoadTest keeps the standing of a load test's guest, which only its name hides, off the leaderboards.
+var errLoadTest = game.Errorf(wirepb.Code_BAD_REQUEST, "the guest of a load test cannot get an account; log out first")
+
+// isLoadTest reports whether the request comes from the guest of a load test.
+func (v visit) isLoadTest() bool { return v.Player != 0 && game.IsLoadTest(v.Family.GetName()) }
+
 // entry makes the handler of a method that logs in.
 func entry[Q any, P interface {
 	*Q
@@ -177,6 +183,9 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 	}
 	if v.Player != 0 && v.Family.GetEndsUnix() != 0 {
 		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "already logged in to an account; log out first")
+	}
+	if v.isLoadTest() {
+		return nil, errLoadTest
 	}
 	switch _, err := s.named(ctx, name); {
 	case err == nil:

@@ -61,7 +61,7 @@ func (t *Table) drawAwaits(i int) bool {
 func (t *Table) listing() *wirepb.Match {
 	m := &wirepb.Match{
 		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),
-		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.showsUnrated() && !t.voided,
+		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.showsUnrated() && !t.voided && t.queue != game.LoadTestQueue,
 	}
 	m.Totals = t.totals()
 	return m

@@ -5,6 +5,10 @@ import (
 	"regexp"
 )
 
+// LoadTestQueue is the queue for load tests. Whoever joins it meets only its own guests, so its rounds count for no real player,
+// whatever its settings say.
+const LoadTestQueue = "bench"
+
 // LoadTestPrefix begins the names of the guests of a load test. No account can have it.
 const LoadTestPrefix = "loadtest-"
 
@@ -17,3 +21,20 @@ func LoadTestName(run uint16, index int) string {
 
 // IsLoadTest reports whether a name comes from LoadTestName.
 func IsLoadTest(name string) bool { return loadTestName.MatchString(name) }
+
+// Counts reports whether a hand changes its players' ratings, points and statistics. A hand of a load test counts only if all its
+// players are the test's guests, whose standings no leaderboard shows.
+func (r HandResult) Counts() bool {
+	var simulated, people bool
+	for seat, id := range r.Players {
+		switch {
+		case id == 0:
+		case IsLoadTest(r.Names[seat]):
+			simulated = true
+		default:
+			people = true
+		}
+	}
+	loadTest := simulated || r.Queue == LoadTestQueue
+	return !r.Practice && !(loadTest && people)
+}

@@ -137,12 +137,15 @@ func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 		}
 		var archives []archive
 		largest := 1
-		var counting []*unsettled
+		var counting, stocking []*unsettled
 		for _, h := range fresh {
 			archives = append(archives, archive{SettlementID: h.row, Data: append([]byte{}, h.Archive...)})
 			largest = max(largest, len(h.Archive))
-			if !h.Practice {
+			if h.Counts() {
 				counting = append(counting, h)
+			}
+			if h.Queue != game.LoadTestQueue { // not even for a test's guests, which could lose their items to a player elsewhere
+				stocking = append(stocking, h)
 			}
 		}
 		for some := range slices.Chunk(archives, max(1, budget.Record/largest)) { // a statement must fit the server's packet
@@ -153,7 +156,7 @@ func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 		if err := s.addTotals(tx, counting, who); err != nil {
 			return err
 		}
-		if err := s.changeInventories(tx, fresh, who); err != nil {
+		if err := s.changeInventories(tx, stocking, who); err != nil {
 			return err
 		}
 		if err := s.enqueueResults(tx, fresh); err != nil { // after addTotals, which computes the ratings

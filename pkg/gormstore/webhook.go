@@ -123,8 +123,8 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 		}
 		result := game.WebhookResult{
 			Game: h.Game, Mode: h.Mode, Queue: h.Queue, Stake: h.Stake, Hand: h.Key.Hand, Players: h.Players, Scores: h.Scores,
-			Teams: h.Teams, BackendKey: h.BackendKey, Drawn: h.Drawn, Rated: !h.Practice && !h.Unrated,
-			Pool: h.pool(), CountsForPoints: new(!h.Practice), UnratedReason: h.UnratedReason,
+			Teams: h.Teams, BackendKey: h.BackendKey, Drawn: h.Drawn, Rated: h.Counts() && !h.Unrated,
+			Pool: h.pool(), CountsForPoints: new(h.Counts()), UnratedReason: h.UnratedReason,
 		}
 		if enabled {
 			rows = append(rows, s.newResult(game.HandSettled, h.Key.Cluster, h.Key.Table, fmt.Sprint(h.Key.Hand), h.Finished, result))

@@ -1,12 +1,14 @@
 package storetest
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/rating"
 )
 
 // testStandings: each hand updates the standings, and Changed lists an affected player until Shown acknowledges the change.
@@ -88,16 +90,42 @@ func testStandings(t *testing.T, open Opener) {
 	}
 }
 
-// testLoadTestStandings: a load test's hand is settled in full, but the simulated clients get no leaderboard standing. Other players do.
+// testLoadTestStandings: a load test's hand is stored once. It counts for the test's guests if they are among themselves, and never
+// for another player.
 func testLoadTestStandings(t *testing.T, open Opener) {
 	s := open()
-	r := result(game.MakeTableID(1, 1), 1, 1, 2, 0, 3)
-	r.Names[0], r.Names[1] = game.LoadTestName(7, 1), game.LoadTestName(7, 2)
-	mustSettle(t, s, r)
-	if p, err := s.Profile(t.Context(), 1); err != nil || p.Hands != 1 || p.Score != r.Scores[0] {
-		t.Errorf("profile %+v, %v", p, err)
-	}
-	if all, err := s.Standings(t.Context(), []game.PlayerID{1, 2, 3}, 0); err != nil || len(all) != 1 || all[0].Player != 3 {
-		t.Errorf("standings %+v, %v; want only that of player 3", all, err)
+	for i, c := range []struct {
+		queue         string
+		guests        int // how many of the three players are a load test's
+		hands, listed int // of each player, and in all
+	}{
+		{game.LoadTestQueue, 3, 1, 0}, {game.LoadTestQueue, 2, 0, 0}, {game.LoadTestQueue, 0, 0, 0},
+		{"standard", 3, 1, 0}, {"standard", 1, 0, 0}, {"standard", 0, 1, 3},
+	} {
+		first := game.PlayerID(10*i + 1)
+		players := []game.PlayerID{first, first + 1, first + 2}
+		r := result(game.MakeTableID(1, uint64(i+1)), 1, players[0], players[1], players[2], 0)
+		r.Queue, r.Last, r.Totals = c.queue, true, r.Scores
+		for seat := range c.guests {
+			r.Names[seat] = game.LoadTestName(7, seat)
+		}
+		mustSettle(t, s, r)
+		mustSettle(t, s, r)
+		for seat, id := range players {
+			p, err := s.Profile(t.Context(), id)
+			if errors.Is(err, game.ErrNotFound) && c.hands == 0 {
+				continue
+			}
+			rated := p.Rating != rating.Newcomer().Shown()
+			if err != nil || p.Hands != uint64(c.hands) || p.Score != int64(c.hands)*r.Scores[seat] || rated != (c.hands > 0) {
+				t.Errorf("%+v: seat %d has the profile %+v, %v", c, seat, p, err)
+			}
+		}
+		if all, err := s.Standings(t.Context(), players, 0); err != nil || len(all) != c.listed {
+			t.Errorf("%+v: standings %+v, %v", c, all, err)
+		}
+		if _, err := s.Archive(t.Context(), r.Key, first); err != nil {
+			t.Errorf("%+v: the record: %v", c, err)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/policy"
 	"teahouse/node/match"
+	"teahouse/pkg/game"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -241,7 +242,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(), OpenSeats: mode.GetOpen(), OpenEnded: queueconfig.OpenEnded(mode),
 				RatingMode: mode.GetRatingPool(),
 			})
-			if !q.GetUntimed() && !q.GetUnrated() && !mode.GetOpen() {
+			if !q.GetUntimed() && !q.GetUnrated() && !mode.GetOpen() && q.GetName() != game.LoadTestQueue {
 				info.Rated = true
 			}
 			info.StartAfterMs = max(info.StartAfterMs, queueconfig.StartAfter(q, mode))

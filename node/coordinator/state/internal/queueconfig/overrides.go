@@ -167,7 +167,7 @@ func WithGames(queues []Queue, games []game.Game) []Queue {
 		for i := range queues {
 			q := &queues[i]
 			taken = taken || q.Name == name
-			wanted := q.Name == name || q.Name == "bench" || q.Name == "practice"
+			wanted := q.Name == name || q.Name == game.LoadTestQueue || q.Name == "practice"
 			seatsBots := q.Alone || q.BotsAfter != 0
 			playable := !t.NoBots || t.MinSeats == 1 || !seatsBots
 			if wanted && playable && !slices.ContainsFunc(q.Modes, func(m Mode) bool { return m.Name == name }) {

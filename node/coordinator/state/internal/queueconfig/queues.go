@@ -117,7 +117,7 @@ func DefaultQueues() []Queue {
 	}, {
 		Name: "practice", Modes: modes(0), Hands: []uint32{1, 4, 8}, Alone: true, Untimed: true,
 	}, {
-		Name: "bench", Modes: modes(0),
+		Name: game.LoadTestQueue, Modes: modes(0),
 		Hands: upTo(16), OpenToBots: true,
 		Window: 200, WidenPerSecond: 50, MaxWindow: 2000,
 	}}
