@@ -223,6 +223,13 @@ class InstalledServer(Case):
         self.shared["domain"] = "play.example.org"
         self.install()
 
+    def test_live_tables_are_checked_even_without_the_matches(self):
+        self.shared["settings"] = {"node": {"game": "a b"}}
+        self.shared["check_matches"] = "false"
+        trial = self.changes()["matches"]["trial"]
+        self.assertEqual(trial["tables"], ["/usr/bin/teahouse-node", "check-tables", "--game=a b"])
+        self.assertEqual(trial["command"], [])
+
     def by_hand(self, more=""):
         guide = (inventory.DEPLOY / "systemd/one-server.yaml").read_text()
         self.state(1)["texts"][YAML] = guide + more

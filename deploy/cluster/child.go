@@ -112,6 +112,8 @@ type readiness struct {
 	PID       int               `json:"pid,omitempty"` // of the successor after a hot restart
 	// Migrating says only that the child runs a schema migration or waits for one; its report is still to come.
 	Migrating bool `json:"migrating,omitempty"`
+	// Games is the answer of a probe: the version of each game.
+	Games map[string]uint32 `json:"games,omitempty"`
 	// Notice is a message for the author of a scripted game. It may come at any time.
 	Notice string `json:"notice,omitempty"`
 }

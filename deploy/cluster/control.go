@@ -44,6 +44,7 @@ func newControl(s *Supervisor) (*control, error) {
 	mux.HandleFunc("POST /add", c.add)
 	mux.HandleFunc("POST /release", c.release)
 	mux.HandleFunc("POST /max-level", c.maxLevel)
+	mux.HandleFunc("POST /probe", c.probe)
 	mux.HandleFunc("POST /install", c.install)
 	mux.HandleFunc("POST /stop", c.stop)
 	c.server = &http.Server{Handler: c.authorized(mux), ReadHeaderTimeout: 5 * time.Second}
@@ -121,6 +122,15 @@ func (c *control) maxLevel(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	answer(w, c.sup.setMaxLevel(r.FormValue("name"), uint32(level)))
+}
+
+func (c *control) probe(w http.ResponseWriter, r *http.Request) {
+	newest, err := c.sup.probeGames(r.Context(), r.FormValue("file"))
+	if err != nil {
+		answer(w, err)
+		return
+	}
+	json.NewEncoder(w).Encode(newest)
 }
 
 func (c *control) install(w http.ResponseWriter, r *http.Request) {

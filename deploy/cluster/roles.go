@@ -47,7 +47,7 @@ const (
 	roleNode     = "node"
 	roleGateway  = "gateway"
 	roleReaper   = "reaper"
-	roleProbe    = "probe" // exits immediately; checks that a binary supports RoleArgument
+	roleProbe    = "probe" // reports its games and exits; checks that a binary supports RoleArgument
 )
 
 // Subdirectories of the data directory. halts is for tests: a file there, named after a step of a gateway's hot restart
@@ -311,7 +311,12 @@ func runRole(ctx context.Context, stdin io.Reader, stdout io.Writer, rpcs app.Ha
 	say := func(r readiness) { json.NewEncoder(stdout).Encode(r) }
 	ctx = gormstore.WithProgress(ctx, func() { say(readiness{Migrating: true}) })
 	if spec.Role == roleProbe {
-		say(readiness{})
+		newest, err := spec.Scripts.GameVersions(context.WithoutCancel(ctx), games, slog.New(slog.DiscardHandler)) // its stdin is closed already
+		said := readiness{Games: newest}
+		if err != nil {
+			said.Error = err.Error()
+		}
+		say(said)
 		return nil
 	}
 	log, err := logging.Open(spec.Log)

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,7 +9,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -40,10 +38,8 @@ func program(data string) string {
 func (s *Supervisor) install(ctx context.Context, file string) error {
 	ctx, cancel := context.WithTimeout(ctx, stopGrace)
 	defer cancel()
-	probe := exec.CommandContext(ctx, file, RoleArgument)
-	probe.Stdin = strings.NewReader(`{"Role":"` + roleProbe + `"}` + "\n")
-	if out, err := probe.CombinedOutput(); err != nil || !strings.HasPrefix(string(out), "{") {
-		return fmt.Errorf("%s is not a Teahouse cluster binary that runs on this machine: %v: %.200q", file, cmp.Or(err, errors.New("unexpected output")), out)
+	if _, err := probe(ctx, file, roleSpec{Role: roleProbe}); err != nil {
+		return err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -59,16 +55,9 @@ func (s *Supervisor) install(ctx context.Context, file string) error {
 //
 // It stops at the first node that does not become healthy, and leaves the others running. Another call restarts that node first.
 // It also fails if, after all restarts, a correspondence match is paused that was not before.
+//
+// If the release lacks the game version of a live table, it waits for that table after the first node. With a single node, it refuses.
 func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) error {
-	if binary != "" {
-		binary, err := filepath.Abs(binary) // the supervisor has another working directory
-		if err != nil {
-			return err
-		}
-		if _, err := c.do(ctx, http.MethodPost, "/install", url.Values{"file": {binary}}); err != nil {
-			return err
-		}
-	}
 	state, err := c.State(ctx)
 	if err != nil {
 		return err
@@ -80,6 +69,22 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 			nodes = append(nodes, p.Name)
 		case roleGateway:
 			gateways = append(gateways, p.Name)
+		}
+	}
+	if binary != "" {
+		binary, err = filepath.Abs(binary) // the supervisor has another working directory
+		if err != nil {
+			return err
+		}
+	}
+	if len(nodes) == 1 {
+		if err := c.checkRelease(ctx, state, binary); err != nil {
+			return fmt.Errorf("nothing was restarted: %w", err)
+		}
+	}
+	if binary != "" {
+		if _, err := c.do(ctx, http.MethodPost, "/install", url.Values{"file": {binary}}); err != nil {
+			return err
 		}
 	}
 	before := state.pausedGames(ctx)
@@ -101,11 +106,18 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 	return c.awaitResumed(ctx)
 }
 
-// pausedGames returns what admin games shows if any match is paused. A broken cluster must remain upgradable, so a shard that does
-// not answer counts as having no paused match.
+// pausedGames returns games if any match is paused.
 func (s State) pausedGames(ctx context.Context) *linkpb.ListGamesReply {
+	if pausedMatches(s.Statuses(ctx)) == 0 {
+		return nil
+	}
+	return s.games(ctx)
+}
+
+// games returns what admin games shows. A broken cluster must remain upgradable, so a shard that does not answer counts as empty.
+func (s State) games(ctx context.Context) *linkpb.ListGamesReply {
 	links, err := s.Operator()
-	if err != nil || pausedMatches(s.Statuses(ctx)) == 0 {
+	if err != nil || len(s.Statuses(ctx)) == 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, gamesWithin)
@@ -115,7 +127,7 @@ func (s State) pausedGames(ctx context.Context) *linkpb.ListGamesReply {
 	return games
 }
 
-// gamesWithin is the timeout for listing the paused matches before a rollout.
+// gamesWithin is the timeout for listing the games before a rollout.
 const gamesWithin = 15 * time.Second
 
 // awaitMatches fails if the upgrade has paused a correspondence match (see operator.AwaitMatches). It skips the check if the cluster
@@ -168,27 +180,36 @@ func (c *Client) awaitResumed(ctx context.Context) error {
 const recoverWithin = 2 * time.Minute
 
 // upgradeNodes restarts the nodes. Those that are down or need another binary go first, because the cluster cannot become
-// healthy before.
+// healthy before. Those that lack the game version of a live table come next, because this release may have it.
 func (c *Client) upgradeNodes(ctx context.Context, state State, nodes []string, say func(string)) error {
-	broken := state.brokenNodes(ctx)
+	broken, lacking := state.brokenNodes(ctx), state.withdrawn(ctx)
 	spared := len(nodes) >= replicas // with fewer than three nodes, none is ever safe to stop
 	for _, name := range slices.Sorted(maps.Keys(broken)) {
 		if err := c.restartNode(ctx, name, spared && len(broken) == 1, say); err != nil {
 			return err
 		}
 	}
-	for _, name := range nodes {
+	able := slices.DeleteFunc(slices.Clone(nodes), func(name string) bool { return lacking[name] != "" })
+	for _, name := range append(slices.Sorted(maps.Keys(lacking)), able...) {
 		if broken[name] != "" {
 			continue
 		}
 		if err := c.awaitRecovery(ctx, say); err != nil {
 			return err
 		}
+		if lacking[name] == "" {
+			if err := c.awaitWithdrawn(ctx, tablesWithin, say); err != nil {
+				return err
+			}
+		}
 		if err := c.restartNode(ctx, name, spared, say); err != nil {
 			return err
 		}
 	}
-	return c.awaitRecovery(ctx, say)
+	if err := c.awaitRecovery(ctx, say); err != nil {
+		return err
+	}
+	return c.awaitWithdrawn(ctx, gamesWithin, say) // no node is left to play such tables to their end
 }
 
 // brokenNodes says by name what is wrong with the nodes that will not recover by themselves.
@@ -206,7 +227,7 @@ func (s State) brokenNodes(ctx context.Context) map[string]string {
 
 // awaitRecovery waits until the cluster is healthy. A broken node fails it at once.
 func (c *Client) awaitRecovery(ctx context.Context, say func(string)) error {
-	return c.awaitStep(ctx, say, func(ctx context.Context, state State) (string, error) {
+	return c.awaitStep(ctx, recoverWithin, say, func(ctx context.Context, state State) (string, error) {
 		if broken := state.brokenNodes(ctx); len(broken) > 0 {
 			return "", errors.New(strings.Join(slices.Sorted(maps.Values(broken)), "; "))
 		}
@@ -216,7 +237,7 @@ func (c *Client) awaitRecovery(ctx context.Context, say func(string)) error {
 
 // restartNode restarts a node; with check, only once it is safe to stop.
 func (c *Client) restartNode(ctx context.Context, name string, check bool, say func(string)) error {
-	err := c.awaitStep(ctx, say, func(ctx context.Context, state State) (string, error) {
+	err := c.awaitStep(ctx, recoverWithin, say, func(ctx context.Context, state State) (string, error) {
 		if !check {
 			return "", nil
 		}
@@ -241,9 +262,9 @@ func (c *Client) restartNode(ctx context.Context, name string, check bool, say f
 	return nil
 }
 
-// awaitStep polls missing until it returns "". After recoverWithin, it fails with an error that says that the rollout has stopped.
-func (c *Client) awaitStep(ctx context.Context, say func(string), missing func(context.Context, State) (string, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, recoverWithin)
+// awaitStep polls missing until it returns "". After limit, it fails with an error that says that the rollout has stopped.
+func (c *Client) awaitStep(ctx context.Context, limit time.Duration, say func(string), missing func(context.Context, State) (string, error)) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	err := operator.Await(ctx, say, func(ctx context.Context) (string, error) {
 		state, err := c.State(ctx)

@@ -17,6 +17,7 @@ func upgradeCommand(state *string) *cobra.Command {
 run that build from then on, including after later restarts. With fewer than three nodes, play pauses while a node restarts.
 It stops with an error at the first node that does not become healthy, and fails if the release pauses a correspondence match.
 To roll back, run it with the previous binary or script; a binary must support the cluster level.
+If the release lacks the game version of a live table, it waits up to an hour for that table. With one node, it refuses instead.
 The registry, Redis and the database are not restarted.`,
 		Example: "  " + invocation.Local() + " upgrade --binary /path/to/new/teahouse-local",
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -68,6 +68,10 @@ func ownGames() []game.Game {
 		return sprints()
 	case raceFirst, raceAdded, raceRenamed:
 		return []game.Game{raceRelease(filepath.Base(os.Args[0]))}
+	case onceFirst:
+		return []game.Game{once(1)}
+	case onceSecond:
+		return []game.Game{once(2)}
 	case withQuiz:
 		return []game.Game{typedtest.Quiz()}
 	case "largest-1":

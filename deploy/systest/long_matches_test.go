@@ -17,10 +17,10 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/delta"
+	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -36,7 +36,7 @@ const longQueues = `{"queues": [
 
 // TestLongMatches plays 200 moves each of a Go game and a scripted game at the documented limits, beside a swarm that plays
 // mahjong. Meanwhile clients reload, both games are upgraded, a node is added, the games are rolled back, and every process is
-// killed. Only the open tables of the rolled-back version are voided.
+// killed. The rollback waits for the open tables of its version, which the operator ends.
 func TestLongMatches(t *testing.T) {
 	slow(t) // not parallel: it uses both processors of a small machine
 	if _, err := exec.LookPath("python3"); err != nil {
@@ -78,11 +78,22 @@ func TestLongMatches(t *testing.T) {
 		lt.abandoned.Store(true)
 	}
 
-	m.during("the rollback", crowd, func(ctx context.Context) error { return m.Upgrade(ctx, releaseLargest(t, dir, 1), m.say) })
+	const reason = "This version has a fault."
+	m.during("the rollback", crowd, func(ctx context.Context) error {
+		return m.Upgrade(ctx, releaseLargest(t, dir, 1), func(text string) {
+			m.say(text)
+			for _, lt := range withdrawn {
+				if strings.Contains(text, lt.game+" version 2") {
+					_, err := operator.EndLiveTables(ctx, operate(t, m.state()).Ask, lt.game, 2, reason)
+					must(t, err)
+				}
+			}
+		})
+	})
 	m.released(withdrawn)
 	for _, lt := range withdrawn {
 		for _, s := range lt.seats {
-			if !s.voided || s.reason != table.Withdrawn {
+			if !s.voided || s.reason != reason {
 				t.Fatalf("%s table %v of version 2: voided %v, reason %q", lt.game, lt.id, s.voided, s.reason)
 			}
 		}

@@ -36,17 +36,13 @@ type checkedGame struct {
 // CheckMatches tries this build's games and the scripts on the checkpoints of a cluster's open correspondence matches, and writes a
 // report to out. It only reads the store. The error says if a match would be paused or would lose a view field.
 func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
-	s.Workers = 1
 	var notice atomic.Pointer[string] // the workers report their first exception with its stack
 	s.Notice = func(text string) { notice.Store(&text) }
-	n := &node{cfg: Config{Scripts: s}, log: log}
-	if n.games, err = gamesWith(own, s.Timeout); err != nil {
+	n, err := s.load(ctx, own, log)
+	if err != nil {
 		return err
 	}
 	defer n.scripts.Close()
-	if err := n.startScripts(ctx); err != nil {
-		return err
-	}
 	report := make(map[string]*checkedGame)
 	for after := game.TableID(0); ; {
 		page, err := store.OpenMatches(ctx, cluster, after, checkPage)
@@ -73,6 +69,35 @@ func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.C
 			report[name].add(listed.Table, err)
 		}
 	}
+}
+
+// GameVersions returns the version of each game that a node with these scripts and the Go games in own has.
+func (s Scripts) GameVersions(ctx context.Context, own []game.Game, log *slog.Logger) (map[string]uint32, error) {
+	n, err := s.load(ctx, own, log)
+	if err != nil {
+		return nil, err
+	}
+	defer n.scripts.Close()
+	newest := make(map[string]uint32)
+	for name, g := range n.games {
+		newest[name] = g.Version()
+	}
+	return newest, nil
+}
+
+// load returns a node that has nothing but its games, with one worker for each script. The caller closes its scripts.
+func (s Scripts) load(ctx context.Context, own []game.Game, log *slog.Logger) (*node, error) {
+	s.Workers = 1
+	games, err := gamesWith(own, s.Timeout)
+	if err != nil {
+		return nil, err
+	}
+	n := &node{cfg: Config{Scripts: s}, log: log, games: games}
+	if err := n.startScripts(ctx); err != nil {
+		n.scripts.Close()
+		return nil, err
+	}
+	return n, nil
 }
 
 // checkMatch returns the game of a checkpoint, and why these games cannot continue it.

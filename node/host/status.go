@@ -199,6 +199,8 @@ type GroupStatus struct {
 	Incompatible int  `json:"incompatible_tables" help:"Running tables of an earlier build that this node's build has failed to continue, without paused matches."`
 	// IncompatibleGames names the games of the tables that Incompatible counts.
 	IncompatibleGames string `json:"incompatible_games,omitempty" metric:"-"`
+	// Withdrawn describes the open live tables whose game version this node lacks.
+	Withdrawn string `json:"withdrawn_tables,omitempty" metric:"-"`
 	// Checking is true until the node's scripts have checked a sample of the shard's matches.
 	Checking bool `json:"checking_matches,omitempty" metric:"-"`
 
@@ -302,6 +304,7 @@ func (n *node) figures() Status {
 		own := r.Shard.Status()
 		g.Tables, g.Refused = own.Tables, own.Refused
 		g.Incompatible, g.IncompatibleGames = r.Shard.Incompatible(), r.Shard.IncompatibleGames()
+		g.Withdrawn = r.Shard.Withdrawn()
 		g.Checking, g.Unchecked, g.ClocksPaused = r.Shard.Checking(), own.Unchecked, own.ClocksPaused
 		g.Matches, g.Paused, g.MatchBytes = own.Matches, own.Paused, own.MatchBytes
 		g.Settlement = Settlement{own.Unsettled, own.Delayed, own.Failures, own.Conflicts, own.Voided, own.Diverged, own.OldestUnsettled.Seconds()}

@@ -73,7 +73,7 @@ and rereads --config.`,
 		async.AddFlags(cmd.Flags())
 		cmd.Flags().BoolVar(&idle, "idle-after-drain", false, "after a drain, keep running as live but not ready instead of exiting; for containers that restart whenever they exit")
 		process.GroupFlags(cmd, flagGroups...)
-		cmd.AddCommand(cli.New(nil), backupCommand(p, &cfg), restoreCommand(p, &cfg), databaseCommand(p), checkMatchesCommand(p, games))
+		cmd.AddCommand(cli.New(nil), backupCommand(p, &cfg), restoreCommand(p, &cfg), databaseCommand(p), checkMatchesCommand(p, games), checkTablesCommand(p, games))
 		return cmd
 	}
 }

@@ -27,12 +27,12 @@ func (s *Shard) handleAbort(req *linkpb.Request, reply func(*linkpb.Response)) e
 	return s.propose(s.aborting(game.TableID(req.GetTable()), m.GetReason()), req, reply)
 }
 
-// aborting returns the command that voids a table: End, or Void for a stalled match, which accepts no End.
+// aborting returns the command that voids a table: End, or Void for one that this replica has quarantined, which accepts no End.
 func (s *Shard) aborting(id game.TableID, reason string) *tablepb.Command {
-	if s.known.isStalled(id) {
+	if s.known.isStalled(id) || s.holds(id) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if t := s.state.Decoded(id); t != nil && t.Stalled() {
+		if t := s.state.Decoded(id); t != nil && t.Quarantined() {
 			c := t.Voiding()
 			c.GetVoid().GetTable().Reason = reason
 			return c

@@ -221,7 +221,8 @@ const crowdSeats, crowdExtensions = 64, 2
 func (l *leadership) detach(list []watched, breaks uint64, extensions int) {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
-	absent := slices.DeleteFunc(list, func(w watched) bool { return !l.absentLocked(w, breaks) })
+	// At a held table, a player may be unable to attach, and bots would take over when it continues.
+	absent := slices.DeleteFunc(list, func(w watched) bool { return !l.absentLocked(w, breaks) || l.s.holds(w.table) })
 	if len(absent) >= crowdSeats && extensions > 0 {
 		l.timers.Add(l.now()+uint64(l.s.cfg.DetachAfter.Milliseconds()), func() { l.detach(absent, breaks, extensions-1) })
 		return

@@ -14,9 +14,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The most paused matches of a game version that a census lists, and the most reasons.
+// The most paused matches and the most live tables of a game version that a census lists, and the most reasons.
 const (
 	namedPaused  = 256
+	namedLive    = 256
 	namedReasons = 3
 )
 
@@ -44,6 +45,8 @@ func (s *Shard) census() *linkpb.ListGamesReply {
 		use.OpenTables++
 		use.Oldest[0] = min(use.Oldest[0], uint64(id))
 		if !f.Match {
+			use.LiveTables++
+			use.Live = append(use.Live, uint64(id))
 			continue
 		}
 		why := s.obstacle(id, f)
@@ -59,6 +62,8 @@ func (s *Shard) census() *linkpb.ListGamesReply {
 	for _, use := range out.Games {
 		slices.Sort(use.Paused)
 		use.Paused = use.Paused[:min(len(use.Paused), namedPaused)]
+		slices.Sort(use.Live)
+		use.Live = use.Live[:min(len(use.Live), namedLive)]
 	}
 	return out
 }

@@ -28,6 +28,7 @@ type known struct {
 
 	// Indexes over tables. A writer holds Shard.mu too.
 	lacking      int                   // number of tables that this node could not play as leader
+	live         map[gameVersion]int   // the open live tables; without zeros
 	incompatible map[string]int        // by game: open tables of an earlier build that this build has failed to continue
 	stranded     map[string]int        // by game, the paused matches that this node cannot play; without zeros
 	paused       int                   // number of paused matches
@@ -38,7 +39,7 @@ type known struct {
 
 func (k *known) init(games map[string]game.Game) {
 	k.games, k.tables, k.incompatible = games, make(map[game.TableID]knownTable), make(map[string]int)
-	k.stranded = make(map[string]int)
+	k.stranded, k.live = make(map[string]int), make(map[gameVersion]int)
 	k.unpaused, k.tended = make(map[game.TableID]bool), make(map[gameVersion]tendedMatches)
 	k.checks = scriptChecks{postponed: make(map[game.TableID]bool), failed: make(map[game.TableID]bool), wake: make(chan struct{}, 1)}
 	k.checks.reasons = make(map[game.TableID]string)
@@ -111,6 +112,13 @@ func (k *known) remove(id game.TableID) {
 func (k *known) count(id game.TableID, t knownTable, sign int) {
 	f := t.facts.Value()
 	k.checks.count(id, t.checked, sign)
+	if isLive(f) {
+		v := gameVersion{f.Game, f.Version}
+		k.live[v] += sign
+		if k.live[v] == 0 {
+			delete(k.live, v)
+		}
+	}
 	if t.checked == failed || lacks(k.games, f) {
 		k.lacking += sign
 		if f.Paused {

@@ -227,7 +227,12 @@ func (l *leadership) dueCommands() [][]byte {
 	now := l.now()
 	var due [][]byte
 	l.deferred = false
-	for _, t := range l.s.state.Due(now, deadlinesAtOnce) {
+	held := l.s.heldTables()
+	for _, t := range l.s.state.Due(now, deadlinesAtOnce+held) {
+		if held > 0 && l.s.holds(t.ID()) { // its players cannot move, so they must not lose on time
+			l.deferred = true
+			continue
+		}
 		own := now - l.behind(t)
 		if next, _ := t.NextDeadline(); next > own { // match time has stood still since the last entry
 			continue

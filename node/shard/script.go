@@ -315,7 +315,7 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 		switch {
 		case c.GetStep() == nil || m.match:
 			return nil, err
-		case waited >= abandonAfter:
+		case waited >= abandonAfter && !sc.s.holds(id):
 			return &tablepb.Outcome{Abandoned: true}, err
 		}
 		retry.Sleep(sc.ctx, workerRetry)

@@ -458,7 +458,7 @@ func TestScriptVersions(t *testing.T) {
 			c.want(c.call("table.move", tableID(2), 3, 1, c.scriptedMove(3, 1, "5")), wirepb.Code_TABLE_UNAVAILABLE)
 			m.Table = uint64(tableID(3))
 			c.create(m, true)
-			time.Sleep(10 * time.Minute)
+			time.Sleep(withdrawnGrace + 10*time.Minute)
 			wantOutcome(t, c, 1, 1)
 			if c.shards[2].LacksScript() {
 				t.Error("the replica still lacks a script without tables")
@@ -493,7 +493,7 @@ func TestMissingGameIsAnnounced(t *testing.T) {
 				t.Errorf("step %d: %d notices, want %d", i, n, step.notices)
 			}
 		}
-		time.Sleep(gameGrace)
+		time.Sleep(withdrawnGrace)
 		if n := noticesIn(5 * time.Second); n != 0 {
 			t.Errorf("%d notices after the void", n)
 		}

@@ -15,12 +15,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// How long a leader keeps a table that it cannot play. Meanwhile the leadership moves to a replica that can, if there is one.
-const (
-	versionGrace = 5 * time.Second
-	// gameGrace applies if the node lacks the whole game, which is more often a mistake than a rollback.
-	gameGrace = time.Minute
-)
+// versionGrace is how long a leader keeps a table that it cannot play, unless withdrawnGrace applies. Meanwhile the leadership moves to
+// a replica that can, if there is one.
+const versionGrace = 5 * time.Second
 
 // unplayableEvery is the interval of the notice Unplayable. Repeating it reaches players who attach later, and needs no notice of the end.
 const unplayableEvery = 2 * time.Second
@@ -61,8 +58,8 @@ func lacks(games map[string]game.Game, f state.Facts) bool {
 // voidUnplayable voids a table that this leader cannot play, after the grace period. The caller holds Shard.mu.
 func (l *leadership) voidUnplayable(t *table.Table) {
 	id, grace := t.ID(), versionGrace
-	if l.s.cfg.Games[t.Game().Name()] == nil {
-		grace = gameGrace
+	if l.s.holds(id) {
+		grace = withdrawnGrace
 	}
 	l.supervision.voiding[id] = true
 	done := func(l *leadership) { delete(l.supervision.voiding, id) }

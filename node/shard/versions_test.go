@@ -302,13 +302,14 @@ func TestRollbackCostsOnlyOpenHands(t *testing.T) {
 				before, pushed := r.view(4, 0), r.pushed(4001)
 				r.deploy(older, 0, 2)
 				r.results.fail(nil)
-				time.Sleep(gameGrace + time.Second)
+				time.Sleep(time.Minute)
+				if v := r.view(3, 0); v.Voided || !v.Released || v.Totals[0] != 1 {
+					t.Errorf("the finished table: %v", v)
+				}
+				time.Sleep(withdrawnGrace - time.Minute + time.Second)
 				r.want(r.call("table.attach", tableID(4), 40, 1, &wirepb.AttachRequest{LastEvent: pushed[len(pushed)-1].Number}), wirepb.Code_OK)
 				if v := r.view(4, 0); !v.Voided || !v.Released || v.Reason != table.Withdrawn || v.Totals[0] != 2 || v.NextNumber != before.NextNumber {
 					t.Errorf("the open table: %v", v)
-				}
-				if v := r.view(3, 0); v.Voided || !v.Released || v.Totals[0] != 1 {
-					t.Errorf("the finished table: %v", v)
 				}
 				r.deploy(v2, 1, 0, 1, 2)
 				r.finish(v2, 5, 1)

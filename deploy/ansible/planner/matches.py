@@ -1,4 +1,4 @@
-"""The checks of open matches before and after a rollout."""
+"""The checks of open matches and live tables before and after a rollout."""
 
 from typing import Any
 
@@ -13,15 +13,23 @@ PROGRAM = "/usr/bin/teahouse-node"
 
 
 def trial(cluster: Cluster, machine: Machine) -> dict[str, Any]:
-    """Return how to run the new release's check-matches beside the machine's node."""
+    """Return how to run the new release's checks beside the machine's node."""
     program = next(file for file in files.services(cluster, machine) if file.path == PROGRAM)
     upload = "" if program.is_on(machine) else program.source
     node = settings.wanted(cluster, machine)["node"]
-    names = ("db", "game", "game-memory", "game-timeout")
-    flags = [f"--{name}={value}" for name in names for value in as_list(node.get(name))]
+    binary = f"{PROGRAM}.next" if upload else PROGRAM
+
+    def flags(*names: str) -> list[str]:
+        return [f"--{name}={value}" for name in names for value in as_list(node.get(name))]
+
+    scripts = flags("game", "game-memory", "game-timeout")
+    checks_matches = cluster.shared("check_matches") is not False
     return {
         "upload": upload,
-        "command": [f"{PROGRAM}.next" if upload else PROGRAM, "check-matches", *flags],
+        "program": binary,
+        "command": [binary, "check-matches", *flags("db"), *scripts] if checks_matches else [],
+        # In a cluster, /readyz and "admin check" make the rollout wait for the live tables.
+        "tables": [binary, "check-tables", *scripts] if cluster.single else [],
         "directory": game.directory(cluster.game) if cluster.game else "/",
     }
 
@@ -34,7 +42,8 @@ def plan(cluster: Cluster, restarting: list[Machine]) -> dict[str, Any]:
     host = max(installed, key=lambda m: (m.has(BASELINE_FILE), m.runs(GATEWAY)))
     # Without a running node, the database may not hold a cluster yet.
     is_up = any(m.runs(NODE) for m in installed)
-    tries = is_up and restarting and cluster.shared("check_matches") is not False
+    has_checks = cluster.single or cluster.shared("check_matches") is not False
+    tries = is_up and restarting and has_checks
     return {
         "host": host.name,
         "trial": trial(cluster, host) if tries else {},

@@ -11,19 +11,29 @@
     - name: Put the new node beside the one that runs
       ansible.builtin.copy:
         src: "{{ trial.upload }}"
-        dest: "{{ trial.command[0] }}"
+        dest: "{{ trial.program }}"
         mode: "0755"
       diff: false
       when: trial.upload | length > 0
 
-    - name: Run check-matches
+    # A server that cannot list its tables may need this run as its repair.
+    - name: Run check-tables and check-matches
       ansible.builtin.shell:
         cmd: |
-          commands=$({{ trial.command[0] }} --help) || exit
+          commands=$({{ trial.program }} --help) || exit
+          {% if trial.tables %}
+          if [[ $commands = *check-tables* ]] && games=$(timeout 20 {{ inspection.state | teahouse_admin | map('quote') | join(' ') }} games --json) &&
+            python3 -c 'import json, sys; sys.exit(bool(json.load(sys.stdin).get("unreachable_shards")))' <<<"$games"; then
+            timeout -v {{ patience }} runuser -u teahouse -- {{ trial.tables | map('quote') | join(' ') }} <<<"$games" || exit
+          fi
+          {% endif %}
+          {% if trial.command %}
           case $commands in
           *check-matches*) timeout -v {{ patience }} runuser -u teahouse -- {{ trial.command | map('quote') | join(' ') }} ;;
           *) echo "NOT checked: this release has no check-matches" ;;
           esac
+          {% endif %}
+        executable: /bin/bash
         chdir: "{{ trial.directory }}"
       register: tried
       changed_when: false
@@ -33,7 +43,7 @@
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
-      loop: "{{ [trial.command[0] if trial.upload else '', plan.rollout.game if tried.rc != 0 else ''] | select | list }}"
+      loop: "{{ [trial.program if trial.upload else '', plan.rollout.game if tried.rc != 0 else ''] | select | list }}"
       diff: false
 
     # The report is not in the refusal, whose message ansible-core 2.19 and later print twice.
@@ -52,7 +62,7 @@
           - No node was stopped. Correct the cause above, and run site.yml again.
           - A release must continue the open matches. If a script changes the form of its moves, its move function must accept the old form too.
           - See deploy/docs/en/guides/upgrading-a-game.md for each kind of change.
-          - For a rollback, an intended break, or matches that are paused already, add -e teahouse_check_matches=false.
+          - If matches fail in a rollback or an intended break, or are paused already, add -e teahouse_check_matches=false.
           - That deploys the release, which pauses the matches that it cannot continue.
       when: tried.rc != 0
 

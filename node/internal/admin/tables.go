@@ -125,6 +125,8 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 			for _, g := range count.GetGames() {
 				use := gameUse(out, g.Game, g.Version)
 				use.OpenTables += g.OpenTables
+				use.LiveTables += g.LiveTables
+				use.Live = append(use.Live, g.Live...)
 				use.PausedMatches += g.PausedMatches
 				use.Paused = append(use.Paused, g.Paused...)
 				reasons := slices.Compact(slices.Sorted(slices.Values(append(use.PauseReasons, g.PauseReasons...))))

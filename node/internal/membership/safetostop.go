@@ -1,12 +1,14 @@
 package membership
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
@@ -24,14 +26,12 @@ func (n *Node) safeToStop(c service.Call[linkpb.Spare]) {
 	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
 		others := n.targets(context.Background(), group, request{})
 		without := servers(n.View().Members)[m.Node]
-		own := target{Replica: leadership.Replica{Name: n.name}, server: n.server}
+		own := target{Replica: leadership.Replica{Name: n.name, Ready: true}, server: n.server}
 		if n.incompatible() {
 			own.answer = offerIncompatible
 		}
-		lacks := wrongRelease(append(others, own), without)
-		if lacks == "" {
-			lacks = lacking(group.Status(), others, without)
-		}
+		voters := append(others, own)
+		lacks := cmp.Or(wrongRelease(voters, without), lacking(group.Status(), others, without), n.neededForTables(game.GroupID(group.ID()), voters, m.Node))
 		reply(service.OK(&linkpb.SpareReply{Lacks: lacks}))
 	})
 	if err != nil {
@@ -48,6 +48,34 @@ func wrongRelease(voters []target, without raftgroup.ServerID) string {
 		return ""
 	}
 	return fmt.Sprintf("the build on %s cannot continue the tables of a game, which its /readyz names; roll that node back, or give it a corrected release", voters[i].Name)
+}
+
+// neededForTables returns why a rollout must not stop a voter of a shard yet, or "". It objects if that voter plays live tables whose game
+// version another voter has lost, as in a rollback. It goes by the member list, so the other voter may run any release.
+func (n *Node) neededForTables(group game.GroupID, voters []target, without string) string {
+	sh := n.shard(group)
+	plays := slices.ContainsFunc(voters, func(t target) bool { return t.Name == without && t.Ready && t.answer != offerIncompatible })
+	if sh == nil || !plays {
+		return ""
+	}
+	members := n.View().Members
+	for _, other := range voters {
+		tables := sh.LiveTables(func(name string, version uint32) bool {
+			return lacksVersion(members, other.Name, name, version) && !lacksVersion(members, without, name, version)
+		})
+		if tables != "" {
+			return fmt.Sprintf("%s cannot play the live tables of %s; let them end, or void them with admin end-table --game NAME --version N", other.Name, tables)
+		}
+	}
+	return ""
+}
+
+// lacksVersion reports whether a member has listed its games without this version.
+func lacksVersion(members *linkpb.Members, node, name string, version uint32) bool {
+	plays := func(g *linkpb.GameVersion) bool { return g.Name == name && g.Newest >= version }
+	return slices.ContainsFunc(members.GetMembers(), func(m *linkpb.Member) bool {
+		return m.Name == node && m.Versions != nil && !slices.ContainsFunc(m.Versions.Games, plays)
+	})
 }
 
 // CaughtUp reports whether a replica is running and has applied nearly all that its leader has committed.
@@ -73,7 +101,7 @@ func lacking(st raftgroup.Status, others []target, without raftgroup.ServerID) s
 	for _, t := range others {
 		if t.server != without && t.Ready && t.Matched+maxLag >= st.LastIndex {
 			left++
-			leads = leads || t.answer != offerLacksLink // a voter that lacks a game or has an incompatible build counts, or the last node of a rollback could never stop
+			leads = leads || t.answer != offerLacksLink // a voter that lacks a match's game or has an incompatible build counts, or the last node of a rollback could never stop
 		}
 	}
 	switch {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -24,7 +25,7 @@ func gamesCommand(t *target) *cobra.Command {
 	cmd := calling(t, &cobra.Command{
 		Use: "games", Short: "Show running tables and nodes per game version", Args: cobra.NoArgs,
 		Long: `Lists each game version that a node runs or an open table uses, and why matches are paused. New tables get the lowest version
-that any node runs. A rollback voids the open tables of the versions that it removes.`,
+that any node runs. A rollback waits for the live tables of the versions that it removes, and pauses their matches.`,
 		Example: "  admin games --json >before.json   # before a deploy\n  admin games --since before.json   # after it",
 	}, link.MethodGames, func([]string) (proto.Message, error) { return &linkpb.ListGames{}, nil }, printGames)
 	since := cmd.Flags().String("since", "", "wait until all matches are checked, and fail if one is paused that was not in `FILE`, an earlier output of --json (- = standard input)")
@@ -46,13 +47,9 @@ func awaitMatches(cmd *cobra.Command, t *target, file string) error {
 	if err != nil {
 		return fmt.Errorf("--since needs the output of admin games --json: %w", err)
 	}
-	cluster, err := t.open(cmd.Context())
+	asker, err := t.asker(cmd.Context())
 	if err != nil {
 		return err
-	}
-	asker, ok := cluster.(admin.Asker)
-	if !ok {
-		return errors.New("this command needs --server")
 	}
 	return operator.AwaitMatches(cmd.Context(), asker.Ask, before, func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "…", what) })
 }
@@ -115,15 +112,20 @@ func printPaused(w io.Writer, r *linkpb.ListGamesReply) {
 func endTableCommand(t *target) *cobra.Command {
 	req := new(linkpb.EndTable)
 	cmd := &cobra.Command{
-		Use: "end-table TABLE --reason TEXT", Short: "End a table and show its players a reason", Args: cobra.ExactArgs(1),
+		Use: "end-table [TABLE] --reason TEXT", Short: "End a table and show its players a reason", Args: cobra.MaximumNArgs(1),
 		Long: `Voids the table's round: the open hand does not count, finished hands keep their results, and the players may queue again.
 TABLE is a table ID as the game shows it, or SHARD-NUMBER. "admin why PLAYER" shows a player's table.
-The ID of a correspondence match that cannot be restored voids that match and deletes its checkpoint.`,
-		Example: `  admin end-table 3-81234 --reason "This match is stuck. Please start a new one."`,
+The ID of a correspondence match that cannot be restored voids that match and deletes its checkpoint.
+With --game and --version instead of TABLE, it ends all live tables of that version, so that a rollback need not wait for them.`,
+		Example: `  admin end-table 3-81234 --reason "This match is stuck. Please start a new one."
+  admin end-table --game quiz --version 2 --reason "This version has a fault."`,
 	}
 	cmd.Flags().StringVar(&req.Reason, "reason", "", "`TEXT` for the players, up to 200 characters (required)")
 	_ = cmd.MarkFlagRequired("reason") // the flag exists
-	return calling(t, cmd, link.MethodEndTable, func(args []string) (proto.Message, error) {
+	name := cmd.Flags().String("game", "", "`NAME` of the game whose live tables are to end")
+	version := cmd.Flags().Uint32("version", 0, "the game's version `N`, as admin games shows it")
+	cmd.MarkFlagsRequiredTogether("game", "version")
+	calling(t, cmd, link.MethodEndTable, func(args []string) (proto.Message, error) {
 		id, err := game.ParseTableID(args[0])
 		if number, other := strconv.ParseUint(args[0], 10, 64); other == nil {
 			id, err = game.TableID(number), nil
@@ -133,4 +135,43 @@ The ID of a correspondence match that cannot be restored voids that match and de
 	}, func(w io.Writer, _ *linkpb.EndTableReply) {
 		fmt.Fprintf(w, "table %v has ended\n", game.TableID(req.Table))
 	})
+	endOne := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		switch {
+		case cmd.Flags().Changed("game") == (len(args) == 1):
+			return errors.New("name either a table, or --game and --version")
+		case len(args) == 1:
+			return endOne(cmd, args)
+		}
+		return endVersion(cmd, t, *name, *version, req.Reason)
+	}
+	return cmd
+}
+
+// endVersion voids the live tables of a game version.
+func endVersion(cmd *cobra.Command, t *target, name string, version uint32, reason string) error {
+	asker, err := t.asker(cmd.Context())
+	if err != nil {
+		return err
+	}
+	ended, err := operator.EndLiveTables(cmd.Context(), asker.Ask, name, version, reason)
+	format := "live tables ended: %d\n"
+	if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {
+		format = "{\"ended\": %d}\n"
+	}
+	fmt.Fprintf(cmd.OutOrStdout(), format, ended)
+	return err
+}
+
+// asker opens a cluster that takes any admin call.
+func (t *target) asker(ctx context.Context) (admin.Asker, error) {
+	cluster, err := t.open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	asker, ok := cluster.(admin.Asker)
+	if !ok {
+		return nil, errors.New("this command needs --server")
+	}
+	return asker, nil
 }

@@ -220,6 +220,8 @@ type GameUse struct {
 	PausedMatches uint32                 `protobuf:"varint,6,opt,name=paused_matches,json=pausedMatches,proto3" json:"paused_matches,omitempty"` // the open tables that are paused because their game is failing or missing
 	Paused        []uint64               `protobuf:"varint,7,rep,packed,name=paused,proto3" json:"paused,omitempty"`                             // the oldest of those on each shard
 	PauseReasons  []string               `protobuf:"bytes,8,rep,name=pause_reasons,json=pauseReasons,proto3" json:"pause_reasons,omitempty"`     // some of the reasons that the leaders give
+	LiveTables    uint32                 `protobuf:"varint,9,opt,name=live_tables,json=liveTables,proto3" json:"live_tables,omitempty"`          // the open tables that are no correspondence matches
+	Live          []uint64               `protobuf:"varint,10,rep,packed,name=live,proto3" json:"live,omitempty"`                                // the oldest of those on each shard
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -310,6 +312,20 @@ func (x *GameUse) GetPauseReasons() []string {
 	return nil
 }
 
+func (x *GameUse) GetLiveTables() uint32 {
+	if x != nil {
+		return x.LiveTables
+	}
+	return 0
+}
+
+func (x *GameUse) GetLive() []uint64 {
+	if x != nil {
+		return x.Live
+	}
+	return nil
+}
+
 var File_pkg_link_linkpb_tables_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
@@ -324,7 +340,7 @@ const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
 	"\x05games\x18\x01 \x03(\v2\x19.teahouse.link.v1.GameUseR\x05games\x12-\n" +
 	"\x12unreachable_shards\x18\x02 \x03(\rR\x11unreachableShards\x12,\n" +
 	"\x0fpending_matches\x18\x03 \x01(\rH\x00R\x0ependingMatches\x88\x01\x01B\x12\n" +
-	"\x10_pending_matches\"\xea\x01\n" +
+	"\x10_pending_matches\"\x9f\x02\n" +
 	"\aGameUse\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\rR\aversion\x12\x1f\n" +
@@ -334,7 +350,11 @@ const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
 	"\x06oldest\x18\x05 \x03(\x04R\x06oldest\x12%\n" +
 	"\x0epaused_matches\x18\x06 \x01(\rR\rpausedMatches\x12\x16\n" +
 	"\x06paused\x18\a \x03(\x04R\x06paused\x12#\n" +
-	"\rpause_reasons\x18\b \x03(\tR\fpauseReasonsB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
+	"\rpause_reasons\x18\b \x03(\tR\fpauseReasons\x12\x1f\n" +
+	"\vlive_tables\x18\t \x01(\rR\n" +
+	"liveTables\x12\x12\n" +
+	"\x04live\x18\n" +
+	" \x03(\x04R\x04liveB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
 
 var (
 	file_pkg_link_linkpb_tables_proto_rawDescOnce sync.Once

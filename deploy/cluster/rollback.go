@@ -1,0 +1,101 @@
+package cluster
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
+)
+
+// tablesWithin is how long a rollout waits for the live tables of a game version that its release lacks.
+const tablesWithin = time.Hour
+
+// withdrawn describes, by node, the live tables whose game version that node lacks.
+func (s State) withdrawn(ctx context.Context) map[string]string {
+	nodes := make(map[string]string)
+	for name, status := range s.Statuses(ctx) {
+		var shards []string
+		for _, g := range status.Replicas {
+			if g.Withdrawn != "" {
+				shards = append(shards, fmt.Sprintf("%s on shard %d", g.Withdrawn, g.Group))
+			}
+		}
+		if len(shards) > 0 {
+			nodes[name] = name + " cannot play the live tables of " + strings.Join(shards, ", ")
+		}
+	}
+	return nodes
+}
+
+// awaitWithdrawn waits up to limit until no node lacks the game version of a live table.
+func (c *Client) awaitWithdrawn(ctx context.Context, limit time.Duration, say func(string)) error {
+	return c.awaitStep(ctx, limit, say, func(ctx context.Context, state State) (string, error) {
+		nodes := slices.Sorted(maps.Values(state.withdrawn(ctx)))
+		if len(nodes) == 0 {
+			return "", nil
+		}
+		return strings.Join(nodes, "; ") + "; let them end, upgrade to a release that plays them, or void them with admin end-table --game NAME --version N", nil
+	})
+}
+
+// checkRelease fails if binary ("" = the current one) and the scripts on disk lack the game version of a live table. A single node needs
+// this before it stops, because no other replica would play these tables.
+func (c *Client) checkRelease(ctx context.Context, state State, binary string) error {
+	running := state.games(ctx)
+	if !slices.ContainsFunc(running.GetGames(), func(g *linkpb.GameUse) bool { return g.LiveTables > 0 }) {
+		return nil
+	}
+	body, err := c.do(ctx, http.MethodPost, "/probe", url.Values{"file": {binary}})
+	if errors.Is(err, ErrUnknownProcess) { // the supervisor runs release 0.9.0 or earlier
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	var newest map[string]uint32
+	if err := json.Unmarshal(body, &newest); err != nil || newest == nil { // such a release does not report its games either
+		return err
+	}
+	return operator.CheckLiveTables(running, newest)
+}
+
+// probeGames returns the version of each game that a new node would have with this binary ("" = the current one).
+func (s *Supervisor) probeGames(ctx context.Context, file string) (map[string]uint32, error) {
+	s.mu.Lock()
+	file, scripts := cmp.Or(file, s.cfg.Executable), s.cfg.Scripts
+	s.mu.Unlock()
+	scripts.Watch = false
+	said, err := probe(ctx, file, roleSpec{Role: roleProbe, Scripts: scripts})
+	return said.Games, err
+}
+
+// probe runs a binary in the role roleProbe.
+func probe(ctx context.Context, file string, spec roleSpec) (said readiness, err error) {
+	line, err := json.Marshal(spec)
+	if err != nil {
+		return said, err
+	}
+	cmd := exec.CommandContext(ctx, file, RoleArgument)
+	cmd.Stdin = bytes.NewReader(append(line, '\n'))
+	out, err := cmd.CombinedOutput()
+	err = cmp.Or(err, json.NewDecoder(bytes.NewReader(out)).Decode(&said))
+	switch {
+	case err != nil:
+		return said, fmt.Errorf("%s is not a Teahouse cluster binary that runs on this machine: %v: %.200q", file, err, out)
+	case said.Error != "":
+		return said, errors.New(said.Error)
+	}
+	return said, nil
+}
