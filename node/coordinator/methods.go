@@ -84,6 +84,7 @@ var methods = map[string]method{
 	link.MethodPresent:       {handle: query(call.present)},
 	link.MethodRelay:         {handle: query(call.present)},
 	link.MethodEngaged:       {handle: query(call.engaged)},
+	link.MethodPlaying:       {handle: typed(call.playing)},
 	link.MethodRevoked:       {handle: query(call.revocations)},
 	link.MethodWho:           {handle: query(call.who)},
 	link.MethodWhy:           {handle: query(call.why)},

@@ -72,6 +72,9 @@ func (n *node) connect(cfg link.Config) (err error) {
 	}
 	n.inventories, err = inventory.New(inventory.Config{
 		Store: n.store, Games: n.games, Names: n.names().Of, Level: n.clusterLevel, Pool: n.lookup, Logger: n.log,
+		Playing: func(ctx context.Context, m *linkpb.Inventory) error {
+			return n.member.Call(ctx, game.Coordinator, link.MethodPlaying, 0, m, new(linkpb.Inventory))
+		},
 	})
 	if err != nil {
 		return err

@@ -173,6 +173,7 @@ func (t *Table) settleHand(o *ending.Outcome) {
 		s.stream.handEnd = s.stream.last()
 	}
 	t.pending = append(t.pending, t.newPending(scores, t.inventoryChanges(o.Result)))
+	t.updateInventories(o.Result)
 	t.cmd.room--
 }
 

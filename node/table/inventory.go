@@ -8,7 +8,8 @@ import (
 )
 
 // A table whose game has inventories is created without them, because a shard's creations are ordered and must not wait for the
-// database. It deals to no player until the leader has logged that player's inventory, which then stays fixed for the round or stay.
+// database. It deals to no player until the leader has logged that player's inventory, and then applies its own hands'
+// changes to that copy.
 
 // Times since a deal began to wait for inventories, in milliseconds.
 const (
@@ -123,14 +124,13 @@ func (t *Table) inventoryDue() uint64 {
 
 // inventoryOf returns what the rules get as a seat's inventory.
 func (t *Table) inventoryOf(s *seat) []byte {
-	if s.Bot {
+	if s.Bot && s.inventory == nil {
 		return slices.Clone(t.inventoryTerms().GetInitial())
 	}
 	return slices.Clone(s.inventory)
 }
 
-// inventoryChanges returns the changes that a hand's settlement is to apply, by seat; nil = none. A change that is too large keeps
-// just enough bytes for the settlement to report it.
+// inventoryChanges returns the changes that a hand's settlement is to apply, by seat; nil = none.
 func (t *Table) inventoryChanges(r game.Result) (changes [][]byte) {
 	if !t.inventoryTerms().GetChanges() {
 		return nil
@@ -142,9 +142,27 @@ func (t *Table) inventoryChanges(r game.Result) (changes [][]byte) {
 		if changes == nil {
 			changes = make([][]byte, len(t.seats))
 		}
+		if t.inventoryTerms().GetCurrent() {
+			change = game.FitInventoryChange(change)
+		}
 		changes[i] = slices.Clone(change[:min(len(change), game.MaxInventoryChange+1)])
 	}
 	return changes
+}
+
+// updateInventories applies a hand's changes to the table's copies, as its settlement will. It does so even for a bot, and where
+// nothing is stored, so that the rules play alike at every table.
+func (t *Table) updateInventories(r game.Result) {
+	terms := t.inventoryTerms()
+	if !terms.GetCurrent() {
+		return
+	}
+	declared := game.Inventory{Initial: terms.Initial}
+	for i, change := range r.InventoryChanges {
+		if len(change) > 0 {
+			t.seats[i].inventory, _ = declared.Apply(t.inventoryOf(t.seats[i]), game.FitInventoryChange(change)) // the settlement reports a misfit
+		}
+	}
 }
 
 // SettlesInOrder reports whether a hand must wait until the earlier ones are settled. At a checked table, a dispute also discards

@@ -2,6 +2,7 @@ package table_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -90,6 +92,31 @@ func TestInventoriesAreReadOnce(t *testing.T) {
 	})
 }
 
+func TestHandsSeeEarlierChanges(t *testing.T) {
+	f := wallets
+	f.reward = `{"add":{"of":100},"set":{"note":"` + strings.Repeat("x", game.MaxInventoryChange) + `"}}`
+	f.inBothForms(t, "", func(t *testing.T, f fixture) {
+		for _, spec := range []*linkpb.CreateTable{{}, {Timers: matchTimers}, {Queue: "private"}} {
+			spec.Hands, spec.Seats = 3, withBot()
+			r := f.open(t, versions.CurrentInventories.Level(), spec)
+			r.readInventories(10)
+			origin := cmp.Or(map[string]string{"private": "room"}[spec.Queue], "queue")
+			for _, want := range []string{"[{{11}} {{12}} {{0}}]", "[{{111}} {{112}} {{100}}]", "[{{211}} {{212}} {{200}}]"} {
+				r.wantDealt(origin + " " + want)
+				r.play("0:end")
+			}
+			hands, _ := r.finish()
+			if got := fmt.Sprintf("%.40s", hands[2].InventoryChanges); origin != "room" && !strings.HasPrefix(got, `[{"add":{"of":100},"cut":true} `) {
+				t.Errorf("the settlement gets %s", got)
+			}
+		}
+	})
+	r := f.open(t, versions.Leavers.Level(), &linkpb.CreateTable{Hands: 2})
+	r.readInventories(10)
+	r.play("0:end")
+	r.wantDealt("queue [{{11}} {{12}} {{13}}]")
+}
+
 func TestOriginDecidesWhetherHandsChangeInventories(t *testing.T) {
 	for _, c := range []struct {
 		spec    *linkpb.CreateTable
@@ -122,7 +149,7 @@ func TestOversizedChangeVoidsNoTable(t *testing.T) {
 		r := f.open(t, 15, &linkpb.CreateTable{})
 		r.readInventories(0)
 		r.play("0:end")
-		if hands, _ := r.finish(); len(hands[0].InventoryChanges[2]) != game.MaxInventoryChange+1 {
+		if hands, _ := r.finish(); len(hands[0].InventoryChanges[2]) > game.MaxInventoryChange+1 {
 			t.Errorf("the change has %d bytes", len(hands[0].InventoryChanges[2]))
 		}
 	})

@@ -49,7 +49,9 @@ type Case struct {
 	Totals   []int64           `json:"totals,omitempty"`    // by seat, before the hand
 	Carried  json.RawMessage   `json:"carried,omitempty"`
 	Out      []Exit            `json:"out,omitempty"` // the seats that left play in earlier hands, in order
-	Steps    []Step            `json:"steps,omitempty"`
+	// Inventories is by seat. null stands for the initial inventory.
+	Inventories []json.RawMessage `json:"inventories,omitempty"`
+	Steps       []Step            `json:"steps,omitempty"`
 
 	// The expected outcome after the last step; absent = anything. Top-level keys that State omits are not compared.
 	State     json.RawMessage `json:"state,omitempty"`
@@ -112,6 +114,10 @@ func (c *Case) check() error {
 		return fmt.Errorf("dealer is %d, want a seat from 0 to %d", c.Dealer, c.Seats-1)
 	case c.SeatData != nil && len(c.SeatData) != c.Seats:
 		return fmt.Errorf("seat_data has %d values for %d seats; use null for a seat without data", len(c.SeatData), c.Seats)
+	case c.Inventories != nil && len(c.Inventories) != c.Seats:
+		return fmt.Errorf("inventories has %d values for %d seats; use null for the initial inventory", len(c.Inventories), c.Seats)
+	case slices.ContainsFunc(c.Inventories, func(v json.RawMessage) bool { return given(v) != nil && v[0] != '{' }):
+		return errors.New("each of inventories is a JSON object or null")
 	case c.Scores != nil && len(c.Scores) != c.Seats:
 		return fmt.Errorf("scores has %d values for %d seats", len(c.Scores), c.Seats)
 	case c.Hand < 0 || c.Hand > game.MaxRoundHands:
@@ -191,6 +197,9 @@ func (c *Case) Setup(g game.Game) (s game.Setup, err error) {
 		}
 		if c.SeatData != nil {
 			p.Data = given(c.SeatData[seat])
+		}
+		if c.Inventories != nil {
+			p.Inventory = given(c.Inventories[seat])
 		}
 		s.Players = append(s.Players, p)
 	}

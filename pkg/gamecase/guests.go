@@ -58,7 +58,7 @@ func (g *Guest) plays() bool   { return !g.Left && !g.SitsOut }
 // closeStay passes a seat's total to its guest. A finished player loses the chair, and would return with a total of 0.
 func (r *Round) closeStay(seat int) {
 	g := r.Guests.Find(r.Setup.Players[seat].ID)
-	g.Total = r.total(seat)
+	g.Total, g.Inventory = r.total(seat), r.Setup.Players[seat].Inventory
 	g.Left = g.Left || r.hand.departed[seat]
 	if r.seats[seat].Retired {
 		g.Total, g.Left = 0, true

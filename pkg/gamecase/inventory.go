@@ -24,7 +24,7 @@ func FillInventories(g game.Game, s *game.Setup) {
 	}
 }
 
-// checkChanges fails if a settlement would skip one of a hand's changes.
+// checkChanges fails if a settlement would skip a part of a hand's changes.
 func (r *Round) checkChanges(changes [][]byte) error {
 	for seat, change := range changes {
 		if len(change) == 0 {
@@ -33,9 +33,20 @@ func (r *Round) checkChanges(changes [][]byte) error {
 		if r.policy.Inventory == nil {
 			return errors.New("the result changes an inventory, and the game declares none")
 		}
-		if _, err := game.ApplyInventoryChange(r.Setup.Players[seat].Inventory, change); err != nil {
-			return fmt.Errorf("the inventory change %.200s of seat %d would be skipped: %w", change, seat, err)
+		if _, err := r.policy.Inventory.Apply(r.Setup.Players[seat].Inventory, game.FitInventoryChange(change)); err != nil {
+			return fmt.Errorf("the inventory change %.200s of seat %d does not fit: %w", change, seat, err)
 		}
 	}
 	return nil
+}
+
+// applyChanges gives the next hand the inventories that an ended hand leaves. checkChanges has accepted the changes.
+func (r *Round) applyChanges(changes [][]byte) {
+	r.Setup.Players = slices.Clone(r.Setup.Players)
+	for seat, change := range changes {
+		if len(change) > 0 {
+			p := &r.Setup.Players[seat]
+			p.Inventory, _ = r.policy.Inventory.Apply(p.Inventory, game.FitInventoryChange(change))
+		}
+	}
 }

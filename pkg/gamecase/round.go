@@ -249,6 +249,7 @@ func (r *Round) Close(h game.Hand) (continues bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	r.applyChanges(o.Result.InventoryChanges)
 	s := &r.Setup
 	s.Hand, s.Totals, s.Carried, s.Dealer = s.Hand+1, slices.Clone(o.Totals), o.Carried, o.Result.NextDealer
 	for seat := range s.Seats {

@@ -1,7 +1,6 @@
 package gormstore
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -48,14 +47,16 @@ func (i *inventory) set(data []byte) {
 	}
 }
 
-// completed returns a row's inventory as game.Inventory.Complete does.
-func (s *Store) completed(row inventory) []byte {
-	var declared *game.Inventory
-	if s.cfg.Inventory != nil {
-		declared = s.cfg.Inventory(row.Game)
+// declared returns a game's declaration, or nil.
+func (s *Store) declared(name string) *game.Inventory {
+	if s.cfg.Inventory == nil {
+		return nil
 	}
-	return declared.Complete(row.Data)
+	return s.cfg.Inventory(name)
 }
+
+// completed returns a row's inventory as game.Inventory.Complete does.
+func (s *Store) completed(row inventory) []byte { return s.declared(row.Game).Complete(row.Data) }
 
 // versionOf includes the generation, so that no version from before a restore matches after it.
 func (s *Store) versionOf(row inventory) string {
@@ -193,17 +194,16 @@ func (s *Store) SeatInventories(ctx context.Context, name string, players []game
 			return err
 		}
 		var rows []inventory
-		if err := tx.Where("player IN ? AND game = ?", signed(players), name).Order("player").Find(&rows).Error; err != nil {
+		if err := s.held(tx).Where("player IN ? AND game = ?", signed(players), name).Order("player").Find(&rows).Error; err != nil {
 			return err
 		}
-		for _, row := range rows {
-			data := s.completed(row)
-			all[game.PlayerID(row.Player)] = data
-			if err := keepCompleted(tx, row, data); err != nil {
-				return err
-			}
+		// The new revision stops a request that was admitted before the round. The completed value lets the table's changes apply to
+		// what it has read, even on a node with another version of the game.
+		for i, row := range rows {
+			rows[i].set(s.completed(row))
+			all[game.PlayerID(row.Player)] = rows[i].Data
 		}
-		return nil
+		return upsertSized(tx, rows, func(row inventory) int { return len(row.Data) })
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: read the inventories for a table: %w", err)
@@ -211,19 +211,7 @@ func (s *Store) SeatInventories(ctx context.Context, name string, players []game
 	return all, nil
 }
 
-// keepCompleted stores the value that a table gets in place of a row's, unless another write has come first. The table's changes then
-// apply to that value even on a node with another version of the game.
-func keepCompleted(tx *gorm.DB, row inventory, data []byte) error {
-	if bytes.Equal(data, row.Data) || len(data) > game.MaxInventory {
-		return nil
-	}
-	read := row.Revision
-	row.set(data)
-	return inventoryOf(tx.Model(&inventory{}), game.PlayerID(row.Player), row.Game).Where("revision = ?", read).
-		Updates(map[string]any{"data": row.Data, "revision": row.Revision, "uncredited": row.Uncredited, "changed_ms": row.ChangedMs}).Error
-}
-
-// skippedChange is a hand's change that did not fit its inventory.
+// skippedChange is a hand's change of which a part did not fit its inventory.
 type skippedChange struct {
 	at  time.Time
 	why error
@@ -237,8 +225,8 @@ func (s *Store) SkippedChange(after time.Time) error {
 	return nil
 }
 
-// changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips. It locks the
-// rows in the order of their players, as every transaction does.
+// changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips in
+// part. It locks the rows in the order of their players, as every transaction does.
 func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identities) error {
 	type key struct {
 		player int64
@@ -273,7 +261,7 @@ func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identitie
 	}
 	for _, c := range changes {
 		row, exists := stored[c.key]
-		data, misfit := game.ApplyInventoryChange(s.completed(row), c.json)
+		data, misfit := s.declared(c.game).Apply(s.completed(row), c.json)
 		if !exists {
 			misfit = errors.New("the player has no inventory")
 		}
@@ -281,10 +269,11 @@ func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identitie
 			s.cfg.Logger.Warn("skipped a hand's change to an inventory",
 				"game", c.game, "table", c.hand.Table.String(), "hand", c.hand.Hand, "player", uint64(c.player), "why", misfit)
 			s.skipped.Store(&skippedChange{time.Now(), fmt.Errorf("game %s, player %d: %w", c.game, uint64(c.player), misfit)})
-			continue
 		}
-		row.set(data)
-		stored[c.key], changed[c.key] = row, row
+		if exists {
+			row.set(data)
+			stored[c.key], changed[c.key] = row, row
+		}
 	}
 	rows = sorted(changed, func(a, b inventory) int { return cmp.Or(cmp.Compare(a.Player, b.Player), cmp.Compare(a.Game, b.Game)) })
 	return upsertSized(tx, rows, func(row inventory) int { return len(row.Data) })

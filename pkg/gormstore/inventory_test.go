@@ -76,7 +76,7 @@ func testInventories(t *testing.T, dsn string) {
 		s := inventories{t, logging}
 		s.seat(1, 2, 4)
 		untouched := s.read(4).Version
-		hand := changing(1, 1, `{"add":{"coins":7},"set":{"hat":"斗笠"}}`, `{"set":{"hat":"secret"},"add":{"coins":0.5}}`, coin)
+		hand := changing(1, 1, `{"add":{"coins":7},"set":{"hat":"斗笠"}}`, `{"add":{"coins":"secret"}}`, coin)
 		must(t, s.Settle(ctx, hand))
 		must(t, s.Settle(ctx, hand))
 		if got := s.seat(1, 2); string(got[1]) != `{"coins":7,"hat":"斗笠"}` || string(got[2]) != noCoins {
@@ -97,7 +97,7 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("Fill", func(t *testing.T) {
-		declared := &game.Inventory{Initial: []byte(`{"coins":0,"lamps":5}`), Fill: true}
+		declared := &game.Inventory{Initial: []byte(`{"coins":0,"lamps":5}`)}
 		upgraded, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn, Inventory: func(string) *game.Inventory { return declared }})
 		must(t, err)
 		defer upgraded.Close()
@@ -117,9 +117,21 @@ func testInventories(t *testing.T, dsn string) {
 		must(t, old.Settle(ctx, changing(5, 6, burn))) // on a node that has yet to be upgraded
 		s.want(5, `{"coins":0,"lamps":4}`)
 		s.want(6, `{"coins":0,"lamps":4}`)
-		s.want(8, full)
+		must(t, s.Settle(ctx, changing(6, 8, `{"add":{"coins":-10,"gems":null},"set":{"last":"lost"}}`)))
+		s.want(8, strings.TrimSuffix(full, "}")+`,"coins":-10,"lamps":5,"last":"lost"}`)
 		if got := old.seat(7)[7]; string(got) != `{"coins":505}` {
-			t.Errorf("without fill, a table reads %s", got)
+			t.Errorf("without a declaration, a table reads %s", got)
+		}
+	})
+	t.Run("SeatingStopsAnEarlierRequest", func(t *testing.T) {
+		s := inventories{t, store}
+		for range 2 { // without a row, and with one
+			before := s.read(10)
+			s.seat(10)
+			s.write(before, `{"sold":1}`, wirepb.Code_INVENTORY_CHANGED)
+		}
+		if credited, err := s.Credited(ctx, 10); credited || err != nil {
+			t.Errorf("a table's read is a credit: %t, %v", credited, err)
 		}
 	})
 	t.Run("Confirm", func(t *testing.T) {
@@ -156,7 +168,7 @@ func testInventories(t *testing.T, dsn string) {
 			all.Go(func() {
 				for err := error(game.Errorf(wirepb.Code_INVENTORY_CHANGED, "")); game.CodeOf(err, 0) == wirepb.Code_INVENTORY_CHANGED; {
 					v := s.read(21)
-					v.JSON, _ = game.ApplyInventoryChange(v.JSON, []byte(`{"add":{"coins":100}}`))
+					v.JSON, _ = new(game.Inventory).Apply(v.JSON, []byte(`{"add":{"coins":100}}`))
 					_, err = s.WriteInventory(ctx, v)
 				}
 			})

@@ -4,7 +4,6 @@ import { Reject, serve } from "teahouse-client/worker";
 /** @type {import("teahouse-client/worker").Inventory<{ coins: number, cards: number[], deck: number[] }>} */
 const inventory = {
   initial: { coins: 5, cards: [1, 2, 3], deck: [1, 2, 3] },
-  fill: true, // existing players also get the keys that a later version adds to initial
   // A request is any JSON that a client sends, so check all of it.
   change(own, { buy, deck }) {
     if (buy !== undefined) {

@@ -24,7 +24,7 @@ class Duel(Game[State, int]):
     name = "duel"
     min_seats = 2
     hands = 1
-    inventory = Inventory({"coins": 5, "cards": [1, 2, 3], "deck": [1, 2, 3]}, change, fill=True)
+    inventory = Inventory({"coins": 5, "cards": [1, 2, 3], "deck": [1, 2, 3]}, change)
 
     def setup(self, table: Table) -> State:
         hands = [player.inventory["deck"] for player in table.players]

@@ -127,7 +127,7 @@ class Player:
     data: Any = None  # private JSON from the backend
     # A position from 1 that is kept while an open table renumbers its seats; elsewhere seat + 1.
     chair: int = field(default=0, compare=False)
-    # With Game.inventory: as read before the player's first hand. It is None in validate.
+    # With Game.inventory: the player's, after the table's earlier hands. It is None in validate.
     inventory: Any = field(default=None, compare=False)
 
 
@@ -139,11 +139,11 @@ class Inventory:
     It may run several times for one request. Inventories need cluster level 15.
     """
 
-    initial: Mapping[str, Any]  # the inventory of a new player, and of every bot
+    # The inventory of a new player, and of every bot. Any other gains the keys that it lacks.
+    initial: Mapping[str, Any]
     change: Callable[[dict[str, Any], Any], Mapping[str, Any]] | None = None
     hosted_changes: bool = False  # the hands of rooms and challenges change inventories too
-    # Missing top-level keys come from initial, for every reader and change.
-    fill: bool = field(default=False, kw_only=True)
+    fill: bool = field(default=False, kw_only=True)  # has no effect
 
 
 @dataclass(frozen=True)
@@ -508,7 +508,7 @@ def _description(game: Game[S, M], found: set[str]) -> str:
     inventory = game.inventory
     return _dumps(
         {
-            "protocol": _protocol(inventory),
+            "protocol": 3 if inventory else 1,
             **({"inventory": _declaration(inventory)} if inventory else {}),
             "check": True,
             **_present(settings),
@@ -536,19 +536,12 @@ def _misshapen(game: Game[S, M]) -> list[str]:
     return mistakes
 
 
-def _protocol(inventory: Inventory | None) -> int:
-    """Return the lowest protocol whose nodes honor the declaration."""
-    if inventory is None:
-        return 1
-    return 3 if inventory.fill else 2
-
-
 def _declaration(inventory: Inventory) -> dict[str, Any]:
     return {
         "initial": json.loads(_encode("inventory.initial", inventory.initial)),
         "change": inventory.change is not None,
         "hosted_changes": inventory.hosted_changes,
-        **({"fill": True} if inventory.fill else {}),
+        "fill": True,  # nodes of release 0.9.0 fill only on request
     }
 
 
@@ -671,7 +664,7 @@ def _table(game: Game[S, M], request: dict[str, Any]) -> Table:
 def _player(game: Game[S, M], p: dict[str, Any], chair: int) -> Player:
     data, chair, inventory = p.get("data"), p.get("chair", chair), p.get("inventory")
     declared = game.inventory
-    if declared and declared.fill and inventory is not None:  # the table may be older than a key
+    if declared and inventory is not None:  # the table may be older than a key
         inventory = json.loads(_dumps(declared.initial)) | inventory
     return Player(p.get("id", ""), p.get("name", ""), p["team"], data, chair, inventory)
 

@@ -362,6 +362,12 @@ func (s *session) nextHandLocked(ctx context.Context) error {
 func following(c gamecase.Case, round *gamecase.Round) gamecase.Case {
 	next := round.Setup
 	c.Seats, c.Hand, c.Totals, c.Carried, c.Dealer, c.Seed = next.Seats, next.Hand, next.Totals, next.Carried, next.Dealer, ""
+	c.Inventories = nil
+	if slices.ContainsFunc(next.Players, func(p game.Player) bool { return p.Inventory != nil }) {
+		for _, p := range next.Players {
+			c.Inventories = append(c.Inventories, p.Inventory)
+		}
+	}
 	if !next.OpenSeats {
 		c.Out = round.Out()
 		return c

@@ -87,8 +87,8 @@ func TestCoinsSurviveFaults(t *testing.T) {
 	})
 }
 
-// Each way to start a table tells the rules its origin, and only those that no player hosts pay coins. Without the database, a table
-// says that it waits, and is voided after a minute.
+// Each way to start a table tells the rules its origin, and only those that no player hosts pay coins. Only a live table closes the
+// shop. Without the database, a table says that it waits, and is voided after a minute.
 func TestTablesReadInventories(t *testing.T) {
 	simulate(t, 1, 1, 1, withDuel, func(w *world) {
 		t, ctx := w.t, w.t.Context()
@@ -106,6 +106,13 @@ func TestTablesReadInventories(t *testing.T) {
 			if view.Origin != origin || view.Coins != coins {
 				t.Errorf("a table from a %s shows %+v, want %d coins", origin, view, coins)
 			}
+			want := wirepb.Code_AT_TABLE
+			if origin == game.FromChallenge { // a correspondence match
+				want = wirepb.Code_OK
+			}
+			if err := ann.ChangeInventory(ctx, "duel", duel.Request{Deck: []int{2, 3, 4}}, nil); game.CodeOf(err, 0) != want {
+				t.Errorf("at a table from a %s, the shop answers %v, want %v", origin, err, want)
+			}
 			_, err := other.Resign(ctx)
 			w.must(err)
 			for _, table := range []*client.Table{own, other} {
@@ -113,7 +120,7 @@ func TestTablesReadInventories(t *testing.T) {
 				w.must(table.Leave(ctx))
 			}
 			var wallet duel.Wallet
-			w.must(ann.Inventory(ctx, "duel", &wallet))
+			w.must(ann.ChangeInventory(ctx, "duel", duel.Request{Deck: []int{1, 2, 3}}, &wallet))
 			coins += reward
 			if wallet.Coins != coins {
 				t.Errorf("%d coins after a win at a table from a %s, want %d", wallet.Coins, origin, coins)

@@ -15,8 +15,6 @@ export interface Functions {
   has: Partial<Record<Name, true>>;
   /** The game declares inventories. */
   inventory?: true;
-  /** The declaration asks for Inventory.fill. */
-  fill?: true;
 }
 
 const NAMES = Object.keys(PARAMETERS) as Name[];
@@ -43,10 +41,7 @@ export function findFunctions(game: Members): Functions {
     if (!group(name).every((each) => fits(game, each))) throw new TypeError(`"${name}" needs ${needs(name)}; if it is your own, rename it`);
     found.has[name] = true;
   }
-  if (isRecord(game.inventory) && isRecord(game.inventory.initial)) {
-    found.inventory = true;
-    if (game.inventory.fill === true) found.fill = true;
-  }
+  if (isRecord(game.inventory) && isRecord(game.inventory.initial)) found.inventory = true;
   if (found.has.afterHand && (found.has.carry || found.has.roundOver)) throw new TypeError('"afterHand" replaces "carry" and "roundOver", so the game cannot have both');
   return found;
 }

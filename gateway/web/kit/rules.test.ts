@@ -206,7 +206,7 @@ test("afterHand gets the ending, and its answer is checked", async () => {
   expect(() => findFunctions({ afterHand: echo, carry: () => 1 })).toThrow("cannot have both");
 });
 
-test("a game with an inventory declares protocol 2, and answers requests and rewards", async () => {
+test("a game with an inventory declares protocol 3, and answers requests and rewards", async () => {
   const change = (own: object, request: unknown) => {
     if (request === "no") throw new Reject("too poor");
     return request === "nothing" ? (undefined as never) : { ...own, hat: request };
@@ -217,7 +217,7 @@ test("a game with an inventory declares protocol 2, and answers requests and rew
   };
   const found = findFunctions(game);
   const call = async (request: object) => JSON.parse(await answer(game, JSON.stringify({ id: 1, seats: 2, ...request }), found));
-  expect(JSON.parse(description(game, found))).toMatchObject({ protocol: 2, inventory: { initial: { coins: 1 }, change: true, hosted_changes: true } });
+  expect(JSON.parse(description(game, found))).toMatchObject({ protocol: 3, inventory: { initial: { coins: 1 }, change: true, hosted_changes: true } });
   expect(await call({ op: "inventory", inventory: { coins: 3 }, request: "cap" })).toEqual({ id: 1, inventory: { coins: 3, hat: "cap" } });
   expect(await call({ op: "inventory", inventory: {}, request: "no" })).toEqual({ id: 1, reject: "too poor" });
   expect((await call({ op: "inventory", inventory: {}, request: "nothing" })).error).toContain("must return the new inventory");
@@ -226,15 +226,15 @@ test("a game with an inventory declares protocol 2, and answers requests and rew
   expect((await call({ ...ended, hand: 2 })).error).toContain("each of the 2 seats");
 });
 
-test("fill declares protocol 3, and completes the copies of an older table", async () => {
+test("the copies of an older table are completed, whatever fill says", async () => {
   const initial = { coins: 1, lamps: [5] };
-  for (const fill of [true, undefined]) {
+  for (const fill of [true, false, undefined]) {
     const game: typeof base = { ...base, inventory: { initial, fill }, afterHand: ({ players }) => ({ carry: players.map((p) => p.inventory.lamps?.pop() ?? p.inventory.coins) }) };
     const found = findFunctions(game);
     const { protocol, inventory, warnings } = JSON.parse(description(game, found));
     const request = { id: 1, op: "conclude", seats: 2, players: [{ inventory: { coins: 3 } }, { inventory: { lamps: [2] } }] };
     const { carry } = JSON.parse(await answer(game, JSON.stringify(request), found));
-    expect([protocol, inventory.fill, warnings, carry, initial.lamps]).toEqual([fill ? 3 : 2, fill, undefined, [fill ? 5 : 3, 2], [5]]);
+    expect([protocol, inventory.fill, warnings, carry, initial.lamps]).toEqual([3, true, undefined, [5, 2], [5]]);
   }
 });
 

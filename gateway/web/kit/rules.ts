@@ -40,7 +40,7 @@ export interface Player<I = Untyped> {
   data?: unknown;
   /** A position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1. */
   chair: number;
-  /** With Settings.inventory: the player's, as the table has read it before the player's first hand. It is absent in Game.validate. */
+  /** With Settings.inventory: the player's, after the table's earlier hands. It is absent in Game.validate. */
   inventory?: I;
 }
 
@@ -60,7 +60,7 @@ type NumericKey<I> = { [K in keyof I]-?: NonNullable<I[K]> extends number ? K : 
  * A declaration of the type `Inventory<Wallet>` also types Player.inventory and Outcome.changes. R is the type of a request.
  */
 export interface Inventory<I = Untyped, R = Untyped> {
-  /** The inventory of a new player, and of every bot. */
+  /** The inventory of a new player, and of every bot. Any other gains the top-level keys that it lacks. */
   initial: Named<I, I & object, object>;
   /**
    * Returns the inventory after a player's request, which may be any JSON, or throws Reject. It may run several times for one request.
@@ -69,14 +69,14 @@ export interface Inventory<I = Untyped, R = Untyped> {
   change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I & object, object>>;
   /** Lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents. */
   hostedChanges?: boolean;
-  /** Missing top-level keys come from initial, for every reader and change. */
+  /** Has no effect. */
   fill?: boolean;
 }
 
 /** What a hand does to one seat's inventory, by top-level key. */
 export interface InventoryChange<I = Untyped> {
   set?: Named<I, Partial<I>, Record<string, unknown>>;
-  /** Whole numbers. Without Inventory.fill, a missing key counts as 0. */
+  /** A key that neither the inventory nor Inventory.initial has counts as 0. */
   add?: Named<I, Partial<Record<NumericKey<I>, number>>, Record<string, number>>;
 }
 
@@ -343,21 +343,15 @@ export function description<S extends object, M, V extends object, O extends Opt
     ...inventoryMistakes(game.inventory, found),
   ]);
   return JSON.stringify({
-    protocol: protocolOf(found), check: true, ...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
+    protocol: found.inventory ? 3 : 1, check: true, ...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
     ...Object.fromEntries(ROUND_SETTINGS.filter((name) => game[name] === true).map((name) => [snakeCase(name), true])),
     carries: found.has.carry ?? found.has.afterHand, ends_round: found.has.roundOver ?? found.has.afterHand, after_hand: found.has.afterHand,
-    inventory: found.inventory && declaration(game.inventory!, found.fill),
+    inventory: found.inventory && declaration(game.inventory!),
     validate: found.has.validate, warnings: game.warnings?.length ? game.warnings : undefined,
   });
-}
-
-/** Returns the lowest protocol whose nodes honor the game's declaration. */
-function protocolOf(found: Functions): number {
-  if (!found.inventory) return 1;
-  return found.fill ? 3 : 2;
 }
 
 /** Completes a player's inventory, which the table may have read before the game gained a key. */
@@ -372,8 +366,9 @@ function inventoryMistakes(inventory: unknown, found: Functions): string[] {
   return misspelt(inventory as object, ["change"], ["initial", "hostedChanges", "fill"]).map((mistake) => `inventory: ${mistake}`);
 }
 
-function declaration({ initial, change, hostedChanges }: Inventory, fill: true | undefined): object {
-  return { initial: JSON.parse(encode("inventory.initial", initial)), change: !!change, hosted_changes: hostedChanges, fill };
+function declaration({ initial, change, hostedChanges }: Inventory): object {
+  // Nodes of release 0.9.0 fill only on request.
+  return { initial: JSON.parse(encode("inventory.initial", initial)), change: !!change, hosted_changes: hostedChanges, fill: true };
 }
 
 /** Returns the reply to a request line. An exception in the game becomes an error reply. */
@@ -401,7 +396,7 @@ async function perform<S extends object, M, V extends object, O extends Options>
   let noIncrement = false;
   const table: Table<O> = {
     seats, dealer, version, options: options as OptionValues<O>, random: seeded(request.seed),
-    players: Array.from({ length: seats }, (_, seat) => ({ id: "", name: "", team: seat, chair: seat + 1, ...filled(request.players?.[seat], found.fill && game.inventory!.initial) })),
+    players: Array.from({ length: seats }, (_, seat) => ({ id: "", name: "", team: seat, chair: seat + 1, ...filled(request.players?.[seat], game.inventory?.initial) })),
     data: request.data, untimed: !!request.untimed, elapsedMs: request.elapsed_ms ?? 0, late: request.late ?? (op === "timeout" ? [seat] : []),
     forfeit() {
       if (op !== "timeout") throw new Error("only timeout may call table.forfeit");

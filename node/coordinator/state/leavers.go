@@ -16,6 +16,23 @@ import (
 // player for the same game keeps its place, but gets no table. A return to the same open table through a room or a backend does not
 // wait here, because that table knows when to read the inventory.
 
+// Plays reports whether a player has a live round of a game, from the pairing until the round can no longer change the player's
+// inventory.
+func (s *State) Plays(id game.PlayerID, name string) bool {
+	if s.tables.Unsettled(id, name, 0) != 0 {
+		return true
+	}
+	p := s.players.Get(id)
+	if p == nil {
+		return false
+	}
+	if t := s.tables.Get(p.Table); t != nil {
+		return t.Game == name
+	}
+	t := s.live.Get(p.Ticket)
+	return t != nil && t.Item() != 0 && s.gameOf(t.Key) == name
+}
+
 // unsettled reports whether a live ticket has a player that is unsettled in its game.
 func (s *State) unsettled(t *tickets.Ticket) bool {
 	if !s.tables.AnyUnsettled() {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -249,4 +250,36 @@ func TestForgottenLeaverIsSettled(t *testing.T) {
 	if c.tables.AnyUnsettled() {
 		t.Error("the player is still unsettled")
 	}
+}
+
+func TestPlaysFromThePairingToTheSettlement(t *testing.T) {
+	c := newCasino(t, 3)
+	plays := func(when string, i int, want bool) {
+		t.Helper()
+		if got := c.Plays(c.all[i].Player, "mahjong"); got != want || c.Plays(c.all[i].Player, "gomoku") {
+			t.Errorf("%s: got %t, want %t, and only for that game", when, got, want)
+		}
+	}
+	left := c.leavesEarly(0)
+	plays("after leaving", 0, true)
+	c.endTable(left) // as when its shard is lost
+	plays("after the table's end", 0, false)
+
+	c.joins(0, "cash", wirepb.Code_OK)
+	c.joins(1, "cash", wirepb.Code_OK)
+	plays("in the queue", 0, false)
+	c.do(queueconfig.DefaultStartAfterMs, matchWith(1))
+	plays("before the shard has answered", 0, true)
+	item := c.item()
+	c.confirm(item)
+	plays("at the table", 0, true)
+	arrival := c.arrives(2, game.TableID(item.Table))
+	plays("on the way to an open table", 2, true)
+	c.confirm(arrival)
+	c.one(asUnsettled(staysEnd(game.TableID(item.Table), true, arrival.Arrival.Seats[0])))
+	plays("after leaving an open table", 2, true)
+	c.one(staysEnd(game.TableID(item.Table), true, arrival.Arrival.Seats[0]))
+	plays("after its last hand's settlement", 2, false)
+	c.expect(order("next", c.all[2].Player, 0, 0, 0), wirepb.Code_OK)
+	plays("on the way to a backend's table", 2, true)
 }

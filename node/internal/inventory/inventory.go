@@ -2,6 +2,11 @@
 // change them in the settlement.
 //
 // Every write names the version that it has read, so none overwrites a settlement. No transaction is open while the game's rules run.
+//
+// A player with a live round of the game can change nothing. A request reads the version, asks the coordinator, and then writes. The
+// coordinator knows a table before it reads an inventory, and that read changes the version. So either the table gets the request's
+// result, or the request starts over and is refused. No lock is stored, so none outlasts its table.
+//
 // node/host wires the package.
 package inventory
 
@@ -14,6 +19,8 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"strconv"
+	"time"
 
 	"golang.org/x/time/rate"
 	"google.golang.org/protobuf/proto"
@@ -43,8 +50,10 @@ const (
 	maxTries = 4
 	// maxInRules limits the calls that wait for a game's rules, so that a slow script cannot take the whole pool.
 	maxInRules = 8
-	// maxQueued does the same for the calls that wait for another request of their player.
+	// maxQueued does the same for the calls that wait for another request of their player, and for those that wait for a round.
 	maxQueued = changeBurst
+	// releaseWait is how long a request waits for the end of a round, which players learn just before the coordinator does.
+	releaseWait = 250 * time.Millisecond
 )
 
 var errTooMany = game.Errorf(wirepb.Code_BUSY, "too many inventory requests in progress; retry shortly")
@@ -64,14 +73,16 @@ type Config struct {
 	Level  func() uint32   // returns the cluster level
 	Pool   home.Pool
 	Logger *slog.Logger
+	// Playing asks the coordinator, and returns AT_TABLE if the player has a live round of the game.
+	Playing func(context.Context, *linkpb.Inventory) error
 }
 
 // Service is safe for concurrent use.
 type Service struct {
-	cfg             Config
-	calls           *home.Calls
-	requesters      *memo.Cache[game.PlayerID, *requester]
-	inRules, queued chan struct{} // semaphores
+	cfg                      Config
+	calls                    *home.Calls
+	requesters               *memo.Cache[game.PlayerID, *requester]
+	inRules, queued, atTable chan struct{} // semaphores
 }
 
 // requester is a player that has sent requests.
@@ -91,7 +102,10 @@ func New(cfg Config) (*Service, error) {
 		return nil, fmt.Errorf("inventory: %w", err)
 	}
 	requesters := memo.New(memo.Options[game.PlayerID, *requester]{MaximumSize: maxRequesters})
-	return &Service{cfg: cfg, calls: calls, requesters: requesters, inRules: make(chan struct{}, maxInRules), queued: make(chan struct{}, maxQueued)}, nil
+	return &Service{
+		cfg: cfg, calls: calls, requesters: requesters,
+		inRules: make(chan struct{}, maxInRules), queued: make(chan struct{}, maxQueued), atTable: make(chan struct{}, maxQueued),
+	}, nil
 }
 
 // Methods returns the handlers of the players' calls.
@@ -180,6 +194,9 @@ func (s *Service) change(ctx context.Context, player game.PlayerID, m *wirepb.In
 
 // attempt applies a request to the inventory that was read. Its error is INVENTORY_CHANGED if that one is out of date.
 func (s *Service) attempt(ctx context.Context, name string, v game.StoredInventory, id uint64, request []byte) ([]byte, error) {
+	if err := s.checkFree(ctx, v.Player, name); err != nil {
+		return nil, err
+	}
 	changed, err := s.askRules(name, v.JSON, request)
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_APP_REFUSED {
 		// A rejection ends the client's doubt, but the read may have missed an earlier attempt that was still committing.
@@ -192,6 +209,41 @@ func (s *Service) attempt(ctx context.Context, name string, v game.StoredInvento
 	v.Requests = append(v.Requests[max(len(v.Requests)-keptRequests+1, 0):], id)
 	_, err = s.cfg.Store.WriteInventory(ctx, v)
 	return changed, err
+}
+
+// checkFree returns AT_TABLE while a player has a live round of a game.
+func (s *Service) checkFree(ctx context.Context, player game.PlayerID, name string) error {
+	if !versions.CurrentInventories.At(s.cfg.Level()) {
+		return nil
+	}
+	question := &linkpb.Inventory{Player: strconv.FormatUint(uint64(player), 10), Game: name}
+	err := s.cfg.Playing(ctx, question)
+	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_AT_TABLE && s.awaitRelease(ctx) {
+		err = s.cfg.Playing(ctx, question)
+	}
+	switch {
+	case err == nil:
+		return nil
+	case game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_AT_TABLE:
+		return game.Errorf(wirepb.Code_AT_TABLE, "the inventory is in use at a table; try again after the round")
+	}
+	return game.Errorf(wirepb.Code_UNAVAILABLE, "the coordinator cannot say whether the inventory is in use; retry shortly")
+}
+
+// awaitRelease waits for releaseWait, unless too many calls do. It reports whether it has.
+func (s *Service) awaitRelease(ctx context.Context) bool {
+	select {
+	case s.atTable <- struct{}{}:
+		defer func() { <-s.atTable }()
+	default:
+		return false
+	}
+	select {
+	case <-time.After(releaseWait):
+		return true
+	case <-ctx.Done():
+		return false
+	}
 }
 
 // requestBits is how many low bits of a request's id depend on its text. The others depend only on its idempotency key.
@@ -247,20 +299,11 @@ func (s *Service) askRules(name string, inventory, request []byte) (changed []by
 	case err != nil:
 		return nil, err
 	}
-	changed, err = s.storedForm(name, changed)
+	changed, err = Declared(s.cfg.Games[name]).AfterRequest(inventory, request, changed)
 	if err != nil {
 		return nil, game.Errorf(wirepb.Code_APP_REFUSED, "%v", err)
 	}
 	return changed, nil
-}
-
-// storedForm completes a new inventory, and checks it against the limits.
-func (s *Service) storedForm(name string, text []byte) ([]byte, error) {
-	compact, err := game.CompactInventory(text)
-	if err != nil {
-		return nil, err
-	}
-	return game.CompactInventory(Declared(s.cfg.Games[name]).Complete(compact))
 }
 
 // Read returns a player's inventory to a backend.
@@ -281,7 +324,7 @@ func (s *Service) Write(ctx context.Context, player game.PlayerID, name string, 
 	if version == "" {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "the version that was read is required")
 	}
-	v.JSON, err = s.storedForm(name, text)
+	v.JSON, err = Declared(s.cfg.Games[name]).AfterWrite(v.JSON, text)
 	if err != nil {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}

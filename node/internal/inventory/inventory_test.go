@@ -14,6 +14,8 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -47,7 +49,7 @@ func (o *oneRow) WriteInventory(_ context.Context, v game.StoredInventory) (stri
 	if o.intrusion > 0 {
 		o.intrusion--
 		o.writes++
-		o.row.JSON, _ = game.ApplyInventoryChange(o.row.JSON, []byte(`{"add":{"coins":100}}`))
+		o.row.JSON, _ = new(game.Inventory).Apply(o.row.JSON, []byte(`{"add":{"coins":100}}`))
 	}
 	if v.Version != fmt.Sprint(o.writes) {
 		return "", game.Errorf(wirepb.Code_INVENTORY_CHANGED, "")
@@ -77,7 +79,7 @@ func (shop) ChangeInventory(inventory, request []byte) ([]byte, error) {
 	case `"none"`:
 		return nil, errors.ErrUnsupported
 	}
-	return game.ApplyInventoryChange(inventory, request)
+	return new(game.Inventory).Apply(inventory, request)
 }
 
 // fixed is a game without a change function.
@@ -281,11 +283,11 @@ func TestFillServesPlayersAndBackends(t *testing.T) {
 	s.cfg.Games["shop"] = filling{}
 	store.row.JSON = []byte(`{"coins":505.0}`)
 	expect(t, s, "a", `{"add":{"lamps":-1}}`, `{"coins":505,"lamps":4}`)
-	written, err := s.Write(t.Context(), 1, "shop", []byte(`{"lamps":null}`), "1")
-	if string(written.JSON) != `{"coins":5,"lamps":null}` {
+	written, err := s.Write(t.Context(), 1, "shop", []byte(`{"lamps":0}`), "1")
+	if string(written.JSON) != `{"coins":5,"lamps":0}` {
 		t.Errorf("a write gives %s, %v", written.JSON, err)
 	}
-	for _, text := range []string{"null", `{"a":"` + strings.Repeat("x", game.MaxInventory-8) + `"}`} {
+	for _, text := range []string{"null", `{"lamps":null}`, `{"order":9007199254740992}`, `{"a":"` + strings.Repeat("x", game.MaxInventory-8) + `"}`} {
 		if _, err := s.Write(t.Context(), 1, "shop", []byte(text), "2"); game.CodeOf(err, 0) != wirepb.Code_BAD_REQUEST {
 			t.Errorf("writing %.20s: %v", text, err)
 		}
@@ -296,7 +298,7 @@ func TestFillServesPlayersAndBackends(t *testing.T) {
 type filling struct{ shop }
 
 func (filling) Traits() game.Traits {
-	return game.Traits{Policy: &game.Policy{Inventory: &game.Inventory{Initial: []byte(`{"coins":5,"lamps":5}`), Fill: true}}}
+	return game.Traits{Policy: &game.Policy{Inventory: &game.Inventory{Initial: []byte(`{"coins":5,"lamps":5}`)}}}
 }
 
 func TestARepeatIsNotRejectedOnAnOutdatedRead(t *testing.T) {
@@ -313,4 +315,36 @@ type soldOut struct{ shop }
 
 func (s soldOut) ChangeInventory(inventory, _ []byte) ([]byte, error) {
 	return s.shop.ChangeInventory(inventory, []byte(`"no"`))
+}
+
+func TestShopIsClosedDuringALiveRound(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, store := start(t)
+		var answer func() error
+		s.cfg.Level = versions.CurrentInventories.Level
+		s.cfg.Playing = func(context.Context, *linkpb.Inventory) error { return answer() }
+		free := func() error { return nil }
+		seated := func() error { return game.Errorf(wirepb.Code_AT_TABLE, "") }
+		answer = free
+		expect(t, s, "a", coin, `{"coins":6}`)
+
+		answer = func() error { // a table reads the inventory just after this answer
+			store.writes++
+			answer = seated
+			return nil
+		}
+		expect(t, s, "b", coin, "AT_TABLE")
+		expect(t, s, "a", coin, `{"coins":6}`)
+		if _, err := s.Write(t.Context(), 1, "shop", []byte(`{"coins":100}`), fmt.Sprint(store.writes)); err != nil {
+			t.Errorf("a backend's credit: %v", err)
+		}
+		answer = func() error { return game.ErrOutcomeUnknown }
+		expect(t, s, "b", coin, "UNAVAILABLE")
+
+		answer = func() error { // the players have just been told of the round's end
+			answer = free
+			return seated()
+		}
+		expect(t, s, "b", coin, `{"coins":101}`)
+	})
 }

@@ -60,5 +60,5 @@ func change(g *script.Game, inventory []byte, text string) ([]byte, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	return game.CompactInventory(g.Traits().Policy.Inventory.Complete(changed))
+	return g.Traits().Policy.Inventory.AfterRequest(inventory, request, changed)
 }

@@ -39,7 +39,7 @@ func TestRunFindsMistakes(t *testing.T) {
 		{listed + "def result(self, state): return [1 / 2] * state['seats'] if state['sum'] > 5 else None", Config{}, "result must return"},
 		{listed + "def stage(self, state): return 2 / 2\n    def prompt(self, state, seat): return Prompt(limit_ms=5e3)", Config{}, "counting: ok"},
 		{listed + lamps(", fill=True"), Config{Inventories: []string{"{}"}, Requests: []string{"4.0"}}, "counting: ok"},
-		{listed + lamps(""), Config{Inventories: []string{"{}"}, Requests: []string{"4"}}, "KeyError"},
+		{listed + lamps(""), Config{Inventories: []string{"{}"}, Requests: []string{"4"}}, "counting: ok"},
 		{"", Config{}, "--move"},
 		{"def moves(self, state, seat): return []", Config{}, "moves returns an empty list"},
 		{listed + "def carry(self, table, state): return 1 / 0", Config{}, "counting: carry or roundOver/round_over failed"},
@@ -106,14 +106,15 @@ func TestRunChecksInventories(t *testing.T) {
 		want               string
 	}{
 		{coins, wallet, Config{}, "pass some requests with --request"},
-		{coins, wallet, Config{Requests: []string{`{"coins": "many"}`}}, `of seat 0 would be skipped: the value of "coins"`},
-		{coins, wallet, Config{Inventories: []string{`{"coins": 1}`, "{}"}}, "AssertionError"},
+		{coins, wallet, Config{Inventories: []string{`{"coins": "many"}`}}, `of seat 0 does not fit: the value of "coins"`},
+		{coins, wallet, Config{Requests: []string{`{"coins": "many"}`}}, `"coins" must be a number`},
+		{coins, wallet, Config{Inventories: []string{`{"coins": 1}`, "{}"}}, "pass some requests with --request"},
 		{coins, wallet, Config{Inventories: []string{"[]"}}, "--inventory: an inventory must be a JSON object"},
 		{coins, wallet, Config{Requests: []string{"1"}}, "inventory.change must return the new inventory"},
 		{coins, `Inventory({"coins": 0})`, Config{Requests: []string{"1"}}, "has no change function"},
 		{coins, `Inventory({"a": "x" * 4096})`, Config{}, "the initial inventory: the inventory has 4104 bytes"},
 		{"[None]", wallet, Config{}, "a change or None for each of 2 seats"},
-		{coins, `["sword"]`, Config{Requests: []string{"1"}}, "need a game that declares an inventory"},
+		{coins, "None", Config{Requests: []string{"1"}}, "need a game that declares an inventory"},
 	} {
 		var out strings.Builder
 		c.cfg.Hands = 4

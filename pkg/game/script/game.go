@@ -94,7 +94,7 @@ func build(d Description) (g *Game, err error) {
 		d.BotStrength = ""
 	}
 	if d.Inventory != nil {
-		def.Inventory = &typed.Inventory{Initial: d.Inventory.Initial, HostedChanges: d.Inventory.HostedChanges, Fill: d.Inventory.Fill}
+		def.Inventory = &typed.Inventory{Initial: d.Inventory.Initial, HostedChanges: d.Inventory.HostedChanges}
 		d.Inventory = new(*d.Inventory)
 		d.Inventory.Fill = false
 	}

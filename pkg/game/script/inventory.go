@@ -16,7 +16,7 @@ import (
 // worker, instead of dealing without its inventories.
 const inventoryProtocol = 2
 
-// fillProtocol does the same for Inventory.Fill, which nodes up to release 0.8.0 would ignore.
+// fillProtocol does the same for nodes up to release 0.8.0, which fill no inventory.
 const fillProtocol = 3
 
 // Inventory declares a game's inventories; see typed.Inventory.
@@ -24,7 +24,7 @@ type Inventory struct {
 	Initial       json.RawMessage `json:"initial"`
 	Change        bool            `json:"change,omitempty"` // the worker supports the operation ChangeInventory
 	HostedChanges bool            `json:"hosted_changes,omitempty"`
-	// Fill takes effect outside the log. A table's copy of the description omits it, because release 0.8.0 would drop the key.
+	// Fill has no effect. A table's copy of the description omits it, because release 0.8.0 would drop the key.
 	Fill bool `json:"fill,omitempty"`
 }
 
@@ -55,7 +55,7 @@ func (g *Game) ChangeInventory(inventory, request []byte) ([]byte, error) {
 }
 
 // withChanges appends a hand's inventory changes to its carried value, after a newline. Both are private, so neither may be in the
-// verdict. A change that is too large keeps just enough bytes for the settlement to report it.
+// verdict.
 func withChanges(carry []byte, changes []json.RawMessage) []byte {
 	if len(changes) == 0 {
 		return carry
@@ -65,8 +65,7 @@ func withChanges(carry []byte, changes []json.RawMessage) []byte {
 		if absent(change) {
 			change = nil
 		}
-		change = utf8json.Unescape(change)
-		private = appendBytes(private, change[:min(len(change), game.MaxInventoryChange+1)])
+		private = appendBytes(private, game.FitInventoryChange(utf8json.Unescape(change)))
 	}
 	return private
 }

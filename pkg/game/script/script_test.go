@@ -249,7 +249,7 @@ func TestFillStaysOutOfTheLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	const want = `{"protocol":2,"name":"g","min_seats":1,"inventory":{"initial":{}}}`
-	if string(g.Encoded()) != want || !g.Traits().Policy.Inventory.Fill || !declared.Fill {
+	if string(g.Encoded()) != want || !declared.Fill {
 		t.Errorf("got %s with %+v", g.Encoded(), g.Traits().Policy.Inventory)
 	}
 }

@@ -20,9 +20,10 @@ type Inventory struct {
 	// Change returns the inventory after a player's request, or an error whose text the player is shown. It may run several times
 	// for one request. Without it, players can only read their inventories. See ChangeFunc.
 	Change func(inventory, request json.RawMessage) (json.RawMessage, error)
-	// HostedChanges and Fill are as in game.Inventory.
+	// HostedChanges is as in game.Inventory.
 	HostedChanges bool
-	Fill          bool
+	// Fill has no effect: every inventory gains the top-level keys of Initial that it lacks.
+	Fill bool
 }
 
 // InventoryChange is what a hand does to one seat's inventory, by top-level key.
@@ -77,7 +78,7 @@ func (i *Inventory) declare(g *adapter) error {
 	if err != nil {
 		return fmt.Errorf("the initial inventory: %w", err)
 	}
-	g.policy.Inventory = &game.Inventory{Initial: initial, HostedChanges: i.HostedChanges, Fill: i.Fill}
+	g.policy.Inventory = &game.Inventory{Initial: initial, HostedChanges: i.HostedChanges}
 	g.changeInventory = i.Change
 	return nil
 }

@@ -98,9 +98,6 @@ func TestChangeFuncReadsARequestByValue(t *testing.T) {
 // Replicas and replays of a release without the key must deal the same hand.
 func TestFillLeavesTheCopyOfAnOlderTable(t *testing.T) {
 	g := tipping(&typed.Inventory{Initial: purse{}, Fill: true})
-	if !game.TraitsOf(g).Policy.Inventory.Fill {
-		t.Error("the policy lacks Fill")
-	}
 	defer func() {
 		if got := fmt.Sprint(recover()); !strings.Contains(got, "no inventory") {
 			t.Errorf("the rules have seen coins: %s", got)

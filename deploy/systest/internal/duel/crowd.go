@@ -139,19 +139,19 @@ func (p *player) shop(ctx context.Context) (own Wallet, err error) {
 	if own.Coins < int64(next) {
 		return own, nil
 	}
-	if err := p.buy(ctx, next); err != nil {
+	if err := p.request(ctx, fmt.Sprint("card ", next), Request{Buy: next}, nil); err != nil {
 		return own, err
 	}
 	p.spent += int64(next)
-	err = p.ChangeInventory(ctx, "duel", Request{Deck: []int{next - 2, next - 1, next}}, &own)
+	err = p.request(ctx, fmt.Sprint("deck ", next), Request{Deck: []int{next - 2, next - 1, next}}, &own)
 	return own, err
 }
 
-// buy gives up on a slow answer, and repeats the purchase with its key, as the guide says.
-func (p *player) buy(ctx context.Context, card int) error {
+// request gives up on a slow answer, and repeats the request with its key, as the guide says.
+func (p *player) request(ctx context.Context, key string, r Request, own any) error {
 	for ; ; p.repeats++ {
 		attempt, cancel := context.WithTimeout(ctx, patience)
-		err := p.ChangeInventoryWithKey(attempt, "duel", fmt.Sprint("card ", card), Request{Buy: card}, nil)
+		err := p.ChangeInventoryWithKey(attempt, "duel", key, r, own)
 		cancel()
 		if err == nil || ctx.Err() != nil || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_APP_REFUSED {
 			return err

@@ -40,7 +40,7 @@ function showStatus(text) {
 
 // A call that the cluster refuses throws an error with a code. Its message is for developers, and goes to the console.
 const refusals = new Map([
-  [Code.AT_TABLE, "You are already at a table."],
+  [Code.AT_TABLE, "You are still in a game. Please try again when it has ended."],
   [Code.BANNED, "You are banned from this server."],
   [Code.BARRED, "You left several games early. Please wait before you play again."],
   [Code.INTERNAL, "The game has a fault. The server log has the details."],
