@@ -67,7 +67,7 @@
 //	nonce of a seat    its player   one, up to fair.MaxNonce bytes; consumed by the deal
 //	nonces dealt with  the round    one set for each of the last MaxHands hands
 //	carried value      the round    budget.Carry bytes; each hand replaces it
-//	inventory          its player   game.MaxInventory bytes, for the round or the stay (inventory.go)
+//	inventory          its player   game.MaxSettledInventory bytes, for the round or the stay (inventory.go)
 //	departed players   the roster   the last 64, without events
 //	webhooks of stays  the roster   at 256 the table refuses arrivals; Reported removes them
 //	last hand          spectators   its record, from Watch to Unwatch; not replicated

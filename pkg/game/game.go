@@ -226,7 +226,7 @@ type Result struct {
 	Carry []byte
 	// EndsRound makes this hand the round's last. It needs Policy.EndsRound.
 	EndsRound bool
-	// InventoryChanges has, by seat, a change for ApplyInventoryChange, or nil. The hand's settlement applies them. It needs
+	// InventoryChanges has, by seat, a change for Inventory.Apply, or nil. The hand's settlement applies them. It needs
 	// Policy.Inventory.
 	InventoryChanges [][]byte
 }

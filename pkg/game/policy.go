@@ -144,7 +144,7 @@ type Player struct {
 	// Chair is a position from 1 that the player keeps at an open table, whose seats are renumbered for each hand; 0 = the table
 	// is not open.
 	Chair int
-	// Inventory is the player's, as the table has read it before the player's first hand. It is nil in a game without
+	// Inventory is the player's, after the table's earlier hands. It is nil in a game without
 	// Policy.Inventory, and in Validate.
 	Inventory []byte `json:",omitempty"`
 }

@@ -149,7 +149,7 @@ type Player struct {
 	Data json.RawMessage // private, from the backend; nil = none
 	// Chair is a position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1.
 	Chair int
-	// Inventory is the player's, as the table has read it before the player's first hand. It is nil without Game.Inventory, and in Validate.
+	// Inventory is the player's, after the table's earlier hands. It is nil without Game.Inventory, and in Validate.
 	Inventory json.RawMessage
 }
 
