@@ -6,7 +6,11 @@ import (
 	"maps"
 	"slices"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -103,6 +107,16 @@ func (c *cashTable) checkHand(settled webhook, gamblers map[game.PlayerID]*gambl
 		for _, view := range seen.views {
 			c.checkView(s, hand, view, views, replay.Hand.Summary)
 		}
+	}
+}
+
+// checkEvidence checks that an operator reads every seat, although poker has no open replays.
+func (c *cashTable) checkEvidence() {
+	evidence, replay := new(linkpb.EvidenceReply), new(wirepb.EventsReply)
+	c.must(c.links.Load().Ask(c.ctx, link.MethodEvidence, &linkpb.Evidence{Table: uint64(c.id), Hand: 1}, evidence))
+	c.must(proto.Unmarshal(evidence.Events, replay))
+	if deal := replay.Events[0]; len(deal.Told) != len(replay.Hand.Scores) {
+		c.Errorf("the evidence of the deal is %v", deal)
 	}
 }
 

@@ -99,6 +99,7 @@ func TestCashTable(t *testing.T) {
 		settled[hook.Data.Hand] = true
 		c.checkHand(hook, gamblers)
 	}
+	c.checkEvidence()
 	t.Logf("%d hands, %d stays", len(settled), len(c.stays))
 }
 
