@@ -147,7 +147,7 @@ func TestQueueFillsTheTableThatWaitsFirst(t *testing.T) {
 	}
 	c.arrives(6, min(emptier, fuller)) // both have two players
 	list := c.Overview(nil, time.Time{}, 0).Reply().Queues
-	if m := list[0].Modes[0]; m.Playing != 5 || !m.OpenSeats || !m.OpenEnded || list[0].Rated || !list[1].Rated {
+	if m := list[0].Modes[0]; m.Playing != 5 || !m.OpenSeats || !m.OpenEnded || list[0].Rated || list[1].Rated { // the second is bench
 		t.Errorf("the queues are listed as %v", list)
 	}
 }
