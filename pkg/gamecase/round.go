@@ -86,6 +86,7 @@ func (r *Round) Out() (all []Exit) {
 func Join(g game.Game, s *game.Setup) {
 	policy := game.TraitsOf(g).Policy
 	s.Hand, s.Endings, s.OpenSeats = 1, true, policy != nil && policy.OpenSeats
+	s.StrictMoves = true
 	if s.OpenSeats {
 		for seat := range s.Players {
 			s.Players[seat].Chair = seat + 1
