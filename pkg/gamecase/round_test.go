@@ -2,7 +2,6 @@ package gamecase_test
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -320,62 +319,5 @@ func TestCasesEndThroughTheRules(t *testing.T) {
 		if (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %q", text, err, want)
 		}
-	}
-}
-
-func TestCheapForfeitIsReported(t *testing.T) {
-	// stakes lets the first seat lose that many points in every played hand.
-	stakes := func(points int64, change func(*potGame)) func(*potGame) {
-		return func(d *potGame) {
-			d.Hands, d.MaxSeats = 2, 4
-			d.Result = func(s *pot) ([]int64, bool) {
-				scores := make([]int64, len(s.Bids))
-				scores[0] = -points
-				return scores, s.Left <= 0
-			}
-			change(d)
-		}
-	}
-	unchanged := func(*potGame) {}
-	places := func(d *potGame) {
-		d.AfterHand = func(t typed.Table, _ *pot, _ game.Ending) typed.Outcome {
-			return typed.Outcome{Places: make([]int64, t.Seats)}
-		}
-	}
-	teams := func(d *potGame) { d.MinSeats, d.Teams = 4, [][]int{{0, 2}, {1, 3}} }
-	for name, c := range map[string]struct {
-		change func(*potGame)
-		warns  bool
-	}{
-		"a costly hand":     {stakes(2, unchanged), true},
-		"an open-ended one": {stakes(2, func(d *potGame) { d.Hands, d.RoundOver = 0, func(typed.Table, *pot) bool { return false } }), true},
-		"an equal cost":     {stakes(1, unchanged), false},
-		"one hand":          {stakes(2, func(d *potGame) { d.Hands = 1 }), false},
-		"places":            {stakes(2, places), false},
-		"a team's share":    {stakes(2, teams), false},
-		"a team's loss":     {stakes(3, teams), true},
-		"all are late":      {stakes(2, func(d *potGame) { d.Active = func(*pot, int) bool { return true } }), false},
-	} {
-		g := potting(c.change)
-		trial := newTrial(g)
-		err := trial.Endings(setupOf(t, g, gamecase.Case{Seats: 4}))
-		if got := strings.Join(trial.Warnings(), "\n"); err != nil || strings.Contains(got, "avoid a loss") != c.warns {
-			t.Errorf("%s: got %q, %v", name, got, err)
-		}
-	}
-}
-
-// A forfeit is compared only with the hands that are played under the same options.
-func TestForfeitCostsDependOnOptions(t *testing.T) {
-	var points int64
-	g := potting(func(d *potGame) {
-		d.Hands = 2
-		d.Result = func(s *pot) ([]int64, bool) { return []int64{points, 0}, s.Left <= 0 }
-	})
-	trial, s := newTrial(g), setupOf(t, g, gamecase.Case{Seats: 2})
-	err := trial.Endings(s)
-	points, s.Rules = 9, []byte("{ }")
-	if err = errors.Join(err, trial.Hand(s, 0)); err != nil || trial.Warnings() != nil {
-		t.Errorf("got %q, %v", trial.Warnings(), err)
 	}
 }

@@ -43,7 +43,6 @@ type Trial struct {
 	reusedCarry                           bool
 	places                                []int // the seats' places after the previous hand
 	forfeitPays                           bool
-	costs                                 handCosts
 }
 
 // Moved reports whether any move has been accepted.
@@ -70,9 +69,6 @@ func (t *Trial) Warnings() (all []string) {
 	if t.forfeitPays {
 		all = append(all, "a forfeit on time has moved the late seat ahead of another in the places of afterHand, so a player can win by not moving; "+
 			"a higher score must be better, and afterHand must count the reason forfeit against the late seats")
-	}
-	if text := t.costs.warning(); text != "" {
-		all = append(all, text)
 	}
 	return all
 }
@@ -237,7 +233,6 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 	}
 	t.reusedCarry = t.reusedCarry || o.Reused
 	t.notePlaces(r, &o)
-	t.costs.note(r, &o)
 	continues, err := r.Close(h)
 	return !continues, err
 }
