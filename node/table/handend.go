@@ -123,6 +123,7 @@ func (t *Table) endHand() {
 		return
 	}
 	t.judgeQuitters(&o)
+	t.placeForRatings(&o)
 	t.phase = tablepb.Phase_SETTLING
 }
 
@@ -134,7 +135,7 @@ func (t *Table) noteEnding(o *ending.Outcome) {
 	if !t.policy.FullContract {
 		return
 	}
-	t.ending, t.unrated = wirepb.Ending_ENDING_PLAYED, t.unrated || o.Result.Unrated
+	t.ending = wirepb.Ending_ENDING_PLAYED
 	if o.Result.TimedOut {
 		t.ending = wirepb.Ending_ENDING_TIMEOUT
 	}
@@ -147,6 +148,8 @@ func (t *Table) noteEnding(o *ending.Outcome) {
 	if t.remember(o.Result) {
 		t.lastHand = t.hand
 	}
+	t.judgeConduct(o)
+	t.unrated = t.unrated || o.Result.Unrated && !t.staysRated()
 	if t.hand >= t.finalHand() {
 		t.keepFinalView()
 	}

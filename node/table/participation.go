@@ -12,17 +12,19 @@ type participation struct {
 	forfeited bool                 // the player has quit by forfeiting the last hand; see quitters.go
 	defeated  bool                 // the round has ended because a player of the seat's side has quit
 	rating    *wirepb.RatingChange // set once the last hand of a rated round is settled; never modified
+	conduct
 }
 
 func loadParticipation(m *tablepb.Seat) participation {
 	r := m.GetResult()
-	return participation{game.MoveCount{Own: r.GetMoves(), Auto: r.GetAutoMoves()}, r.GetForfeited(), m.GetDefeated(), r.GetRating()}
+	moves := game.MoveCount{Own: r.GetMoves(), Auto: r.GetAutoMoves()}
+	return participation{moves, r.GetForfeited(), m.GetDefeated(), r.GetRating(), loadConduct(m.GetConduct())}
 }
 
 // save is the inverse of loadParticipation.
 func (p participation) save(m *tablepb.Seat) {
 	if p != (participation{}) {
-		m.Result, m.Defeated = p.result(), p.defeated
+		m.Result, m.Defeated, m.Conduct = p.result(), p.defeated, p.message()
 	}
 }
 
@@ -68,7 +70,7 @@ func (t *Table) seatResults() (all []*wirepb.SeatResult) {
 	}
 	for _, s := range t.seats {
 		r := s.part.result()
-		r.Resigned, r.Forfeited = s.Resigned != 0, r.Forfeited && !t.voided
+		r.Resigned, r.Forfeited = s.Resigned != 0, s.quitsOnTime() && !t.voided
 		all = append(all, r)
 	}
 	return all

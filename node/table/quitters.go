@@ -7,8 +7,8 @@ import (
 	"teahouse/pkg/game/ending"
 )
 
-// A quitter is a player that resigns, or that forfeits the last hand on time while the rules neither score nor place that hand. A
-// forfeit costs only a point, so a leader could otherwise keep the lead by not moving. A side is a team, or a seat in a game without teams.
+// A player falls behind in the standings if it resigns, or forfeits the last hand on time while the rules neither score nor place that
+// hand. A side is a team, or a seat in a game without teams. With policy.OwnPlay, conduct.go decides the ratings.
 
 // sequel records how far play has continued after the resignations. It stays empty without policy.WatchesQuitters.
 type sequel struct {

@@ -34,44 +34,45 @@ func (t *Table) unratedReason() string {
 // showsUnrated reports whether the players are told that the round is unrated, by the game's decision or the table's.
 func (t *Table) showsUnrated() bool { return t.unrated || t.unratedReason() != "" }
 
-// uncontested reports whether no player has moved and all seats share one place. A seat that has quit before another shares no
-// place with it, whatever the rules say, because quitting after a look at the deal would otherwise be free.
+// uncontested reports whether no player has moved and all seats share one place. A round with a quitter is contested, whatever the
+// rules say, because quitting after a look at the deal would otherwise be free. Without policy.OwnPlay, all may quit together.
 func (t *Table) uncontested() bool {
 	apart := func(s *seat) bool {
 		return s.Resigned != t.seats[0].Resigned || s.forfeited() != t.seats[0].forfeited()
 	}
-	return !t.answered && slices.Max(t.allPlaces()) == 1 && !slices.ContainsFunc(t.seats, apart)
+	return !t.answered && slices.Max(t.allPlaces()) == 1 && !slices.ContainsFunc(t.seats, apart) && !t.staysRated()
+}
+
+// staysRated reports whether the round has a quitter, which must not escape through an unrated round.
+func (t *Table) staysRated() bool {
+	return t.policy.OwnPlay && slices.ContainsFunc(t.seats, (*seat).quitter)
 }
 
 // addQuitters adds the quitters and the defeated sides to the result of a round's last hand, and the places by which the other seats
 // are rated.
 func (t *Table) addQuitters(r *game.HandResult) {
-	if !t.policy.FairResults || !slices.ContainsFunc(t.seats, (*seat).quit) {
+	if !t.policy.FairResults || !slices.ContainsFunc(t.seats, (*seat).quitter) {
 		return
 	}
-	round := t.standing()
+	r.SidePlaces = t.placesByTotals()
+	if t.fixedPlaces != nil {
+		r.SidePlaces = t.sidePlaces(convert[int](t.fixedPlaces))
+	}
 	for i, s := range t.seats {
 		if s.Resigned != 0 {
 			r.Resigned = append(r.Resigned, i)
 		}
-		if s.part.forfeited {
+		if s.quitsOnTime() {
 			r.Forfeited = append(r.Forfeited, i)
 		}
-		if s.part.defeated {
-			r.Defeated = append(r.Defeated, i)
+		defeated := s.part.defeated
+		if t.policy.OwnPlay {
+			defeated, r.SidePlaces[i] = t.sideHas(i, (*seat).quitter), int(s.part.place)
+		} else if defeated {
+			r.SidePlaces[i] = len(t.seats) + 1
 		}
-		round.Seats[i].Resigned = 0
-	}
-	if t.fixedPlaces == nil { // the round was played out, and the rules have given no places
-		r.SidePlaces = round.Places()
-		return
-	}
-	r.SidePlaces = convert[int](t.fixedPlaces)
-	for i := range t.seats {
-		for j := range t.seats {
-			if t.sameSide(i, j) {
-				r.SidePlaces[i] = min(r.SidePlaces[i], r.SidePlaces[j])
-			}
+		if defeated {
+			r.Defeated = append(r.Defeated, i)
 		}
 	}
 }

@@ -219,8 +219,10 @@ type Result struct {
 	TimedOut   bool   // a seat has forfeited the hand by running out of time
 	Forfeited  []int  // the seats that have, if the hand can name them
 	Unrated    bool   // the round is to change no rating
-	// Unscored lists the seats that have forfeited on time, unless the rules have given the scores. Hand.Result also sets it while the
-	// hand is open. In a round's last hand, these seats are rated as if they had resigned.
+	// Out lists all seats that have forfeited on time, also if the hand has continued without them. They are rated as if they had
+	// resigned. Hand.Result also sets it while the hand is open.
+	Out []int
+	// Unscored is Out, unless the rules have given the scores. In a round's last hand, these seats fall behind in the standings.
 	Unscored []int
 	// Carry is a private value for the next hand's Setup, of at most budget.Carry bytes. It needs Policy.Carries.
 	Carry []byte

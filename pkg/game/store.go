@@ -73,7 +73,7 @@ type HandResult struct {
 	// These are set from cluster level 15 on, and all but Pool only in the last hand.
 	Pool      string      // the rating and the leaderboards that the hand counts for; "" = those of Mode
 	Forfeited []int       // seats, as in wirepb.SeatResult; each is rated like one in Resigned
-	Defeated  []int       // the seats of the sides that are rated as last, because a member's quitting has ended the round
+	Defeated  []int       // the seats of the sides that are rated as last, because a member has quit
 	Moves     []MoveCount // by seat
 
 	// InventoryChanges is as in Result, without those of bots. It is set from cluster level 15 on, and is not part of Hash.

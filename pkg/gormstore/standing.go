@@ -108,12 +108,7 @@ func merits(r game.HandResult) []int64 {
 // ratingsAfter returns the seats' new ratings. Quitters and their defeated sides are rated in separate calculations, so that their
 // penalty raises no other seat's rating beyond an ordinary win.
 func ratingsAfter(r game.HandResult, before []rating.Rating) []rating.Rating {
-	order := slices.Clone(merits(r))
-	last := slices.Min(order) - 1
-	for _, seat := range r.Defeated {
-		order[seat] = last
-	}
-	after := rating.TeamRound(before, order, r.Teams)
+	after := rating.TeamRound(before, merits(r), r.Teams)
 	for _, seat := range r.Defeated {
 		after[seat] = rating.Last(before, r.Teams, seat)
 	}

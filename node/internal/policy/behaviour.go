@@ -129,6 +129,9 @@ type Behaviour struct {
 	JudgesQuitters bool
 	// WatchesQuitters means that a resignation has ended the round if play has not continued after it.
 	WatchesQuitters bool
+	// OwnPlay means that missed moves make a player a quitter unless it plays on, that a quitter's side is rated as last, and that no
+	// other seat gains from a quitter's penalty. Only a rated table has it.
+	OwnPlay bool
 	// BindingChanges means that hands change inventories, and that no player can void a hand once it has a move. A live table also
 	// reports that a player who leaves early is unsettled.
 	BindingChanges bool
@@ -173,6 +176,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.FairResults, b.UnratedBots, b.JudgesQuitters = r.FairResults, r.UnratedBots, r.JudgesQuitters
 		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
 		b.WatchesQuitters, b.RecordsReattach = r.Leavers, r.Leavers
+		b.OwnPlay = r.OwnPlay && !b.Unrated && r.Open == nil
 		b.Shares, b.StrictMoves = r.Shares, r.Shares // both begin at level 17
 		b.BindingChanges = r.Leavers && r.Inventories.GetChanges()
 		b.SkipsUnread = r.Leavers && r.Inventories != nil && r.Open != nil

@@ -144,6 +144,56 @@ func (Clock_Late) EnumDescriptor() ([]byte, []int) {
 	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23, 0}
 }
 
+// Missed is what has answered for the player since its last move.
+type Conduct_Missed int32
+
+const (
+	Conduct_NOTHING  Conduct_Missed = 0
+	Conduct_BY_BOT   Conduct_Missed = 1 // only legal moves
+	Conduct_BY_RULES Conduct_Missed = 2 // a forfeit, the game's timeout function or the end of a phase
+)
+
+// Enum value maps for Conduct_Missed.
+var (
+	Conduct_Missed_name = map[int32]string{
+		0: "NOTHING",
+		1: "BY_BOT",
+		2: "BY_RULES",
+	}
+	Conduct_Missed_value = map[string]int32{
+		"NOTHING":  0,
+		"BY_BOT":   1,
+		"BY_RULES": 2,
+	}
+)
+
+func (x Conduct_Missed) Enum() *Conduct_Missed {
+	p := new(Conduct_Missed)
+	*p = x
+	return p
+}
+
+func (x Conduct_Missed) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Conduct_Missed) Descriptor() protoreflect.EnumDescriptor {
+	return file_node_table_tablepb_table_proto_enumTypes[2].Descriptor()
+}
+
+func (Conduct_Missed) Type() protoreflect.EnumType {
+	return &file_node_table_tablepb_table_proto_enumTypes[2]
+}
+
+func (x Conduct_Missed) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Conduct_Missed.Descriptor instead.
+func (Conduct_Missed) EnumDescriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59, 0}
+}
+
 // Batch is one entry of a shard's log.
 type Batch struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -2033,6 +2083,7 @@ type Rounds struct {
 	TellsUnwatched bool                   `protobuf:"varint,26,opt,name=tells_unwatched,json=tellsUnwatched,proto3" json:"tells_unwatched,omitempty"` // level 17: Opened has the field unwatched
 	PrivateReplays bool                   `protobuf:"varint,30,opt,name=private_replays,json=privateReplays,proto3" json:"private_replays,omitempty"` // level 17: the game did not declare open replays, so no seed is revealed
 	Shares         bool                   `protobuf:"varint,20,opt,name=shares,proto3" json:"shares,omitempty"`                                       // level 17: the table has versions.Shares
+	OwnPlay        bool                   `protobuf:"varint,27,opt,name=own_play,json=ownPlay,proto3" json:"own_play,omitempty"`                      // level 17: as in policy.Behaviour
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2168,6 +2219,13 @@ func (x *Rounds) GetPrivateReplays() bool {
 func (x *Rounds) GetShares() bool {
 	if x != nil {
 		return x.Shares
+	}
+	return false
+}
+
+func (x *Rounds) GetOwnPlay() bool {
+	if x != nil {
+		return x.OwnPlay
 	}
 	return false
 }
@@ -5685,6 +5743,7 @@ type Seat struct {
 	CreditEndMs   uint64        `protobuf:"varint,203,opt,name=credit_end_ms,json=creditEndMs,proto3" json:"credit_end_ms,omitempty"` // the log time until which the time of a displaced seat is stopped; 0 = it is not displaced
 	Credits       []*CreditSpan `protobuf:"bytes,204,rep,name=credits,proto3" json:"credits,omitempty"`                               // those of the last hour, oldest first; never in an archive
 	Grown         uint32        `protobuf:"varint,240,opt,name=grown,proto3" json:"grown,omitempty"`                                  // level 17: what its moves have added to the open hand's state or views; never in an archive
+	Conduct       *Conduct      `protobuf:"bytes,237,opt,name=conduct,proto3" json:"conduct,omitempty"`                               // level 17; never in an archive
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6076,6 +6135,98 @@ func (x *Seat) GetGrown() uint32 {
 	return 0
 }
 
+func (x *Seat) GetConduct() *Conduct {
+	if x != nil {
+		return x.Conduct
+	}
+	return nil
+}
+
+// Conduct is what a seat's rating depends on besides the scores.
+type Conduct struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Surplus       int32                  `protobuf:"zigzag32,1,opt,name=surplus,proto3" json:"surplus,omitempty"` // the player's own moves, less those that it has missed
+	Missed        Conduct_Missed         `protobuf:"varint,2,opt,name=missed,proto3,enum=teahouse.table.v1.Conduct_Missed" json:"missed,omitempty"`
+	MovedIn       uint32                 `protobuf:"varint,3,opt,name=moved_in,json=movedIn,proto3" json:"moved_in,omitempty"` // the serial of the phase of its last move in this hand; 0 = none
+	Lapsed        bool                   `protobuf:"varint,4,opt,name=lapsed,proto3" json:"lapsed,omitempty"`                  // missed moves have made the player a quitter
+	Unplaced      bool                   `protobuf:"varint,5,opt,name=unplaced,proto3" json:"unplaced,omitempty"`              // its quitting has decided a hand's scores, and its side was not last before that hand
+	Place         uint32                 `protobuf:"varint,6,opt,name=place,proto3" json:"place,omitempty"`                    // after a round with a quitter: the seat's place when other sides are rated
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Conduct) Reset() {
+	*x = Conduct{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Conduct) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Conduct) ProtoMessage() {}
+
+func (x *Conduct) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Conduct.ProtoReflect.Descriptor instead.
+func (*Conduct) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59}
+}
+
+func (x *Conduct) GetSurplus() int32 {
+	if x != nil {
+		return x.Surplus
+	}
+	return 0
+}
+
+func (x *Conduct) GetMissed() Conduct_Missed {
+	if x != nil {
+		return x.Missed
+	}
+	return Conduct_NOTHING
+}
+
+func (x *Conduct) GetMovedIn() uint32 {
+	if x != nil {
+		return x.MovedIn
+	}
+	return 0
+}
+
+func (x *Conduct) GetLapsed() bool {
+	if x != nil {
+		return x.Lapsed
+	}
+	return false
+}
+
+func (x *Conduct) GetUnplaced() bool {
+	if x != nil {
+		return x.Unplaced
+	}
+	return false
+}
+
+func (x *Conduct) GetPlace() uint32 {
+	if x != nil {
+		return x.Place
+	}
+	return 0
+}
+
 type Prompt struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Number    uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -6099,7 +6250,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6111,7 +6262,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6124,7 +6275,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -6229,7 +6380,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6241,7 +6392,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6254,7 +6405,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Transcript) GetHand() *wirepb.HandInfo {
@@ -6287,7 +6438,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6299,7 +6450,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6312,7 +6463,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{61}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -6370,7 +6521,7 @@ type Clocks struct {
 
 func (x *Clocks) Reset() {
 	*x = Clocks{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6382,7 +6533,7 @@ func (x *Clocks) String() string {
 func (*Clocks) ProtoMessage() {}
 
 func (x *Clocks) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6395,7 +6546,7 @@ func (x *Clocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clocks.ProtoReflect.Descriptor instead.
 func (*Clocks) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{62}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Clocks) GetOrders() *linkpb.MatchClocks {
@@ -6428,7 +6579,7 @@ type Transfer_Tables struct {
 
 func (x *Transfer_Tables) Reset() {
 	*x = Transfer_Tables{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6440,7 +6591,7 @@ func (x *Transfer_Tables) String() string {
 func (*Transfer_Tables) ProtoMessage() {}
 
 func (x *Transfer_Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6474,7 +6625,7 @@ type Inventories_Entry struct {
 
 func (x *Inventories_Entry) Reset() {
 	*x = Inventories_Entry{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6486,7 +6637,7 @@ func (x *Inventories_Entry) String() string {
 func (*Inventories_Entry) ProtoMessage() {}
 
 func (x *Inventories_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6674,7 +6825,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xad\x04\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xc8\x04\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -6694,7 +6845,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\aleavers\x18\f \x01(\bR\aleavers\x12'\n" +
 	"\x0ftells_unwatched\x18\x1a \x01(\bR\x0etellsUnwatched\x12'\n" +
 	"\x0fprivate_replays\x18\x1e \x01(\bR\x0eprivateReplays\x12\x16\n" +
-	"\x06shares\x18\x14 \x01(\bR\x06shares\"J\n" +
+	"\x06shares\x18\x14 \x01(\bR\x06shares\x12\x19\n" +
+	"\bown_play\x18\x1b \x01(\bR\aownPlay\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -7045,7 +7197,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"reserve_ms\x18\x04 \x01(\rR\treserveMs\x120\n" +
 	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\x12\x1b\n" +
-	"\tcredit_ms\x18\x06 \x01(\rR\bcreditMs\"\xc1\v\n" +
+	"\tcredit_ms\x18\x06 \x01(\rR\bcreditMs\"\xf8\v\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -7106,7 +7258,20 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\tinventory\x18\xca\x01 \x01(\fR\tinventory\x12#\n" +
 	"\rcredit_end_ms\x18\xcb\x01 \x01(\x04R\vcreditEndMs\x128\n" +
 	"\acredits\x18\xcc\x01 \x03(\v2\x1d.teahouse.table.v1.CreditSpanR\acredits\x12\x15\n" +
-	"\x05grown\x18\xf0\x01 \x01(\rR\x05grown\"\xdd\x02\n" +
+	"\x05grown\x18\xf0\x01 \x01(\rR\x05grown\x125\n" +
+	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xf4\x01\n" +
+	"\aConduct\x12\x18\n" +
+	"\asurplus\x18\x01 \x01(\x11R\asurplus\x129\n" +
+	"\x06missed\x18\x02 \x01(\x0e2!.teahouse.table.v1.Conduct.MissedR\x06missed\x12\x19\n" +
+	"\bmoved_in\x18\x03 \x01(\rR\amovedIn\x12\x16\n" +
+	"\x06lapsed\x18\x04 \x01(\bR\x06lapsed\x12\x1a\n" +
+	"\bunplaced\x18\x05 \x01(\bR\bunplaced\x12\x14\n" +
+	"\x05place\x18\x06 \x01(\rR\x05place\"/\n" +
+	"\x06Missed\x12\v\n" +
+	"\aNOTHING\x10\x00\x12\n" +
+	"\n" +
+	"\x06BY_BOT\x10\x01\x12\f\n" +
+	"\bBY_RULES\x10\x02\"\xdd\x02\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +
@@ -7160,195 +7325,199 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 	return file_node_table_tablepb_table_proto_rawDescData
 }
 
-var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 65)
+var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 66)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(Clock_Late)(0),             // 1: teahouse.table.v1.Clock.Late
-	(*Batch)(nil),               // 2: teahouse.table.v1.Batch
-	(*Command)(nil),             // 3: teahouse.table.v1.Command
-	(*Saved)(nil),               // 4: teahouse.table.v1.Saved
-	(*Restored)(nil),            // 5: teahouse.table.v1.Restored
-	(*Part)(nil),                // 6: teahouse.table.v1.Part
-	(*Transfer)(nil),            // 7: teahouse.table.v1.Transfer
-	(*Thaw)(nil),                // 8: teahouse.table.v1.Thaw
-	(*Cargo)(nil),               // 9: teahouse.table.v1.Cargo
-	(*Transfers)(nil),           // 10: teahouse.table.v1.Transfers
-	(*OpenTransfer)(nil),        // 11: teahouse.table.v1.OpenTransfer
-	(*End)(nil),                 // 12: teahouse.table.v1.End
-	(*Pause)(nil),               // 13: teahouse.table.v1.Pause
-	(*Resign)(nil),              // 14: teahouse.table.v1.Resign
-	(*Inventories)(nil),         // 15: teahouse.table.v1.Inventories
-	(*InventoryTerms)(nil),      // 16: teahouse.table.v1.InventoryTerms
-	(*Budget)(nil),              // 17: teahouse.table.v1.Budget
-	(*Step)(nil),                // 18: teahouse.table.v1.Step
-	(*Outcome)(nil),             // 19: teahouse.table.v1.Outcome
-	(*Create)(nil),              // 20: teahouse.table.v1.Create
-	(*Timing)(nil),              // 21: teahouse.table.v1.Timing
-	(*Rounds)(nil),              // 22: teahouse.table.v1.Rounds
-	(*Pinned)(nil),              // 23: teahouse.table.v1.Pinned
-	(*Cover)(nil),               // 24: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 25: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 26: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 27: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 28: teahouse.table.v1.Detach
-	(*Displace)(nil),            // 29: teahouse.table.v1.Displace
-	(*CreditSpan)(nil),          // 30: teahouse.table.v1.CreditSpan
-	(*Move)(nil),                // 31: teahouse.table.v1.Move
-	(*Leave)(nil),               // 32: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 33: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 34: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 35: teahouse.table.v1.Settled
-	(*DelayEnd)(nil),            // 36: teahouse.table.v1.DelayEnd
-	(*Freed)(nil),               // 37: teahouse.table.v1.Freed
-	(*Check)(nil),               // 38: teahouse.table.v1.Check
-	(*Void)(nil),                // 39: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 40: teahouse.table.v1.Quarantine
-	(*Kept)(nil),                // 41: teahouse.table.v1.Kept
-	(*Applied)(nil),             // 42: teahouse.table.v1.Applied
-	(*Deal)(nil),                // 43: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 44: teahouse.table.v1.Shard
-	(*Sleeper)(nil),             // 45: teahouse.table.v1.Sleeper
-	(*Table)(nil),               // 46: teahouse.table.v1.Table
-	(*Roster)(nil),              // 47: teahouse.table.v1.Roster
-	(*Stay)(nil),                // 48: teahouse.table.v1.Stay
-	(*StayNews)(nil),            // 49: teahouse.table.v1.StayNews
-	(*Lineup)(nil),              // 50: teahouse.table.v1.Lineup
-	(*Arrive)(nil),              // 51: teahouse.table.v1.Arrive
-	(*Reported)(nil),            // 52: teahouse.table.v1.Reported
-	(*Bystanders)(nil),          // 53: teahouse.table.v1.Bystanders
-	(*EarlierPrompt)(nil),       // 54: teahouse.table.v1.EarlierPrompt
-	(*Correspondence)(nil),      // 55: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 56: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 57: teahouse.table.v1.Period
-	(*Timer)(nil),               // 58: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 59: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 60: teahouse.table.v1.Seat
-	(*Prompt)(nil),              // 61: teahouse.table.v1.Prompt
-	(*Transcript)(nil),          // 62: teahouse.table.v1.Transcript
-	(*Pending)(nil),             // 63: teahouse.table.v1.Pending
-	(*Clocks)(nil),              // 64: teahouse.table.v1.Clocks
-	(*Transfer_Tables)(nil),     // 65: teahouse.table.v1.Transfer.Tables
-	(*Inventories_Entry)(nil),   // 66: teahouse.table.v1.Inventories.Entry
-	(*linkpb.Forfeit)(nil),      // 67: teahouse.link.v1.Forfeit
-	(*linkpb.Cargo)(nil),        // 68: teahouse.link.v1.Cargo
-	(*linkpb.CreateTable)(nil),  // 69: teahouse.link.v1.CreateTable
-	(*linkpb.OpenSeats)(nil),    // 70: teahouse.link.v1.OpenSeats
-	(wirepb.AutoPlay)(0),        // 71: teahouse.v1.AutoPlay
-	(wirepb.TableAction)(0),     // 72: teahouse.v1.TableAction
-	(*wirepb.RatingChange)(nil), // 73: teahouse.v1.RatingChange
-	(*linkpb.MatchClocks)(nil),  // 74: teahouse.link.v1.MatchClocks
-	(*wirepb.ArchiveEntry)(nil), // 75: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 76: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 77: teahouse.v1.Ending
-	(*wirepb.Bystander)(nil),    // 78: teahouse.v1.Bystander
-	(*linkpb.Attendance)(nil),   // 79: teahouse.link.v1.Attendance
-	(*linkpb.Arrival)(nil),      // 80: teahouse.link.v1.Arrival
-	(*wirepb.PreviousHand)(nil), // 81: teahouse.v1.PreviousHand
-	(*wirepb.SeatResult)(nil),   // 82: teahouse.v1.SeatResult
-	(*wirepb.HandInfo)(nil),     // 83: teahouse.v1.HandInfo
+	(Conduct_Missed)(0),         // 2: teahouse.table.v1.Conduct.Missed
+	(*Batch)(nil),               // 3: teahouse.table.v1.Batch
+	(*Command)(nil),             // 4: teahouse.table.v1.Command
+	(*Saved)(nil),               // 5: teahouse.table.v1.Saved
+	(*Restored)(nil),            // 6: teahouse.table.v1.Restored
+	(*Part)(nil),                // 7: teahouse.table.v1.Part
+	(*Transfer)(nil),            // 8: teahouse.table.v1.Transfer
+	(*Thaw)(nil),                // 9: teahouse.table.v1.Thaw
+	(*Cargo)(nil),               // 10: teahouse.table.v1.Cargo
+	(*Transfers)(nil),           // 11: teahouse.table.v1.Transfers
+	(*OpenTransfer)(nil),        // 12: teahouse.table.v1.OpenTransfer
+	(*End)(nil),                 // 13: teahouse.table.v1.End
+	(*Pause)(nil),               // 14: teahouse.table.v1.Pause
+	(*Resign)(nil),              // 15: teahouse.table.v1.Resign
+	(*Inventories)(nil),         // 16: teahouse.table.v1.Inventories
+	(*InventoryTerms)(nil),      // 17: teahouse.table.v1.InventoryTerms
+	(*Budget)(nil),              // 18: teahouse.table.v1.Budget
+	(*Step)(nil),                // 19: teahouse.table.v1.Step
+	(*Outcome)(nil),             // 20: teahouse.table.v1.Outcome
+	(*Create)(nil),              // 21: teahouse.table.v1.Create
+	(*Timing)(nil),              // 22: teahouse.table.v1.Timing
+	(*Rounds)(nil),              // 23: teahouse.table.v1.Rounds
+	(*Pinned)(nil),              // 24: teahouse.table.v1.Pinned
+	(*Cover)(nil),               // 25: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 26: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 27: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 28: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 29: teahouse.table.v1.Detach
+	(*Displace)(nil),            // 30: teahouse.table.v1.Displace
+	(*CreditSpan)(nil),          // 31: teahouse.table.v1.CreditSpan
+	(*Move)(nil),                // 32: teahouse.table.v1.Move
+	(*Leave)(nil),               // 33: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 34: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 35: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 36: teahouse.table.v1.Settled
+	(*DelayEnd)(nil),            // 37: teahouse.table.v1.DelayEnd
+	(*Freed)(nil),               // 38: teahouse.table.v1.Freed
+	(*Check)(nil),               // 39: teahouse.table.v1.Check
+	(*Void)(nil),                // 40: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 41: teahouse.table.v1.Quarantine
+	(*Kept)(nil),                // 42: teahouse.table.v1.Kept
+	(*Applied)(nil),             // 43: teahouse.table.v1.Applied
+	(*Deal)(nil),                // 44: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 45: teahouse.table.v1.Shard
+	(*Sleeper)(nil),             // 46: teahouse.table.v1.Sleeper
+	(*Table)(nil),               // 47: teahouse.table.v1.Table
+	(*Roster)(nil),              // 48: teahouse.table.v1.Roster
+	(*Stay)(nil),                // 49: teahouse.table.v1.Stay
+	(*StayNews)(nil),            // 50: teahouse.table.v1.StayNews
+	(*Lineup)(nil),              // 51: teahouse.table.v1.Lineup
+	(*Arrive)(nil),              // 52: teahouse.table.v1.Arrive
+	(*Reported)(nil),            // 53: teahouse.table.v1.Reported
+	(*Bystanders)(nil),          // 54: teahouse.table.v1.Bystanders
+	(*EarlierPrompt)(nil),       // 55: teahouse.table.v1.EarlierPrompt
+	(*Correspondence)(nil),      // 56: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 57: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 58: teahouse.table.v1.Period
+	(*Timer)(nil),               // 59: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 60: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 61: teahouse.table.v1.Seat
+	(*Conduct)(nil),             // 62: teahouse.table.v1.Conduct
+	(*Prompt)(nil),              // 63: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 64: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 65: teahouse.table.v1.Pending
+	(*Clocks)(nil),              // 66: teahouse.table.v1.Clocks
+	(*Transfer_Tables)(nil),     // 67: teahouse.table.v1.Transfer.Tables
+	(*Inventories_Entry)(nil),   // 68: teahouse.table.v1.Inventories.Entry
+	(*linkpb.Forfeit)(nil),      // 69: teahouse.link.v1.Forfeit
+	(*linkpb.Cargo)(nil),        // 70: teahouse.link.v1.Cargo
+	(*linkpb.CreateTable)(nil),  // 71: teahouse.link.v1.CreateTable
+	(*linkpb.OpenSeats)(nil),    // 72: teahouse.link.v1.OpenSeats
+	(wirepb.AutoPlay)(0),        // 73: teahouse.v1.AutoPlay
+	(wirepb.TableAction)(0),     // 74: teahouse.v1.TableAction
+	(*wirepb.RatingChange)(nil), // 75: teahouse.v1.RatingChange
+	(*linkpb.MatchClocks)(nil),  // 76: teahouse.link.v1.MatchClocks
+	(*wirepb.ArchiveEntry)(nil), // 77: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 78: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 79: teahouse.v1.Ending
+	(*wirepb.Bystander)(nil),    // 80: teahouse.v1.Bystander
+	(*linkpb.Attendance)(nil),   // 81: teahouse.link.v1.Attendance
+	(*linkpb.Arrival)(nil),      // 82: teahouse.link.v1.Arrival
+	(*wirepb.PreviousHand)(nil), // 83: teahouse.v1.PreviousHand
+	(*wirepb.SeatResult)(nil),   // 84: teahouse.v1.SeatResult
+	(*wirepb.HandInfo)(nil),     // 85: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
-	20, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	26, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	27, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	28, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	31, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	32, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	33, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	34, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	35, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	37, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	43, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	38, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	39, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
-	18, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
-	13, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
-	17, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
-	12, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
-	4,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	67, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
-	5,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
-	6,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
-	7,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
-	8,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
-	64, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
-	51, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
-	52, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
-	53, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
-	14, // 27: teahouse.table.v1.Command.resign:type_name -> teahouse.table.v1.Resign
-	15, // 28: teahouse.table.v1.Command.inventories:type_name -> teahouse.table.v1.Inventories
-	29, // 29: teahouse.table.v1.Command.displace:type_name -> teahouse.table.v1.Displace
-	36, // 30: teahouse.table.v1.Command.delay_end:type_name -> teahouse.table.v1.DelayEnd
-	19, // 31: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	65, // 32: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
-	68, // 33: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	65, // 34: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
-	46, // 35: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
-	11, // 36: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
-	31, // 37: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
-	34, // 38: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
-	66, // 39: teahouse.table.v1.Inventories.entries:type_name -> teahouse.table.v1.Inventories.Entry
-	69, // 40: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	21, // 41: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	25, // 42: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	24, // 43: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	23, // 44: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	22, // 45: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
-	70, // 46: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
-	16, // 47: teahouse.table.v1.Rounds.inventories:type_name -> teahouse.table.v1.InventoryTerms
+	21, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
+	27, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	28, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	29, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	32, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	33, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	34, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	35, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	36, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	38, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	44, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	39, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	40, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	19, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
+	14, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
+	18, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
+	13, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
+	5,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
+	69, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	6,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
+	7,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
+	8,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
+	9,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
+	66, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
+	52, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
+	53, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
+	54, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
+	15, // 27: teahouse.table.v1.Command.resign:type_name -> teahouse.table.v1.Resign
+	16, // 28: teahouse.table.v1.Command.inventories:type_name -> teahouse.table.v1.Inventories
+	30, // 29: teahouse.table.v1.Command.displace:type_name -> teahouse.table.v1.Displace
+	37, // 30: teahouse.table.v1.Command.delay_end:type_name -> teahouse.table.v1.DelayEnd
+	20, // 31: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	67, // 32: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
+	70, // 33: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	67, // 34: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
+	47, // 35: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
+	12, // 36: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
+	32, // 37: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
+	35, // 38: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
+	68, // 39: teahouse.table.v1.Inventories.entries:type_name -> teahouse.table.v1.Inventories.Entry
+	71, // 40: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	22, // 41: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	26, // 42: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	25, // 43: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	24, // 44: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	23, // 45: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
+	72, // 46: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
+	17, // 47: teahouse.table.v1.Rounds.inventories:type_name -> teahouse.table.v1.InventoryTerms
 	1,  // 48: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
-	30, // 49: teahouse.table.v1.Displace.span:type_name -> teahouse.table.v1.CreditSpan
-	71, // 50: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	72, // 51: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
-	73, // 52: teahouse.table.v1.Settled.ratings:type_name -> teahouse.v1.RatingChange
-	46, // 53: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	46, // 54: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	42, // 55: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
-	10, // 56: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
-	74, // 57: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
-	21, // 58: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	60, // 59: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	31, // 49: teahouse.table.v1.Displace.span:type_name -> teahouse.table.v1.CreditSpan
+	73, // 50: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	74, // 51: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
+	75, // 52: teahouse.table.v1.Settled.ratings:type_name -> teahouse.v1.RatingChange
+	47, // 53: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	47, // 54: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	43, // 55: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
+	11, // 56: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
+	76, // 57: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
+	22, // 58: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	61, // 59: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
 	0,  // 60: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	75, // 61: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	63, // 62: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	76, // 63: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	59, // 64: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	40, // 65: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	41, // 66: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
-	57, // 67: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	77, // 68: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	55, // 69: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	47, // 70: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
-	60, // 71: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
-	60, // 72: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
-	78, // 73: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
-	49, // 74: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
-	50, // 75: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
-	79, // 76: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
-	37, // 77: teahouse.table.v1.Roster.unsettled:type_name -> teahouse.table.v1.Freed
-	48, // 78: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
-	80, // 79: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
-	78, // 80: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
-	56, // 81: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	13, // 82: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	74, // 83: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	81, // 84: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	58, // 85: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	58, // 86: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	61, // 87: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	54, // 88: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
-	48, // 89: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
-	82, // 90: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
-	30, // 91: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
-	83, // 92: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	60, // 93: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
-	74, // 94: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	95, // [95:95] is the sub-list for method output_type
-	95, // [95:95] is the sub-list for method input_type
-	95, // [95:95] is the sub-list for extension type_name
-	95, // [95:95] is the sub-list for extension extendee
-	0,  // [0:95] is the sub-list for field type_name
+	77, // 61: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	65, // 62: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	78, // 63: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	60, // 64: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	41, // 65: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	42, // 66: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
+	58, // 67: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	79, // 68: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	56, // 69: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	48, // 70: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
+	61, // 71: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
+	61, // 72: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
+	80, // 73: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
+	50, // 74: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
+	51, // 75: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
+	81, // 76: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
+	38, // 77: teahouse.table.v1.Roster.unsettled:type_name -> teahouse.table.v1.Freed
+	49, // 78: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	82, // 79: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	80, // 80: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	57, // 81: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	14, // 82: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	76, // 83: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	83, // 84: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	59, // 85: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	59, // 86: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	63, // 87: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	55, // 88: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	49, // 89: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	84, // 90: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
+	31, // 91: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
+	62, // 92: teahouse.table.v1.Seat.conduct:type_name -> teahouse.table.v1.Conduct
+	2,  // 93: teahouse.table.v1.Conduct.missed:type_name -> teahouse.table.v1.Conduct.Missed
+	85, // 94: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	61, // 95: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	76, // 96: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	97, // [97:97] is the sub-list for method output_type
+	97, // [97:97] is the sub-list for method input_type
+	97, // [97:97] is the sub-list for extension type_name
+	97, // [97:97] is the sub-list for extension extendee
+	0,  // [0:97] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -7399,8 +7568,8 @@ func file_node_table_tablepb_table_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
-			NumEnums:      2,
-			NumMessages:   65,
+			NumEnums:      3,
+			NumMessages:   66,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -121,11 +121,11 @@ func (h *Hand) View(seat int) []byte {
 func (h *Hand) Result() (game.Result, bool) {
 	f := &h.Frame
 	if f.Scores == nil {
-		return game.Result{Unscored: f.Out.List()}, false
+		return game.Result{Out: f.Out.List(), Unscored: f.Out.List()}, false
 	}
 	r := game.Result{
 		Scores: slices.Clone(f.Scores), NextDealer: h.NextDealer, Summary: f.Public, TimedOut: f.Last != 0, Unrated: f.Unrated,
-		Forfeited: f.Last.List(), Carry: f.Carry, EndsRound: f.EndsRound,
+		Forfeited: f.Last.List(), Out: f.Out.List(), Carry: f.Carry, EndsRound: f.EndsRound,
 	}
 	if f.CutShort {
 		r.Unscored = f.Out.List()
