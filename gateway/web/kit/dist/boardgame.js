@@ -1,4 +1,4 @@
-import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-BOoBTsCc.js";
+import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-B71kvcX3.js";
 import { inspect } from "node:util";
 import { createRequire } from "node:module";
 /** `require` is needed because Node.js cannot import boardgame.io's subpaths, which are directories. */
@@ -128,6 +128,25 @@ function logFor(log, seat) {
 	return `[${log.map((action) => typeof action === "string" ? action : action[action[1] === seat ? 2 : 0]).join()}]`;
 }
 var hasSecrets = (log, seat) => log.some((action) => typeof action !== "string" && action[1] === seat);
+var isTree = (value) => typeof value === "object" && value !== null;
+/**
+* Reports whether `shown` holds nothing that is kept from a player. Each part of it must be in every view of `seen`, or be a mask:
+* the players who do not see that part of `truth` are shown the same, such as a card's back.
+*/
+function isCommon(shown, seen, truth) {
+	if (shown === void 0 || shown === null || seen.every((view) => view === shown)) return true;
+	if (isTree(shown) && seen.every(isTree)) {
+		const common = (key) => isCommon(shown[key], seen.map((view) => view[key]), truth?.[key]);
+		if (Object.keys(shown).every(common)) return true;
+	}
+	if (truth === void 0) return false;
+	const others = seen.filter((view) => !contains(view, truth));
+	return others.length > 0 && others.length < seen.length && others.every((view) => contains(view, shown));
+}
+function contains(view, part) {
+	if (part === void 0 || view === part) return true;
+	return isTree(part) && isTree(view) && Object.keys(part).every((key) => contains(view[key], part[key]));
+}
 var MAX_STATE_BYTES = 262144;
 /** Returns the JSON text of a state. The oldest undo steps and log entries give way, so that they never void a table. */
 function encodeState(state) {
@@ -212,6 +231,7 @@ var Master = class {
 			payload
 		});
 		if (next.transients?.error) throw new Reject("invalid move");
+		if (isTree(G) && !isTree(next.G)) throw new TypeError("a move must return nothing, a new G or INVALID_MOVE");
 		if (!move && same(next.ctx, ctx) && same(next.G, G) && (type !== "PLUGIN" || same(next.plugins, plugins))) throw new Reject(`${name} has no effect now`);
 		if (next.ctx.gameover === void 0 && !everySeat(ctx).some((other) => this.active(next, other))) throw new Reject(`${name} would leave no player active`);
 		if (type !== "PLUGIN") {
@@ -371,25 +391,6 @@ function identity(game, settings) {
 		maxSeats,
 		warnings
 	};
-}
-var isTree = (value) => typeof value === "object" && value !== null;
-/**
-* Reports whether `shown` holds nothing that is kept from a player. Each part of it must be in every view of `seen`, or be a mask:
-* the players who do not see that part of `truth` are shown the same, such as a card's back.
-*/
-function isCommon(shown, seen, truth) {
-	if (shown === void 0 || shown === null || seen.every((view) => view === shown)) return true;
-	if (isTree(shown) && seen.every(isTree)) {
-		const common = (key) => isCommon(shown[key], seen.map((view) => view[key]), truth?.[key]);
-		if (Object.keys(shown).every(common)) return true;
-	}
-	if (truth === void 0) return false;
-	const others = seen.filter((view) => !contains(view, truth));
-	return others.length > 0 && others.length < seen.length && others.every((view) => contains(view, shown));
-}
-function contains(view, part) {
-	if (part === void 0 || view === part) return true;
-	return isTree(part) && isTree(view) && Object.keys(part).every((key) => contains(view[key], part[key]));
 }
 var [MAX_VIEW_BYTES, OLD_MAX_VIEW_BYTES] = [262144, 32768];
 /** `secretive` says whether the game has a playerView of its own. */

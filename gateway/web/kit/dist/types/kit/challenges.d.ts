@@ -13,7 +13,7 @@ export interface ChallengeRequest {
     /** The game, its rules and times, as in a private room. */
     settings?: RoomSettings;
     /** A correspondence queue from which to take them. */
-    queue?: string | MatchWish;
+    queue?: string | (MatchWish & Pick<RoomSettings, "watchDelayS">);
     /** Needs accounts, and a queue with `ratedChallenges`. */
     rated?: boolean;
 }

@@ -1,7 +1,3 @@
-/** Reports whether the source of one of the game's functions has such a call. */
-export declare function calls(game: object, call: RegExp): boolean;
-/** Reports whether another of the game's functions calls a method of this name. */
-export declare function isHelper(game: object, name: string): boolean;
 /** Reports whether a function's first parameter is named state. */
 export declare function takesStateFirst(member: unknown): boolean;
 /**
@@ -13,5 +9,8 @@ export declare function misspelt(game: object, functions: readonly string[], set
 export declare function unknownKeys(what: string, object: object, known: readonly string[]): string[];
 /** Throws if there are any mistakes, and names all of them. */
 export declare function refuse(mistakes: string[]): void;
-/** Returns a warning if a function that must change the state in place has returned a new state or a refusal, and otherwise "". */
-export declare function ignoredReturn(name: string, returned: unknown, state: object): string;
+/**
+ * Throws if a function that must change the state in place has returned what may be a refusal or a new state. An arrow function
+ * without braces cannot help returning a value, such as the length after a push or what it has assigned.
+ */
+export declare function checkReturned(name: string, member: unknown, returned: unknown, state: object): void;

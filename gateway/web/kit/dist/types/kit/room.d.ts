@@ -26,9 +26,9 @@ export interface RoomSettings {
     reserveMs?: number;
     /** Added to the time bank after each move. */
     incrementMs?: number;
-    /** Forbid spectators. */
+    /** Forbid spectators in spite of watchDelayS. The settings of a room or challenge have it whenever nobody can watch. */
     unwatched?: boolean;
-    /** The spectators' delay, from 1 to 3,600 seconds. Default: the cluster's. */
+    /** Admits anyone as a spectator, with this delay of 1 to 3,600 seconds. Default: nobody can watch. */
     watchDelayS?: number;
 }
 export interface RoomMember {

@@ -42,7 +42,7 @@ export interface Player<I = Untyped> {
     data?: unknown;
     /** A position from 1 that the player keeps while an open table renumbers its seats. Elsewhere it is the seat plus 1. */
     chair: number;
-    /** With Settings.inventory: the player's, as the table has read it before the player's first hand. It is absent in Game.validate. */
+    /** With Settings.inventory: the player's, after the table's earlier hands. It is absent in Game.validate. */
     inventory?: I;
 }
 export type Untyped = any;
@@ -55,11 +55,11 @@ type NumericKey<I> = {
     [K in keyof I]-?: NonNullable<I[K]> extends number ? K : never;
 }[keyof I];
 /**
- * Gives each player a JSON object of at most 4 KiB, which the database keeps. It needs api 2 and cluster level 15.
+ * Gives each player a JSON object of at most 4 KiB, which the database keeps. It needs cluster level 15.
  * A declaration of the type `Inventory<Wallet>` also types Player.inventory and Outcome.changes. R is the type of a request.
  */
 export interface Inventory<I = Untyped, R = Untyped> {
-    /** The inventory of a new player, and of every bot. */
+    /** The inventory of a new player, and of every bot. Any other gains the top-level keys that it lacks. */
     initial: Named<I, I & object, object>;
     /**
      * Returns the inventory after a player's request, which may be any JSON, or throws Reject. It may run several times for one request.
@@ -68,13 +68,13 @@ export interface Inventory<I = Untyped, R = Untyped> {
     change?(inventory: Named<I, I, Untyped>, request: R): Awaitable<Named<I, I & object, object>>;
     /** Lets the hands of rooms and challenges change inventories, although their hosts choose the rules and the opponents. */
     hostedChanges?: boolean;
-    /** Missing top-level keys come from initial, for every reader and change. It needs api 3. */
+    /** Has no effect. */
     fill?: boolean;
 }
 /** What a hand does to one seat's inventory, by top-level key. */
 export interface InventoryChange<I = Untyped> {
     set?: Named<I, Partial<I>, Record<string, unknown>>;
-    /** Whole numbers. Without Inventory.fill, a missing key counts as 0. */
+    /** A key that neither the inventory nor Inventory.initial has counts as 0. */
     add?: Named<I, Partial<Record<NumericKey<I>, number>>, Record<string, number>>;
 }
 /** The terms on which a seat moves. By default its prompt is public, and must be answered within Settings.limitMs. */
@@ -189,6 +189,8 @@ export interface Settings<O extends Options = Options, I = Untyped> {
     hiddenClocks?: boolean;
     /** Closes the game's tables to spectators by default. */
     noSpectators?: boolean;
+    /** After the round, shows every seat's views to the players and through their links. By default each player gets only their own. */
+    openReplays?: boolean;
     /** Lets players come and go between hands by default. It excludes teams. */
     openSeats?: boolean;
     /** Lets the players end a hand with equal scores by agreement. */
@@ -208,15 +210,15 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     setup(table: Table<O, I>): Awaitable<S>;
     /** Reports whether a seat may move now. Several may. Until the hand is over, one must, unless there is a phase. */
     active(state: S, seat: number): Awaitable<boolean>;
-    /** Applies the move of an active seat by changing the state in place, or throws Reject. Its return value is ignored. */
+    /** Applies the move of an active seat by changing the state in place, or throws Reject. It returns nothing: after false or a new state, the move fails. */
     move(table: Table<O, I>, state: S, seat: number, move: M): Awaitable<void>;
     /** Returns all that a seat, or PUBLIC, may know. It gets a copy of the state, which it may redact in place. */
     view(state: S, seat: number): Awaitable<V>;
     /** Returns the scores by seat once the hand is over, and until then undefined, null or false. */
     result(state: S): Awaitable<readonly number[] | Nothing>;
-    /** Lists the legal moves of an active seat. The seat is sent the list, and other moves are rejected. An empty list allows any move. */
+    /** Lists the legal moves of an active seat. The seat is sent the list, and other moves are rejected. An empty list allows none. */
     moves?(state: S, seat: number): Awaitable<readonly M[]>;
-    /** Whether moves may be incomplete, so that move must validate its input. */
+    /** Declares free input: moves may be incomplete or empty, so move must validate what it gets. */
     partialMoves?: boolean;
     /** Chooses a move from what its seat may know. Default: one of moves at random. */
     bot?(view: V, moves: M[], random: Random): Awaitable<M>;
@@ -241,7 +243,7 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     unrated?(state: S): Awaitable<boolean>;
     /**
      * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only
-     * a limit, 10,000 by default. It needs api 2 and cluster level 13.
+     * a limit, 10,000 by default. It needs cluster level 13.
      */
     afterHand?(table: Table<O, I>, state: S, ending: Ending): Awaitable<Outcome<I> | Nothing | void>;
     /** Outcome.carry for a game without afterHand. It is called only when result has ended a hand; otherwise the earlier value stays. */

@@ -12,6 +12,7 @@ export declare class Queue {
     private newest;
     ticket: bigint;
     announced: bigint;
+    private early;
     lost: boolean;
     why: Code;
     unseated: Unseated | undefined;

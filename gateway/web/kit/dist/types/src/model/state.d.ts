@@ -16,6 +16,7 @@ export interface TableState {
     untimed?: boolean;
     waits?: boolean;
     seats: Seat[];
+    unwatched?: boolean;
     drawOffers?: boolean;
     aborts?: boolean;
     openEnded?: boolean;

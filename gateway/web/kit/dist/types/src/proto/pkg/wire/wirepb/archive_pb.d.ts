@@ -5,7 +5,8 @@ import type { Message } from "@bufbuild/protobuf";
  */
 export declare const file_pkg_wire_wirepb_archive: GenFile;
 /**
- * HandArchive contains every hidden tile of its hand, so it is released only after the round.
+ * HandArchive contains every hidden tile of its hand, so it is released only after the round. Unless the game
+ * has open replays, a player's copy has only the answers and timeouts of one seat, and cannot be replayed.
  *
  * @generated from message teahouse.v1.HandArchive
  */
@@ -31,7 +32,7 @@ export type HandArchive = Message<"teahouse.v1.HandArchive"> & {
      */
     snapshot: Uint8Array;
     /**
-     * the seed of this hand's deal, 32 bytes
+     * the seed of this hand's deal, 32 bytes; empty in the copy of one seat
      *
      * @generated from field: bytes seed = 5;
      */

@@ -164,7 +164,7 @@ export type ChallengeSendRequest = Message<"teahouse.v1.ChallengeSendRequest"> &
      */
     linkSeats: number;
     /**
-     * Either the game, rules, hands, times, data and spectators, as in a private room; or queue, mode and hands, in which case the
+     * Either the game, rules, hands, times, data and spectators, as in a private room; or queue, mode, hands and spectators, in which case the
      * other settings come from that correspondence queue.
      *
      * @generated from field: teahouse.v1.RoomPlay play = 5;

@@ -112,13 +112,13 @@ export type HandInfo = Message<"teahouse.v1.HandInfo"> & {
      */
     summary: Uint8Array;
     /**
-     * 1 + the caller's seat; 0 = none
+     * 1 + the caller's seat, or through a link to a partial hand the sharer's; 0 = none
      *
      * @generated from field: uint32 seat = 8;
      */
     seat: number;
     /**
-     * see EventsRequest.own_seat
+     * only that seat's events: the game has no open replays, or own_seat was set
      *
      * @generated from field: bool partial = 9;
      */

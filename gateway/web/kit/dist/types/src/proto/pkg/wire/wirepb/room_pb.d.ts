@@ -200,15 +200,15 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
      */
     stake: number;
     /**
-     * This field and the next apply to private tables only.
+     * This field and the next apply to private tables and challenges only.
      *
-     * spectator delay in seconds, up to 3600; 0 = the cluster's default, or no spectators if the game has none
+     * admits anyone as a spectator, with this delay in seconds, up to 3600; 0 = no spectators
      *
      * @generated from field: uint32 watch_s = 9;
      */
     watchS: number;
     /**
-     * forbid spectators
+     * forbid spectators in spite of watch_s; in replies, set whenever nobody can watch
      *
      * @generated from field: bool unwatched = 10;
      */

@@ -1086,6 +1086,12 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
      * @generated from field: uint32 min_seats = 18;
      */
     minSeats: number;
+    /**
+     * the table admits no spectators; an older table may not say so
+     *
+     * @generated from field: bool unwatched = 26;
+     */
+    unwatched: boolean;
 };
 /**
  * Describes the message teahouse.v1.Opened.
@@ -1892,7 +1898,7 @@ export type RatingChange = Message<"teahouse.v1.RatingChange"> & {
  */
 export declare const RatingChangeSchema: GenMessage<RatingChange>;
 /**
- * Revealed discloses the inputs of a hand's deal.
+ * Revealed discloses the inputs of a hand's deal. Only a Go game with open replays sends it.
  *
  * @generated from message teahouse.v1.Revealed
  */
