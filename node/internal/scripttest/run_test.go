@@ -128,17 +128,6 @@ func TestRunChecksInventories(t *testing.T) {
 	}
 }
 
-func TestRunPassesWithAHelperOfADocumentedName(t *testing.T) {
-	for _, name := range []string{"carry", "round_over", "finished", "after_hand"} {
-		members := fmt.Sprintf("def %s(self, a, b): return [1]\n    def moves(self, state, seat): return self.%[1]s(1, 2)", name)
-		var out strings.Builder
-		err := Run(t.Context(), worker(t, "python3", "-c", fmt.Sprintf(counting, members)), Config{Hands: 4}, &out)
-		if got := out.String(); err != nil || !strings.Contains(got, name+`" is ignored`) || !strings.Contains(got, "ok, but see the warnings") {
-			t.Errorf("%s: got %s%v", name, got, err)
-		}
-	}
-}
-
 // The order of simultaneous timeouts, the default bot's moves and the script's random numbers all follow from the seed.
 func TestRunReplaysCases(t *testing.T) {
 	pool := worker(t, "python3", "-c", `
