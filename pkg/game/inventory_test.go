@@ -108,6 +108,7 @@ func TestWritesLeaveRoomForHands(t *testing.T) {
 		{"{}", sized(game.MaxInventory + 1), "the inventory has 4097", "the inventory has 4097"},
 		{overfull, edited(":5", ":505"), `{"a":`, `{"a":`},
 		{overfull, edited(`xxxx","cards":[]`, `","cards":[1]`), "the inventory has 4193", "the inventory has 4193"},
+		{edited(":5", `:5,"n":1`), edited(":5", `:5,"n":10`), "the inventory has 4203", "the inventory has 4203"},
 		{"{}", `{"coins":"5"}`, `"coins" must be a number`, `"coins" must be a number`},
 		{`{"coins":null}`, `{"cards":[],"coins":null}`, `{"cards":[],"coins":null}`, `{"cards":[],"coins":null}`},
 		{"{}", "{}", `{"cards":null,"coins":0}`, `{"cards":[],"coins":5}`},

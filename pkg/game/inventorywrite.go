@@ -54,14 +54,12 @@ func (i *Inventory) replace(before, after members) ([]byte, error) {
 			return nil, fmt.Errorf("%.64q must be a number, as in the initial inventory", key)
 		}
 		// Hands may have filled the inventory beyond the limit. Its owner can still trade, but takes none of their room.
-		if grows(before[key], after[key]) {
+		undeclared := initial[key] == nil && len(after[key]) > len(before[key])
+		if undeclared || grows(before[key], after[key]) {
 			if err := checkLength("the inventory", text, MaxInventory); err != nil {
 				return nil, err
 			}
 		}
-	}
-	if len(text) > 2*MaxSettledInventory { // thousands of numbers have grown
-		return nil, checkLength("the inventory", text, MaxInventory)
 	}
 	if err := checkDepth("the inventory", text, maxNesting); err != nil {
 		return nil, err
