@@ -45,6 +45,7 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	difference := n.keep.Difference()
 	c.When(difference != "", health.RetentionDiffers, "%s", difference)
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
+	n.observeGameFailures(c)
 	down := n.gamesDown()
 	c.When(len(down) > 0, health.GameUnavailable, "cannot start a worker of %s", strings.Join(down, ", "))
 	for _, work := range n.scriptCalls.State() {

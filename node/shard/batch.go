@@ -48,7 +48,7 @@ type openMove struct {
 	replies []func(*linkpb.Response)
 	span    *tracing.Span // the tracing span of the first request; nil = not traced
 
-	scripted *tablepb.Command // set for a move that needs a script worker; putMove's command is then nil
+	scripted *tablepb.Command // set for a move that goes through its table's lane; putMove's command is then nil
 }
 
 // The steps of a traced command.

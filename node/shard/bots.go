@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // poolRetry is the pause before the next try if the pool is full.
@@ -28,7 +29,7 @@ type botTurn struct {
 // think lets a bot answer its prompt. If the bot fails, the prompt times out at its deadline.
 func (l *leadership) think(th botTurn) {
 	if _, is := th.game.(*script.Game); is {
-		l.thinkScripted(th)
+		l.moveBot(th, nil)
 		return
 	}
 	err := l.pooled(func() {
@@ -41,13 +42,27 @@ func (l *leadership) think(th botTurn) {
 			l.s.cfg.Logger.Error("bot returned no move", "table", th.table.String(), "seat", th.Seat, "error", err)
 			return
 		}
-		l.Post(func() {
-			l.command(&tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{
-				Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number, Move: move},
-			}}, nil)
-		})
+		l.Post(func() { l.moveBot(th, move) })
 	})
 	if err != nil {
 		l.after(poolRetry, func() { l.think(th) })
+	}
+}
+
+// moveBot proposes a bot's move. A script's worker chooses the move itself.
+func (l *leadership) moveBot(th botTurn, move []byte) {
+	c := &tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number, Move: move}}}
+	if !l.s.triesMoves(th.table) {
+		l.command(c, nil)
+		return
+	}
+	retry := func() { l.after(workerRetry, func() { l.moveBot(th, move) }) }
+	code := l.scripts.add(c, item{answer: func(r *table.Reply) {
+		if r.Code == wirepb.Code_TABLE_UNAVAILABLE {
+			l.Post(retry)
+		}
+	}})
+	if code == wirepb.Code_BUSY {
+		retry()
 	}
 }

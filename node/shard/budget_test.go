@@ -255,7 +255,7 @@ func TestHandAtTheLimits(t *testing.T) {
 }
 
 func TestTableBeyondALimitEndsWithAReason(t *testing.T) {
-	bulky{view: budget.View, moves: 9}.run(t, "typed scripted", versions.LevelBudgets, 2, func(t *testing.T, c *bulkyTable) {
+	bulky{view: budget.View, moves: 9}.run(t, "typed", versions.LevelBudgets, 2, func(t *testing.T, c *bulkyTable) { // below versions.Trials
 		c.move("grow")
 		c.wantReason("view has 262145 bytes, and the limit is 262144")
 	})

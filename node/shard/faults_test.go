@@ -160,8 +160,7 @@ func TestHungTableWaitsForTheLevel(t *testing.T) {
 }
 
 func TestPanicOutsideACommandVoidsTheTable(t *testing.T) {
-	// The hand is over before its first checksum, so it counts.
-	for method, settled := range map[string]int{"View": 0, "Snapshot": 1, "Mode": 0} {
+	for _, method := range []string{"View", "Snapshot", "Mode"} {
 		synctest.Test(t, func(t *testing.T) {
 			always := func(called string) {
 				if called == method {
@@ -172,7 +171,7 @@ func TestPanicOutsideACommandVoidsTheTable(t *testing.T) {
 			defer c.close()
 			c.create(botTable(1, 1), false)
 			time.Sleep(10 * time.Minute)
-			wantOutcome(t, c, settled, 1)
+			wantOutcome(t, c, 0, 1)
 			if text := log.String(); strings.Contains(text, "card") || !strings.Contains(text, "."+method) {
 				t.Errorf("%s: the log says %s", method, text)
 			}
@@ -218,7 +217,8 @@ func TestDivergedReplicaNeverSettles(t *testing.T) {
 
 func TestFailedRestoreCostsOneTable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c, _ := faultCluster(t, nil, guarded(t, buggyGame{bug: failOnce("Restore", "bug")}))
+		bug := noBug
+		c, _ := faultCluster(t, nil, guarded(t, buggyGame{bug: func(method string) { bug(method) }}))
 		defer c.close()
 		for seq := uint64(1); seq <= 2; seq++ {
 			c.create(createTable(seq, "bench", ``, 1, seq, 0, 0, 0), false)
@@ -230,6 +230,7 @@ func TestFailedRestoreCostsOneTable(t *testing.T) {
 		if c.entryCount() != entries {
 			t.Error("unchanged tables were checked again")
 		}
+		bug = failOnce("Restore", "bug")
 		if err := c.shards[0].Restore(bytes.NewReader(dump(t, c.shards[0]))); err != nil {
 			t.Fatal(err)
 		}

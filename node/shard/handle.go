@@ -86,7 +86,7 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 		epoch: req.GetEpoch(), number: m.GetNumber(), payload: string(req.GetPayload()),
 		replies: []func(*linkpb.Response){reply}, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep),
 	}
-	if m.GetPrompt() != 0 && s.known.isScripted(game.TableID(req.GetTable())) {
+	if m.GetPrompt() != 0 && s.triesMoves(game.TableID(req.GetTable())) {
 		open.scripted = c
 		return refused(s.putMove(key, open, nil))
 	}

@@ -165,12 +165,6 @@ func (k *known) has(id game.TableID) (now, before bool) {
 	return now, !now && id.Seq() <= k.created
 }
 
-func (k *known) isScripted(id game.TableID) bool {
-	k.mu.RLock()
-	defer k.mu.RUnlock()
-	return k.facts(id).Scripted
-}
-
 // outdated reports whether a queue's open table runs an earlier build of its script than this node's, as after a reload.
 func (s *Shard) outdated(id game.TableID) bool {
 	s.known.mu.RLock()

@@ -247,12 +247,13 @@ func (l *leadership) dueCommands() [][]byte {
 			continue
 		}
 		at := own
-		if t.Scripted() {
+		if t.Scripted() || t.Checked() {
 			at -= min(own, l.scripts.delay(t.ID()))
 			l.deferred = l.deferred || at < own
 		}
 		for _, d := range t.Due(at) {
-			raw, err := proto.Marshal(&tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}})
+			c := &tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}}
+			raw, err := proto.Marshal(l.scripts.insteadOf(c, t))
 			if err == nil {
 				due = append(due, raw)
 			}

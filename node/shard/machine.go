@@ -99,6 +99,9 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	if s.pushing == 0 || t == nil {
 		return
 	}
+	if out.Forgiven != "" {
+		s.reportForgiven(t.Game().Name(), t.ID(), out.Forgiven)
+	}
 	if _, bot := c.GetBody().(*tablepb.Command_Bot); bot && out.Reply != nil && out.Reply.Code != wirepb.Code_TABLE_UNAVAILABLE &&
 		out.Reply.Code != wirepb.Code_OK && out.Reply.Code != wirepb.Code_PROMPT_GONE {
 		s.cfg.Logger.Error("bot's move was rejected", "table", t.ID().String(), "code", out.Reply.Code)

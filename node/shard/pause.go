@@ -15,8 +15,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The leader pauses a correspondence match when a call of its script fails, and all matches of a script that has no running worker.
-// It resumes a match once the failed call works again. Only the pause and its end are logged. It also resumes the matches that
+// The leader pauses a correspondence match whose game is broken (see examine.go) or whose script fails on a pending action or a bot,
+// and all matches of a script that has no running worker. It resumes a match once its game works again. Only the pause and its end are logged. It also resumes the matches that
 // an earlier leader could not play; see stalled.go.
 
 const (
@@ -121,10 +121,10 @@ func (l *leadership) some(ids map[game.TableID]bool, match func(*table.Table) bo
 
 // recover returns the commands that resume matches which have only lacked a worker, and starts probing the others. The caller holds Shard.mu.
 func (l *leadership) recover(h *scriptHealth, w script.Worker, paused map[game.TableID]bool) (commands []*tablepb.Command) {
-	for _, id := range l.some(paused, func(t *table.Table) bool { return t.Probe() == nil }) {
+	for _, id := range l.some(paused, func(t *table.Table) bool { return !t.Retries() }) {
 		commands = append(commands, pausing(id, &tablepb.Pause{Over: true}))
 	}
-	if len(commands) > 0 || len(paused) == 0 || w == nil || h.probing || l.Now().Before(h.next) {
+	if len(commands) > 0 || len(paused) == 0 || h.probing || l.Now().Before(h.next) {
 		return commands
 	}
 	ids := slices.Sorted(maps.Keys(paused))
@@ -146,11 +146,11 @@ func (l *leadership) recover(h *scriptHealth, w script.Worker, paused map[game.T
 // returns it; 0 = there is none. So a broken script gets one call per wait, however many matches it has. worked runs on the loop.
 func (l *leadership) probe(w script.Worker, ids []game.TableID, worked func()) (failed game.TableID) {
 	for _, id := range ids {
-		task := l.scripts.task(id, (*table.Table).Probe)
-		if task == nil {
+		task, stuck := l.scripts.retried(id)
+		if task == nil && !stuck {
 			continue
 		}
-		if l.ctx.Err() != nil || l.scripts.failing(id, task, w, l.scripts.try(task, w)) {
+		if l.ctx.Err() != nil || l.scripts.stillFails(id, task, w) {
 			return id
 		}
 		l.Post(func() {
@@ -161,53 +161,32 @@ func (l *leadership) probe(w script.Worker, ids []game.TableID, worked func()) (
 	return 0
 }
 
-// task returns f's task for a table, or nil if the table is gone.
-func (sc *scripts) task(id game.TableID, f func(*table.Table) *script.Task) *script.Task {
+// retried returns why a paused match waits; see table.Table.Retries.
+func (sc *scripts) retried(id game.TableID) (task *script.Task, stuck bool) {
 	sc.s.mu.Lock()
 	defer sc.s.mu.Unlock()
 	if t := sc.s.state.Table(id); t != nil {
-		return f(t)
+		return t.Probe(), t.Stuck()
 	}
-	return nil
+	return nil, false
 }
 
-// try runs a task and discards its position.
-func (sc *scripts) try(task *script.Task, w script.Worker) error {
+// stillFails repeats a paused match's failed task and discards its position. Without a task it repeats the examination.
+func (sc *scripts) stillFails(id game.TableID, task *script.Task, w script.Worker) bool {
+	if task == nil {
+		return sc.stillBroken(id, w != nil)
+	}
 	ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
 	defer cancel()
 	_, err := task.Run(ctx, w)
-	return err
+	return failing(err)
 }
 
-// failing reports whether a task's error shows that a match's script is broken. An exception on a move that the script has not listed
-// counts only if a call that should work (table.Table.Control) fails too. Otherwise a losing player could stop the clock with a
-// malformed move.
-func (sc *scripts) failing(id game.TableID, task *script.Task, w script.Worker, err error) bool {
-	if errors.Is(err, script.ErrMoveFailed) {
-		control := sc.task(id, func(t *table.Table) *script.Task { return t.Control(task.Seat()) })
-		if control == nil {
-			return false
-		}
-		err = sc.try(control, w)
-	}
+// failing reports whether the error of a task is something other than a rejection.
+func failing(err error) bool {
 	_, rejected := errors.AsType[*game.Error](err)
-	return err != nil && !rejected || errors.Is(err, script.ErrMoveFailed)
+	return err != nil && !rejected
 }
 
-// errPaused answers a move at a match whose script is broken. Clients do not retry it.
-var errPaused = &table.Reply{Code: wirepb.Code_INTERNAL, Detail: "the game's script is failing; the match and its clocks are paused until it works again"}
-
-// pausing turns a command on which the script has failed into a Pause. A player's move is refused once that is applied.
-func (m *scriptedMove) pausing() {
-	p := &tablepb.Pause{FailedBot: m.command.GetBot()}
-	if move, answer := m.command.GetMove(), m.answer; move != nil {
-		p.Failed = &tablepb.Move{Player: move.GetPlayer(), Prompt: move.GetPrompt(), Move: move.GetMove()}
-		m.answer = func(r *table.Reply) {
-			if r.Code == wirepb.Code_OK {
-				r = errPaused
-			}
-			answer(r)
-		}
-	}
-	m.command = pausing(game.TableID(m.command.GetTable()), p)
-}
+// errPaused answers a move at a match whose game is broken. Clients do not retry it.
+var errPaused = &table.Reply{Code: wirepb.Code_INTERNAL, Detail: "the game is failing; the match and its clocks are paused until it works again"}

@@ -28,14 +28,14 @@ const (
 	workerRetry = 250 * time.Millisecond
 	// abandonAfter is how long a step waits for a worker before its table is voided.
 	abandonAfter = time.Minute
-	// deadlineGraceMS is the longest that a table's deadlines wait for moves that have reached the leader.
+	// deadlineGraceMS is the longest that a table's deadlines wait for the computation of one move.
 	deadlineGraceMS = 3000
 	// deferredPollMS is how often the leader rechecks a due deadline that waits for a scripted move or a script check.
 	deferredPollMS = 10
 )
 
-// scripts is one leader's work for the tables of scripted games. Each table has at most one command between a worker
-// and the log, so every call starts from the committed position.
+// scripts is one leader's work for the tables of scripted and third-party Go games. Each table has at most one command between a
+// worker or a trial and the log, so every call starts from the committed position.
 type scripts struct {
 	s   *Shard
 	ctx context.Context // ends with the leadership
@@ -45,12 +45,17 @@ type scripts struct {
 
 	mu    sync.Mutex             // locked after Shard.mu and moves.mu
 	lanes map[game.TableID]*lane // the tables with work; nil once the leadership has ended
+
+	troubles map[game.TableID]*trouble // guarded by mu
+	lasting  int                       // the length of troubles when its ended tables were last removed
+	proven   sync.Map                  // the names of the games that have accepted a player's move
 }
 
 // lane is the work of one table. The goroutine or the log entry that is working on it calls next when it is done.
 type lane struct {
 	queue  []scriptedMove
 	moving time.Time // arrival time of the player's move that has left the queue and has no reply yet
+	taken  time.Time // when that move left the queue
 	poked  bool      // the table may need a Step
 }
 
@@ -58,9 +63,6 @@ type lane struct {
 type scriptedMove struct {
 	command *tablepb.Command
 	arrived time.Time // when a player's move reached the leader; zero for other commands
-	// The state of its table when it left the queue:
-	match, paused bool
-	blocked       bool // the command cannot be computed before the pause ends
 	item
 }
 
@@ -78,6 +80,14 @@ func (sc *scripts) add(c *tablepb.Command, it item) game.Code {
 	}
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
+	m := scriptedMove{command: c, item: it}
+	if c.GetMove() != nil {
+		m.arrived = sc.s.cfg.Now()
+	}
+	if costly := sc.costlyLocked(c); len(costly) > 0 && sc.lanes != nil {
+		sc.s.workers.Go(func() { sc.screen(m, costly) })
+		return wirepb.Code_OK
+	}
 	l := sc.laneLocked(game.TableID(c.GetTable()))
 	switch {
 	case l == nil:
@@ -85,10 +95,6 @@ func (sc *scripts) add(c *tablepb.Command, it item) game.Code {
 	case len(l.queue) >= maxQueued:
 		sc.s.moves.busy.Add(1)
 		return wirepb.Code_BUSY
-	}
-	m := scriptedMove{command: c, item: it}
-	if c.GetMove() != nil {
-		m.arrived = sc.s.cfg.Now()
 	}
 	l.queue = append(l.queue, m)
 	return wirepb.Code_OK
@@ -151,23 +157,30 @@ func (sc *scripts) next(id game.TableID, l *lane) {
 	}
 }
 
-// delay returns by how many milliseconds a table's deadlines are put off: the age of its oldest unanswered move. A move
-// that came in time then cannot lose to a slow worker, and a series of rejected moves gains no time.
+// delay returns by how many milliseconds a table's deadlines are put off: the age of its oldest unanswered move, or of its
+// examination. A move that came in time then cannot lose to a slow worker or to another seat's move that hangs, and a series of
+// rejected moves gains no time.
 func (sc *scripts) delay(id game.TableID) uint64 {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
+	now, longest := sc.s.cfg.Now(), int64(0)
+	age := func(since time.Time) int64 { return max(now.Sub(since).Milliseconds(), 0) + 1 }
+	if tr := sc.troubles[id]; tr != nil && tr.running {
+		longest = min(age(tr.began), deadlineGraceMS)
+	}
 	l := sc.lanes[id]
 	if l == nil {
-		return 0
+		return uint64(longest)
 	}
-	oldest := l.moving
-	for i := 0; oldest.IsZero() && i < len(l.queue); i++ {
-		oldest = l.queue[i].arrived
+	if !l.moving.IsZero() {
+		longest = max(longest, age(l.moving)-max(age(l.taken)-deadlineGraceMS, 0))
 	}
-	if oldest.IsZero() {
-		return 0
+	for _, m := range l.queue {
+		if !m.arrived.IsZero() {
+			longest = max(longest, age(m.arrived))
+		}
 	}
-	return uint64(min(max(sc.s.cfg.Now().Sub(oldest).Milliseconds(), 0)+1, deadlineGraceMS))
+	return uint64(longest)
 }
 
 // end refuses the queued moves.
@@ -191,39 +204,31 @@ func (sc *scripts) flush(l *lane, r *table.Reply) {
 	}
 }
 
-// take returns a lane's next command, if there is one: a Step goes before the moves. The task is nil if the command
-// needs no worker.
-func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, task *script.Task, base uint64, w script.Worker) {
+// take returns a lane's next command, if there is one: a Step goes before the moves.
+func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, w work) {
 	sc.s.mu.Lock()
 	defer sc.s.mu.Unlock()
-	sc.mu.Lock()
-	defer sc.mu.Unlock()
-	l.poked = false
 	t := sc.s.state.Table(id)
+	sc.mu.Lock()
+	l.poked = false
 	switch {
 	case t != nil && t.Waiting() && !t.Paused():
 		m.command = &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Step{Step: &tablepb.Step{}}}
 		m.answer = func(*table.Reply) {} // a table that still waits is poked again
 	case len(l.queue) > 0:
 		m, l.queue = l.queue[0], l.queue[1:]
-		l.moving = m.arrived
+		l.moving, l.taken = m.arrived, sc.s.cfg.Now()
 	}
-	if m.command != nil && t != nil {
-		m.match, m.paused = t.Correspondence(), t.Paused()
-		m.blocked = m.paused && (t.Waiting() || m.command.GetBot() != nil)
-		if task, base = t.Task(m.command); task != nil && m.command.GetStep() == nil {
-			task.Elapsed = t.Elapsed(task.Seat(), sc.timeOf(t, m.arrived)) // a slow worker costs a player no time
-		}
-		if g, is := sc.s.cfg.Games[t.Game().Name()].(*script.Game); is {
-			w = g.Worker()
-		}
+	sc.mu.Unlock()
+	if m.command != nil && m.command.GetOutcome() == nil { // else screen has refused the move
+		w = sc.prepareLocked(m, false)
 	}
-	return m, task, base, w
+	return m, w
 }
 
 // run computes and proposes one command of a lane.
 func (sc *scripts) run(id game.TableID, l *lane) {
-	m, task, base, w := sc.take(id, l)
+	m, w := sc.take(id, l)
 	if m.command == nil {
 		sc.next(id, l)
 		return
@@ -233,38 +238,48 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 		answer(r)
 		sc.next(id, l)
 	}
-	if task != nil && m.blocked {
+	var outcome *tablepb.Outcome
+	var err error
+	switch {
+	case w.task == nil && !w.tries:
+		sc.propose(m)
+		return
+	case w.blocked:
 		m.refuse(errPaused)
 		return
+	case w.tries:
+		outcome, err = sc.tryMove(m, w)
+	default:
+		w.task.KeepRelease = w.match && sc.s.cfg.allows(versions.Resilience)
+		outcome, err = sc.outcome(l, m, w)
 	}
-	if task != nil {
-		task.KeepRelease = m.match && sc.s.cfg.allows(versions.Resilience)
-		outcome, err := sc.outcome(l, m, task, w)
-		// A move that has found no worker does not pause the match. The client retries it until the leadership has moved, or tend has paused the
-		// match.
-		failing := m.match && (outcome != nil || m.paused || m.command.GetStep() != nil) && sc.failing(id, task, w, err)
-		switch {
-		case (outcome == nil || failing) && sc.ctx.Err() != nil:
-			refuse(m.item)
-			return
-		case failing && m.paused:
-			m.refuse(errPaused)
-			return
-		case failing:
-			m.pausing()
-		case outcome == nil:
-			m.refuse(unavailable)
-			return
-		default:
-			outcome.Base, m.command.Outcome = base, outcome
-		}
+	// A bot that has found no worker does not pause its match: it is retried until the leadership has moved, or tend has paused the match.
+	botFails := m.command.GetBot() != nil && w.task != nil && outcome != nil
+	pauses := w.match && failing(err) && (botFails || m.command.GetStep() != nil)
+	switch {
+	case sc.ctx.Err() != nil:
+		refuse(m.item)
+	case w.paused && failing(err):
+		m.refuse(errPaused)
+	case pauses:
+		m.command = pausing(id, &tablepb.Pause{FailedBot: m.command.GetBot()})
+		sc.propose(m)
+	case outcome == nil:
+		m.refuse(unavailable)
+	default:
+		m.command.Outcome = outcome
+		sc.propose(m)
 	}
+}
+
+// propose hands a finished command to the log.
+func (sc *scripts) propose(m scriptedMove) {
 	raw, err := proto.Marshal(m.command)
 	if err != nil {
 		m.refuse(internalError("the command cannot be encoded"))
 		return
 	}
-	m.item.command, m.source = raw, uint64(id)
+	m.item.command, m.source = raw, m.command.GetTable()
 	code := sc.s.put(m.item)
 	if code == wirepb.Code_BUSY { // bypass the mailbox limit: the work is done, and each table has at most one such command
 		code = sc.s.runtime.Note(m.item)
@@ -276,36 +291,34 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 
 // outcome has a worker compute a command. It returns nil if no worker is available for a move, or the leadership has ended. A Step
 // command of a live table waits for a worker. The error is that of the last call.
-func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.Worker) (*tablepb.Outcome, error) {
-	c, id := m.command, game.TableID(m.command.GetTable())
+func (sc *scripts) outcome(l *lane, m scriptedMove, w work) (*tablepb.Outcome, error) {
+	c, id, task := m.command, game.TableID(m.command.GetTable()), w.task
 	for last, waited := sc.s.cfg.Now(), time.Duration(0); sc.ctx.Err() == nil; {
-		var r script.Result
-		err := sc.s.ensureChecked(sc.ctx, id)
-		ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
-		if err == nil {
-			r, err = task.Run(ctx, w)
-		}
-		cancel()
+		r, err := sc.compute(m, w)
 		rejection, rejected := errors.AsType[*game.Error](err)
 		exceeded, large := errors.AsType[*budget.Exceeded](err)
+		if errors.Is(err, script.ErrFailed) && !large && err != script.ErrFailed && err != script.ErrException { // else the worker has logged all that is known
+			sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
+		}
 		switch {
 		case err == nil:
 			if bot := c.GetBot(); bot != nil {
 				bot.Move = r.Move
 			}
 			if task.OldLimits {
-				return &tablepb.Outcome{Delta: r.Delta, State: r.State}, err
+				return &tablepb.Outcome{Base: w.base, Delta: r.Delta, State: r.State}, nil
 			}
-			return &tablepb.Outcome{Delta: r.Delta, StateDelta: task.StateDelta(r.State)}, err
-		case large && !task.OldLimits:
-			return &tablepb.Outcome{Exceeded: exceeded.Error()}, err
+			o := &tablepb.Outcome{Base: w.base, Delta: r.Delta, StateDelta: task.StateDelta(r.State)}
+			return sc.accept(m, w, o, table.Growth{From: task.Load(), To: r.Load}), nil
 		case rejected:
-			return &tablepb.Outcome{Rejection: uint32(rejection.Code), Detail: rejection.Detail}, err
+			return &tablepb.Outcome{Base: w.base, Rejection: uint32(rejection.Code), Detail: rejection.Detail}, err
+		case errors.Is(err, script.ErrFailed) && c.GetStep() == nil:
+			sc.noteFailure(m, w, err)
+			return table.Refusal(w.base, err), err
+		case large && !task.OldLimits:
+			return &tablepb.Outcome{Base: w.base, Exceeded: exceeded.Error()}, err
 		case errors.Is(err, script.ErrFailed):
-			if err != script.ErrFailed && err != script.ErrException { // else the worker has logged all that is known
-				sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
-			}
-			return &tablepb.Outcome{Failed: true}, err
+			return &tablepb.Outcome{Base: w.base, Failed: true}, err
 		}
 		if sc.ctx.Err() == nil {
 			sc.flush(l, unavailable) // refuse the queued moves too: each would wait just as long for a worker
@@ -313,28 +326,31 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 		now := sc.s.cfg.Now()
 		last, waited = now, waited+min(now.Sub(last), workerWait+workerRetry) // a longer gap means that the machine was paused, and does not count
 		switch {
-		case c.GetStep() == nil || m.match:
+		case c.GetStep() == nil || w.match:
 			return nil, err
 		case waited >= abandonAfter && !sc.s.holds(id):
-			return &tablepb.Outcome{Abandoned: true}, err
+			return &tablepb.Outcome{Base: w.base, Abandoned: true}, err
 		}
 		retry.Sleep(sc.ctx, workerRetry)
 	}
 	return nil, sc.ctx.Err()
 }
 
-// thinkScripted queues a bot's move. If the script fails, a live table's prompt times out, and a correspondence match is paused.
-func (l *leadership) thinkScripted(th botTurn) {
-	retry := func() { l.after(workerRetry, func() { l.thinkScripted(th) }) }
-	c := &tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number}}}
-	code := l.scripts.add(c, item{answer: func(r *table.Reply) {
-		if r.Code == wirepb.Code_TABLE_UNAVAILABLE {
-			l.Post(retry)
-		}
-	}})
-	if code == wirepb.Code_BUSY {
-		retry()
+// compute runs a command's task once. A player's move that ends the hand also fails if the script cannot conclude that hand.
+func (sc *scripts) compute(m scriptedMove, w work) (script.Result, error) {
+	if err := sc.s.ensureChecked(sc.ctx, game.TableID(m.command.GetTable())); err != nil {
+		return script.Result{}, err
 	}
+	ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
+	defer cancel()
+	r, err := w.task.Run(ctx, w.worker)
+	if err != nil || !r.Concludes || m.command.GetMove() == nil {
+		return r, err
+	}
+	if trial := sc.prepare(m).trial; trial != nil && trial.Base == w.base {
+		err = trial.Conclude(ctx, w.worker, m.command, r, w.nowMS)
+	}
+	return r, err
 }
 
 // game returns the game for a new table, or nil.

@@ -348,12 +348,12 @@ func TestScriptFailuresVoidOnlyTheirTable(t *testing.T) {
 				t.Fatalf("move %s: %v", move, r)
 			}
 		}
-		for range 5 { // exceptions on unlisted moves do not count
+		for range 5 {
 			move(1, `"throw"`, wirepb.Code_INTERNAL, "the table is unchanged")
 			move(1, `"wrong"`, wirepb.Code_NOT_OFFERED, "not that")
 			move(1, `{`, wirepb.Code_MOVE_MALFORMED, "JSON")
 		}
-		w.fail(script.ErrException)
+		w.fail(script.ErrException) // a failure that passes
 		move(1, "1", wirepb.Code_INTERNAL, "unchanged")
 		move(1, "1", wirepb.Code_INTERNAL, "unchanged")
 		w.fail(nil)
@@ -363,9 +363,9 @@ func TestScriptFailuresVoidOnlyTheirTable(t *testing.T) {
 		move(2, `"hang"`, wirepb.Code_INTERNAL, "unchanged")
 		c.equal()
 		w.fail(script.ErrException)
-		move(2, "1", wirepb.Code_INTERNAL, "void")
+		move(2, "1", wirepb.Code_INTERNAL, "unchanged")
 		c.create(botTable(3, 1), false) // its setup fails
-		time.Sleep(time.Second)
+		time.Sleep(3 * time.Second)
 		w.fail(nil)
 		time.Sleep(time.Hour)
 		wantOutcome(t, c, 1, 2)

@@ -67,6 +67,7 @@ type Shard struct {
 	conflicts atomic.Uint64
 	voided    atomic.Uint64
 	diverged  atomic.Uint64
+	forgiven  forgiven
 }
 
 // progress is a copy of the state's figures, so that Status does not wait for a game that holds up an entry.

@@ -22,6 +22,9 @@ func (t *Table) voidWithReason(reason string) {
 // applyEnd applies an End command. Repeating one succeeds.
 func (t *Table) applyEnd(e *tablepb.End) error {
 	switch {
+	case !t.Over() && len(e.GetFault()) > 0:
+		t.reason = e.GetReason()
+		t.void(string(e.GetFault()))
 	case !t.Over():
 		t.voidWithReason(e.GetReason())
 	case t.reason != e.GetReason():

@@ -89,7 +89,7 @@ func (t *Table) endHand() {
 	if g, risky := t.game.(game.Risky); risky && t.cause.Seats != nil {
 		round.Penalty = int64(g.Risk(t.rules))
 	}
-	o, err := round.End(t.ownHand(), t.cause)
+	o, err := t.conclusion(round)
 	if errors.Is(err, script.ErrPending) {
 		t.clock.Stop()
 		return

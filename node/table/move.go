@@ -96,6 +96,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 		return err
 	}
 	t.answered = t.policy.FairResults
+	s.grown = t.cmd.outcome.GetGrown()
 	t.notePlayerMove()
 	if t.countsPrompt(s) {
 		s.part.moves.Own++

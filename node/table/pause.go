@@ -1,17 +1,11 @@
 package table
 
 import (
-	"encoding/json"
-	"slices"
-
-	"google.golang.org/protobuf/proto"
-
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/wire/wirepb"
 )
 
-// A failing script or a missing game pauses a correspondence match, where it would void a live table. The table's time stops at
+// A broken or missing game pauses a correspondence match, where it would void a live table. The table's time stops at
 // the start of the pause, and resuming postpones all deadlines by the length of the pause.
 
 // Paused reports whether the match waits for its game to work again.
@@ -70,58 +64,25 @@ func (t *Table) resumeAfterMove(seat int) {
 	}
 }
 
-// Probe returns the script task that must stop failing before a paused match continues. nil means that there is no task to retry, so
-// the match only needs a running worker.
+// Retries reports whether a paused match waits for more than a running worker: it is Stuck, or has a Probe.
+func (t *Table) Retries() bool { return t.Stuck() || t.Probe() != nil }
+
+// Stuck reports whether a match was paused because no player could move, and still waits for the same prompt.
+func (t *Table) Stuck() bool {
+	failed := t.saving.state.GetPause().GetFailed()
+	_, s, err := t.seatOf(failed.GetPlayer())
+	return err == nil && t.Position() != 0 && !t.Waiting() && !s.Gone() && s.Prompt.Number != 0 && s.Prompt.Number == failed.GetPrompt()
+}
+
+// Probe returns the task of the pending action or bot on which a paused match's script has failed, or nil.
 func (t *Table) Probe() *script.Task {
-	h := t.scriptedHand()
-	if h == nil {
-		return nil
+	c := &tablepb.Command{Body: &tablepb.Command_Bot{Bot: t.saving.state.GetPause().GetFailedBot()}}
+	if t.Waiting() {
+		c.Body = &tablepb.Command_Step{Step: &tablepb.Step{}}
 	}
-	if a, ok := h.Pending(); ok {
-		return h.Task(t.MatchID().String(), a, nil)
-	}
-	move, bot := t.saving.state.GetPause().GetFailed(), t.saving.state.GetPause().GetFailedBot()
-	for i, s := range t.seats {
-		switch number := s.Prompt.Number; {
-		case number == 0 || s.Gone():
-		case number == move.GetPrompt() && uint64(s.player) == move.GetPlayer():
-			return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: i}, move.GetMove())
-		case number == bot.GetPrompt() && i == int(bot.GetSeat()):
-			return h.Task(t.MatchID().String(), script.Action{Op: script.Bot, Seat: i}, nil)
-		}
-	}
-	return nil
+	task, _ := t.Task(c)
+	return task
 }
 
 // ScriptCheck returns the check of whether a script can continue the open hand. For a table without a script, the check passes.
 func (t *Table) ScriptCheck() script.Trial { return t.scriptedHand().Check(t.MatchID().String()) }
-
-// Control returns a task that distinguishes a broken script from a malformed move, after a seat's unlisted move has caused an
-// exception. The task makes a move that the script has listed for the seat. Without a list it repeats the hand's last accepted move,
-// which a working script accepts or rejects. Before the first move it repeats the setup.
-func (t *Table) Control(seat int) *script.Task {
-	h := t.scriptedHand()
-	if h == nil {
-		return nil
-	}
-	var offered struct{ Moves []json.RawMessage }
-	if json.Unmarshal(h.Prompt(seat).Payload, &offered) == nil && len(offered.Moves) > 0 {
-		return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: seat}, offered.Moves[0])
-	}
-	var last *wirepb.ArchiveEntry
-	for _, e := range slices.Backward(t.record.all()) {
-		if e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0 {
-			continue
-		}
-		if own := int(e.GetSeat()) == seat; last == nil || own { // prefer the seat's own last move: another seat's may have another form
-			if last = e; own {
-				break
-			}
-		}
-	}
-	var c tablepb.Command
-	if last == nil || proto.Unmarshal(last.GetCommand(), &c) != nil {
-		return h.Task(t.MatchID().String(), script.Action{Op: script.Setup}, nil)
-	}
-	return h.Task(t.MatchID().String(), script.Action{Op: script.Move, Seat: seat}, c.GetMove().GetMove())
-}

@@ -80,7 +80,7 @@ func (t *Table) deal(seed [32]byte) {
 	t.timerDue = 0
 	for _, s := range t.members {
 		s.stream.trim()
-		s.switches = 0
+		s.switches, s.grown = 0, 0
 	}
 	play, err := t.game.Deal(t.setup(seed))
 	t.must(err, "deal")

@@ -40,7 +40,7 @@ func (r *record) add(t *Table, e Entry) {
 	}
 	a := &wirepb.ArchiveEntry{LogMs: e.NowMS, Term: e.Term, Command: e.Raw}
 	if e.Command.GetOutcome() != nil { // players may read archives, and must not learn a script's state
-		e.Command, a.Command = withoutState(e.Command), nil
+		e.Command, a.Command = t.withoutState(e.Command), nil
 	}
 	switch b := e.Command.GetBody().(type) {
 	case *tablepb.Command_Move:

@@ -123,7 +123,7 @@ func (h *history) recordDuties(w io.Writer) {
 	due, _ := t.NextDeadline()
 	ending, view, _ := t.Conclusion()
 	ended := t.Ended()
-	write(w, due, len(t.Due(h.now)), t.Asleep(), t.Backlog(), t.Changed(), t.Unconfirmed(), t.Probe() != nil, int(ending), view)
+	write(w, due, len(t.Due(h.now)), t.Asleep(), t.Backlog(), t.Changed(), t.Unconfirmed(), t.Retries(), int(ending), view)
 	write(w, ended.GetPlayers(), ended.GetTickets(), ended.GetAbandoned(), ended.GetAbortedBy())
 	if t.Changed() && len(h.log)%8 == 0 {
 		write(w, t.Checking().GetCheck().GetSum())

@@ -125,7 +125,10 @@ func (t *Table) reportExitToHand(i int) {
 	if t.handOver() || !ok {
 		return
 	}
-	step, err := h.Resign(i)
+	step, err := t.attempt(func() (game.Step, error) { return h.Resign(i) })
+	if err != nil && t.forgives() {
+		return
+	}
 	t.must(err, "resignation of seat %d", i)
 	t.emitStep(step)
 	t.updatePrompts()

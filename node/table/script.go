@@ -12,7 +12,7 @@ import (
 // A table of a scripted game runs no rules. The leader asks a worker and attaches the Outcome to a Move, Bot or Step.
 
 const (
-	// maxFailures is how many failed calls in a row void a table.
+	// maxFailures is how often in a row a pending action may fail before that voids the table.
 	maxFailures = 3
 	// maxRecorded bounds the bytes that a hand's positions add to its archive, unless the table is budgeted.
 	maxRecorded = 2 << 20
@@ -85,20 +85,18 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 		return nil, 0
 	}
 	a, ok := h.Pending()
-	switch b := c.GetBody().(type) {
-	case *tablepb.Command_Move:
-		i, s, err := t.seatOf(b.Move.GetPlayer())
-		a = script.Action{Op: script.Move, Seat: i}
-		ok = err == nil && t.reaches(s, b.Move) && b.Move.GetNumber() == s.number+1 && b.Move.GetEpoch() >= s.epoch && !s.Gone() && t.affords(i, 0)
-	case *tablepb.Command_Bot:
-		a = script.Action{Op: script.Bot, Seat: int(b.Bot.GetSeat())}
-		ok = a.Seat < len(t.seats) && b.Bot.GetPrompt() != 0 && t.seats[a.Seat].Prompt.Number == b.Bot.GetPrompt()
+	if c.GetStep() == nil {
+		a.Op = script.Move
+		if c.GetBot() != nil {
+			a.Op = script.Bot
+		}
+		a.Seat, ok = t.Mover(c)
 	}
 	if !ok {
 		return nil, 0
 	}
 	task = h.Task(t.MatchID().String(), a, c.GetMove().GetMove())
-	task.OldLimits, task.KeepCutShort = !t.Budgeted(), t.policy.JudgesQuitters
+	task.OldLimits, task.KeepCutShort, task.Forgiving = !t.Budgeted(), t.policy.JudgesQuitters, true
 	return task, t.revision(h)
 }
 
@@ -106,6 +104,9 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 func (t *Table) playMove(i int, move []byte) (game.Step, error) {
 	if h := t.scriptedHand(); h != nil {
 		return t.install(h, script.Action{Op: script.Move, Seat: i}, len(move))
+	}
+	if err := t.checkTrial(); err != nil {
+		return game.Step{}, err
 	}
 	if h, ok := t.play.(game.Timed); ok && t.policy.FullContract {
 		h.Elapsed(t.moveTime(i))
@@ -177,7 +178,7 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 		if t.supervision.script.failures >= maxFailures {
 			broken("the script failed %d times in a row", maxFailures)
 		}
-		return game.Step{}, script.ErrMoveFailed
+		return game.Step{}, game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
 	case o.GetRejection() != 0:
 		return game.Step{}, game.Errorf(game.Code(o.GetRejection()), "%s", o.GetDetail())
 	}
@@ -212,10 +213,10 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 	return step, nil
 }
 
-// withoutState returns a command without the script's private state, for archives and spectators' recordings.
-func withoutState(c *tablepb.Command) *tablepb.Command {
+// withoutState returns a command without a script's private state or a Go game's Outcome, for archives and spectators' recordings.
+func (t *Table) withoutState(c *tablepb.Command) *tablepb.Command {
 	out := &tablepb.Command{Table: c.GetTable(), Body: c.GetBody()}
-	if o := c.GetOutcome(); o != nil {
+	if o := c.GetOutcome(); o != nil && t.Scripted() {
 		out.Outcome = &tablepb.Outcome{Base: o.GetBase(), Delta: o.GetDelta()}
 	}
 	return out

@@ -30,6 +30,7 @@ type seat struct {
 	released uint64 // number of the Released event that the seat got while the others played on; 0 = none
 
 	switches uint32 // requests to switch auto-play or to sit out or in, since the deal
+	grown    uint32 // what its moves have added to the hand's budget.Load; see growth.go
 
 	// The session that gets the pushes. attachment counts attaches, so that a Detach that was
 	// proposed before the last attach has no effect. The epoch never decreases.

@@ -49,7 +49,7 @@ func (t *Table) Sleep(verify bool) (s Sleeper, ok bool) {
 	if !idle || t.record.keep || t.record.size() > maxSleeping {
 		return s, false
 	}
-	if t.Paused() && t.Probe() != nil { // stay decoded, because the leader keeps retrying the failed script call
+	if t.Paused() && t.Retries() { // stay decoded, because the leader keeps retrying the failed call
 		return s, false
 	}
 	head := t.withoutEntries()

@@ -67,6 +67,7 @@ func (s *seat) message() *tablepb.Seat {
 func (s *seat) saveRest(m *tablepb.Seat, times bool) {
 	m.Nonce, m.Gateway, m.Session, m.Credits = s.nonce, s.gateway, s.session, s.credits
 	s.part.save(m)
+	m.Grown = s.grown
 	m.Dropped, m.HandEnd, m.Events = s.stream.dropped, s.stream.handEnd, slices.Clip(s.stream.events)
 	if times {
 		m.Happened = s.stream.steps()
@@ -83,7 +84,7 @@ func (s *seat) saveRest(m *tablepb.Seat, times bool) {
 func loadSeat(m *tablepb.Seat) *seat {
 	s := &seat{
 		player: game.PlayerID(m.GetPlayer()), name: m.GetName(), rating: m.GetRating(), total: m.GetTotal(), left: m.GetLeft(),
-		switches: m.GetSwitches(), attachment: m.GetAttachment(), team: m.GetTeam(), data: m.GetData(),
+		switches: m.GetSwitches(), grown: m.GetGrown(), attachment: m.GetAttachment(), team: m.GetTeam(), data: m.GetData(),
 		epoch: m.GetEpoch(), gateway: m.GetGateway(), session: m.GetSession(), number: m.GetNumber(), hash: m.GetHash(),
 		nonce: m.GetNonce(), released: m.GetReleased(), ready: m.GetReady(), here: m.GetHere(), comings: m.GetComings(), finishedOrder: m.GetFinishedOrder(),
 		fined: m.GetFined(), lostOnTime: m.GetLostOnTime(), part: loadParticipation(m), inventory: m.GetInventory(), credits: m.GetCredits(),

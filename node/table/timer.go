@@ -90,7 +90,7 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 				return
 			} else if !early && t.resignLate(seats, t.resignsLate) {
 				return // the hand may be over
-			} else if t.timeOut(seats, early); early {
+			} else if t.timeOut(seats, early); early || t.stopped() {
 				return
 			}
 		}
@@ -153,7 +153,9 @@ func (t *Table) timeOut(seats []int, early bool) {
 		}
 	}
 	if h, ok := t.play.(game.Forfeiter); ok && !early {
-		if step, err := h.Timeouts(seats); !errors.Is(err, errors.ErrUnsupported) {
+		step, err := t.attempt(func() (game.Step, error) { return h.Timeouts(seats) })
+		forgiven := err != nil && t.forgives()
+		if !forgiven && !errors.Is(err, errors.ErrUnsupported) {
 			t.must(err, "time-out of seats %v", seats)
 			t.emitStep(step)
 			for _, i := range seats {
@@ -168,7 +170,7 @@ func (t *Table) timeOut(seats []int, early bool) {
 		numbers[i] = t.seats[i].Prompt.Number
 	}
 	for _, i := range seats {
-		if t.seats[i].Prompt.Number == numbers[i] { // another seat's timeout may have closed this prompt
+		if t.seats[i].Prompt.Number == numbers[i] && !t.stopped() { // another seat's timeout may have closed this prompt
 			t.answerByClock(i)
 		}
 	}
@@ -183,7 +185,13 @@ func (t *Table) answerByClock(i int) {
 	if t.seats[i].Auto && !t.policy.NoStandIn {
 		answer = t.play.Auto
 	}
-	step, err := answer(i)
+	step, err := t.attempt(func() (game.Step, error) { return answer(i) })
+	if err != nil && t.forgives() {
+		if t.dismiss(i) {
+			return
+		}
+		step, err = t.standIn(i, err)
+	}
 	t.must(err, "time-out of seat %d", i)
 	t.emitStep(step)
 	t.missed(i, secret)

@@ -32,6 +32,7 @@ const (
 	DiskSlow                  = "DiskSlow"
 	DrainSuspended            = "DrainSuspended"
 	DuplicateName             = "DuplicateName"
+	GameFailed                = "GameFailed"
 	GameIncompatible          = "GameIncompatible"
 	GameUnavailable           = "GameUnavailable"
 	GatewayFull               = "GatewayFull"
@@ -155,6 +156,7 @@ var kinds = []kind{
 	{name: GroupDegraded, severity: ticket, after: time.Minute, source: symptom},
 	{name: RevocationsUnsaved, severity: ticket, after: 5 * time.Minute, causes: byDatabase},
 	{name: WebhooksDelayed, severity: ticket, causes: byDatabase},
+	{name: GameFailed, severity: ticket, causes: []string{GameUnavailable, GameIncompatible, MatchesPaused}},
 	{name: InventoryChangeSkipped, severity: ticket},
 	{name: JobFailing, severity: ticket, after: time.Minute, causes: byDatabase},
 	{name: MatchClocksPaused, severity: ticket, after: time.Hour},

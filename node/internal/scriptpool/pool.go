@@ -60,6 +60,8 @@ type Pool struct {
 	trial chan struct{} // a semaphore that lets one trial request (script.Request.Trial) run at a time
 	twins twins
 
+	lastFailure atomic.Pointer[Failure]
+
 	mu        sync.Mutex
 	earlier   []*generation    // replaced by a reload, and kept for their tables
 	processes map[*worker]bool // all workers, including those that are starting
@@ -86,11 +88,13 @@ type generation struct {
 // Describe implements script.Worker.
 func (p *Pool) Describe() *script.Description { return p.current.Load().description }
 
-// Running implements script.Supervised.
+// Running implements script.Supervised. A worker that a request has ended counts until its replacement fails to start, or else a
+// player whose moves end workers could have matches paused.
 func (p *Pool) Running() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.current.Load().live > 0
+	g := p.current.Load()
+	return g.live > 0 || g.failures == 0
 }
 
 // Down reports whether no worker runs, and replacements keep failing.
@@ -183,6 +187,7 @@ func (p *Pool) warn(g *generation, warnings []string) {
 func (p *Pool) failed(r *script.Request, cause error) error {
 	if !r.Trial {
 		p.failures.Add(1)
+		p.lastFailure.Store(&Failure{time.Now(), Function(r.Op, p.Describe().AfterHand), cause.Error()})
 	}
 	if !r.Trial || p.reportsTrial() {
 		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
@@ -200,6 +205,15 @@ func (p *Pool) failed(r *script.Request, cause error) error {
 	}
 	return script.ErrFailed
 }
+
+// Failure is a failed request that was no trial.
+type Failure struct {
+	At             time.Time
+	Function, What string
+}
+
+// LastFailure returns the newest Failure, or nil.
+func (p *Pool) LastFailure() *Failure { return p.lastFailure.Load() }
 
 // reportsTrial reports whether to log a failed trial: at most once a minute, because a wrong release fails alike on every match.
 func (p *Pool) reportsTrial() bool {

@@ -249,7 +249,7 @@ func TestFailures(t *testing.T) {
 		{"write hello", "malformed reply", violated, 2, nil},
 		{`write {"id":99}`, "the request's id", violated, 2, nil},
 		{"flood", "a line is longer", violated, 2, nil},
-		{"grow", "the state has", violated, 2, nil},
+		{"grow", "the state has", violated, 0, nil},
 		{"hang", "did not answer within", timedOut, 1, func(c *Config) { c.Timeout = 50 * time.Millisecond }},
 		{"allocate", "--game-memory", outOfMemory, 2, func(c *Config) { c.Memory = 150 << 20 }},
 		{"delegate", "--game-memory", outOfMemory, 2, func(c *Config) { c.Memory = 150 << 20 }},
@@ -257,7 +257,7 @@ func TestFailures(t *testing.T) {
 		t.Run(c.move, func(t *testing.T) {
 			t.Parallel()
 			f := running(t, c.change)
-			if _, err := f.Call(t.Context(), request(c.move)); !errors.Is(err, script.ErrFailed) || errors.Is(err, script.ErrException) != (c.restarts == 0) {
+			if _, err := f.Call(t.Context(), request(c.move)); !errors.Is(err, script.ErrFailed) || errors.Is(err, script.ErrException) != (c.move == "throw") {
 				t.Fatalf("got %v after %d restarts", err, c.restarts)
 			} else if c.move == "flood" && !errors.As(err, new(*budget.Exceeded)) {
 				t.Errorf("%v does not name the limit", err)

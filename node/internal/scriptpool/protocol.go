@@ -108,7 +108,7 @@ func appendRequest(b []byte, id uint64, r *script.Request) []byte {
 	return append(b, "}\n"...)
 }
 
-// parseReply returns the checked reply to request id, or an exception or a violation. It keeps no part of line.
+// parseReply returns the checked reply to request id, or an exception, a *budget.Exceeded or a violation. It keeps no part of line.
 func parseReply(line []byte, id uint64, d *script.Description, r *script.Request) (*script.Reply, error) {
 	var reply struct {
 		script.Reply
@@ -126,7 +126,11 @@ func parseReply(line []byte, id uint64, d *script.Description, r *script.Request
 		return nil, exception(`move must change the state in place and return nothing; to refuse a move, throw new Reject("reason")`)
 	}
 	unescape(&reply.Reply)
-	if err := d.Check(r, &reply.Reply); err != nil {
+	err := d.Check(r, &reply.Reply)
+	if _, large := errors.AsType[*budget.Exceeded](err); large { // a player's input can cause this, and the worker is sound
+		return nil, err
+	}
+	if err != nil {
 		return nil, violation{err}
 	}
 	return &reply.Reply, nil

@@ -44,13 +44,11 @@ type Supervised interface {
 
 var (
 	// ErrUnavailable means that the request is not at fault: no process is ready, or none plays the request's version.
-	// It never counts toward the failures that void a table.
 	ErrUnavailable = errors.New("no worker is available")
 	// ErrFailed means an exception in the rules, an exceeded limit, a malformed reply, or a process that exited on
-	// every attempt. It counts against the table, which is voided after several failures in a row.
+	// every attempt.
 	ErrFailed = errors.New("the script failed")
-	// ErrException is the kind of ErrFailed that leaves the process usable. It does not count toward the failures that void a table if a
-	// player caused it with a move that the prompt did not list.
+	// ErrException is the kind of ErrFailed that leaves the process usable.
 	ErrException = fmt.Errorf("%w with an exception", ErrFailed)
 )
 
@@ -149,7 +147,7 @@ const (
 type Request struct {
 	Table string `json:"-"` // names the table in log messages
 	Build string `json:"-"` // the Build of the table's description; a Worker without that build uses its current one
-	Trial bool   `json:"-"` // a test run: no player waits for it, and its failure does not count toward voiding a table
+	Trial bool   `json:"-"` // a test run: it must not hold up the calls that players wait for
 
 	Op      Op              `json:"op"`
 	Seats   int             `json:"seats"`

@@ -25,9 +25,6 @@ import (
 // botTries is how many moves a bot may choose for one prompt if the rules reject them.
 const botTries = 4
 
-// ErrMoveFailed is what a player is told if the script fails on a move.
-var ErrMoveFailed = game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
-
 // Task is an action together with the position that it starts from. It stays valid while its hand changes.
 type Task struct {
 	OldLimits bool          // apply the size limits of release 0.3.0, as below cluster level 11
@@ -38,6 +35,8 @@ type Task struct {
 	KeepRelease bool
 	// KeepCutShort stores whether forfeits have ended the hand, for game.Result.Unscored. It needs cluster level 15.
 	KeepCutShort bool
+	// Forgiving is set by a table, and not by the tools that are to find a script's bugs. See forgive.go.
+	Forgiving bool
 
 	description *Description
 	referee     turns.Referee
@@ -59,6 +58,9 @@ type run struct {
 type Result struct {
 	Delta, State []byte // a hand's last State includes the carried value; for Conclude they are a verdict and what withChanges returns
 	Move         []byte // the move that was made, such as the one that a bot chose
+
+	Load      int  // the position's budget.Load; 0 once the hand is over
+	Concludes bool // the hand is over, and its conclusion needs another task
 }
 
 // Task returns the work for an action. move is the player's move if a.Op is Move. If it is Bot, the task chooses a move and makes it.
@@ -128,7 +130,12 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w below cluster level 11", ErrFailed, err)
 	}
-	return Result{Delta: diff(t.raw, encodeFrame(&f, len(t.raw))), State: withCarry(r.request.State, f.Carry), Move: move}, nil
+	result := Result{Delta: diff(t.raw, encodeFrame(&f, len(t.raw))), State: withCarry(r.request.State, f.Carry), Move: move}
+	result.Concludes = f.Scores != nil && t.description.AfterHand
+	if f.Scores == nil {
+		result.Load = f.Load(len(r.request.State))
+	}
+	return result, nil
 }
 
 // downgrade removes from a frame what a table of release 0.3.0 does not know. It fails if the frame has a phase or a secret prompt.
@@ -151,23 +158,27 @@ func (r *run) perform() (f turns.Frame, move []byte, err error) {
 		if move, err = r.legal(r.request.Move); err == nil {
 			f, err = r.position(Move, move)
 		}
-		// An unlisted move is arbitrary JSON. If its exception counted against the table, a losing player could get the table voided.
-		if errors.Is(err, ErrException) && listedIn(r.moves(), move) == nil {
-			err = ErrMoveFailed
-		}
 	case op == Timeout:
 		f, err = r.timeouts(r.action.late, r.action.early)
 		return f, nil, err
 	case op == Bot:
-		// If the rules reject the bot's moves, call the timeout function now. It would be called anyway at the deadline.
-		if f, move, err = r.bot(); rejected(err) && r.d.Timeout && !r.frame.Seats[seat].Optional {
+		optional := r.frame.Seats[seat].Optional
+		f, move, err = r.bot()
+		if r.forgives(err) {
+			if optional {
+				return f, nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the bot has failed")
+			}
+			f, move, err = r.standIn(err)
+		}
+		// If the bot has no move that the rules accept, the seat times out now. It would anyway at the deadline.
+		if refused := rejected(err) && r.d.Timeout && !optional; refused || errors.Is(err, turns.ErrForfeit) {
 			f, err = r.timeouts(turns.SeatsOf(seat), false)
 			return f, nil, err
 		}
 	case op == Resign && (!r.d.Resign || forfeits.Out.Has(seat)):
 		f = r.frame
 	case op == Resign:
-		f, err = r.position(Resign, nil)
+		f, err = r.resign(&r.frame)
 		forfeits = forfeits.AfterResigning(seat)
 	default:
 		f, err = r.position(op, nil)
@@ -203,14 +214,14 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 	}
 	var resign turns.Call
 	if r.d.Resign {
-		resign = func(_ *turns.Frame, seat int) (turns.Frame, error) {
+		resign = func(at *turns.Frame, seat int) (turns.Frame, error) {
 			r.request.Seat, r.request.Late, r.request.ElapsedMS = seat, nil, 0
-			return r.position(Resign, nil)
+			return r.resign(at)
 		}
 	}
 	before, state := r.frame, r.request.State
 	r.referee.TimeoutFunc = r.d.Timeout
-	f, err := r.referee.Timeouts(before, order, early, timeout, resign)
+	f, err := r.referee.Timeouts(before, order, early, r.withStandIn(timeout), resign)
 	if errors.Is(err, turns.ErrBlocked) {
 		return f, fmt.Errorf("%w: %w", ErrFailed, err)
 	}

@@ -98,7 +98,7 @@ type Game[S, M, V any] struct {
 	// Unrated reports whether the result of a finished hand must leave the ratings unchanged. It is not called if a resignation
 	// or a loss on time leaves the hand without a result, so that quitting is never free. A casual queue sets "rated": false instead.
 	Unrated func(s *S) bool
-	// AfterHand is called once for each hand, whatever has ended it, unless the table is voided. s may have no result. With this
+	// AfterHand decides once for each hand, whatever has ended it, unless the table is voided. s may have no result. With this
 	// function Hands is only a limit, which is game.MaxRoundHands by default. It needs cluster level 13.
 	AfterHand func(t Table, s *S, e game.Ending) Outcome
 	// Carry is Outcome.Carry for a game without AfterHand. It is called only when Result has ended a hand; otherwise the earlier

@@ -1,0 +1,319 @@
+package table
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/panics"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// No move of a third-party game reaches the log untried. A worker computes a script's move, and the leader makes a Go game's move on a
+// copy of the table. If the game fails, the command's Outcome is a rejection, and no replica runs the move.
+
+// Failure is how a Go game has failed in a Trial. It matches the errors of a script that fails in the same way.
+type Failure struct {
+	What  string // for the operator
+	Hung  bool   // the call is still running
+	limit overLimit
+}
+
+func (f *Failure) Error() string { return f.What }
+
+func (f *Failure) Unwrap() error {
+	if f.Hung {
+		return script.ErrFailed
+	}
+	return script.ErrException
+}
+
+// Exceeded returns which limit a failed move has exceeded, in words for players, or "".
+func Exceeded(err error) string {
+	if f, is := errors.AsType[*Failure](err); is {
+		return string(f.limit)
+	}
+	if limit, is := errors.AsType[*budget.Exceeded](err); is {
+		return limit.Error()
+	}
+	return ""
+}
+
+// ErrNotCopied is the error of a Trial whose game cannot restore its own snapshot. It says nothing about the move.
+var ErrNotCopied = errors.New("the table cannot be copied")
+
+// Refusal returns the Outcome that refuses a move on which the game has failed with err. Its text holds nothing of the game's.
+func Refusal(base uint64, err error) *tablepb.Outcome {
+	detail := "the game failed on this move"
+	if limit := Exceeded(err); limit != "" {
+		detail = "after this move " + limit
+	}
+	return &tablepb.Outcome{Base: base, Rejection: uint32(wirepb.Code_INTERNAL), Detail: detail + "; the table is unchanged"}
+}
+
+// Position identifies the position of the open hand within the round, as Outcome.base does. It is 0 if no hand is open.
+func (t *Table) Position() uint64 {
+	if h := t.scriptedHand(); h != nil {
+		return t.revision(h)
+	}
+	if t.phase != tablepb.Phase_PLAYING || t.play == nil {
+		return 0
+	}
+	return uint64(t.hand)<<32 | uint64(t.supervision.used.events)
+}
+
+// Mover returns the seat of a Move or Bot. ok is false if the table would refuse the command without asking the game for the move.
+func (t *Table) Mover(c *tablepb.Command) (seat int, ok bool) {
+	if t.Position() == 0 {
+		return 0, false
+	}
+	if b := c.GetBot(); b != nil {
+		seat = int(b.GetSeat())
+		return seat, seat < len(t.seats) && b.GetPrompt() != 0 && t.seats[seat].Prompt.Number == b.GetPrompt()
+	}
+	m := c.GetMove()
+	seat, s, err := t.seatOf(m.GetPlayer())
+	if err != nil || s.Prompt.Number == 0 || s.Gone() {
+		return seat, false
+	}
+	reaches := !t.Scripted() || t.reaches(s, m) // a Go game's Lists may fail too, so it is part of the Trial
+	return seat, reaches && m.GetNumber() == s.number+1 && m.GetEpoch() >= s.epoch && t.affords(seat, 0)
+}
+
+// checkTrial returns the error with which the leader's Trial refuses the Go game's move that is being applied.
+func (t *Table) checkTrial() error {
+	switch o := t.cmd.outcome; {
+	case o == nil:
+	case o.GetBase() != t.Position():
+		return errStale
+	case o.GetRejection() != 0:
+		return game.Errorf(game.Code(o.GetRejection()), "%s", o.GetDetail())
+	}
+	return nil
+}
+
+// Trial is a copy of a table with an open hand, on which the leader tries moves without holding up the shard. It is safe for concurrent use.
+type Trial struct {
+	Base     uint64 // the table's Position
+	Match    bool
+	Scripted bool
+	// Unplayed means that no player has moved in this round.
+	Unplayed bool
+
+	game      game.Game
+	table     *tablepb.Table
+	record    record
+	inherited bool
+}
+
+// Trial copies a table whose Position is not 0. It calls the game.
+func (t *Table) Trial() *Trial {
+	m := t.withoutEntries()
+	m.Pending = nil
+	for _, s := range streamsOf(m) {
+		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
+	}
+	return &Trial{
+		Base: t.Position(), Match: t.Correspondence(), Scripted: t.Scripted(), Unplayed: t.policy.FairResults && !t.answered,
+		game: t.game, table: m, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
+	}
+}
+
+// Game returns the name of the table's game.
+func (tr *Trial) Game() string { return tr.table.GetGame() }
+
+// copy returns a new table at the trial's position.
+func (tr *Trial) copy() (t *Table, err error) {
+	err = panics.Try(func() (err error) {
+		t, err = FromMessage(proto.CloneOf(tr.table), func(string) (game.Game, bool) { return tr.game, true })
+		return err
+	})
+	if err != nil || t.Quarantined() {
+		return nil, ErrNotCopied
+	}
+	return t, nil
+}
+
+// Move makes the move of a Move or Bot at a log time, and discards the result. w is needed for a script. The error is a *game.Error for a
+// move that is rejected, and matches script.ErrFailed if the game has failed.
+func (tr *Trial) Move(ctx context.Context, w script.Worker, c *tablepb.Command, nowMS uint64) (Growth, error) {
+	t, err := tr.copy()
+	if err != nil {
+		return Growth{}, err
+	}
+	if !tr.Scripted {
+		return t.rehearse(c, nowMS)
+	}
+	task, _ := t.Task(c)
+	if task == nil {
+		return Growth{}, errStale
+	}
+	task.AsTrial()
+	task.Elapsed = t.Elapsed(task.Seat(), nowMS)
+	r, err := task.Run(ctx, w)
+	if err == nil && r.Concludes {
+		err = tr.Conclude(ctx, w, c, r, nowMS)
+	}
+	return Growth{}, err
+}
+
+// Conclude returns the error with which a script fails to conclude the hand that a move has ended. r is the result of the move's task.
+func (tr *Trial) Conclude(ctx context.Context, w script.Worker, c *tablepb.Command, r script.Result, nowMS uint64) error {
+	t, err := tr.copy()
+	if err != nil {
+		return nil
+	}
+	_, err = t.rehearse(&tablepb.Command{Body: c.GetBody(), Outcome: &tablepb.Outcome{Base: tr.Base, Delta: r.Delta, State: r.State}}, nowMS)
+	if err != nil || !t.Waiting() { // the table itself will tell why it does not take the move
+		return nil
+	}
+	task, _ := t.Task(&tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}})
+	_, err = task.Run(ctx, w)
+	if errors.Is(err, script.ErrUnavailable) { // the move is computed, and the conclusion can wait for a worker
+		return nil
+	}
+	return err
+}
+
+// rehearse applies a move to a copy of a table, as apply would up to the end of the hand.
+func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error) {
+	defer func() {
+		p := recover()
+		if _, long := p.(tooLong); p != nil && !long { // a hand that has become too long is no fault of this move
+			_, hung := p.(*panics.Hang)
+			limit, _ := p.(overLimit)
+			err = &Failure{What: describe(p), Hung: hung, limit: limit}
+		}
+	}()
+	nowMS = t.matchTime(nowMS)
+	t.cmd = command{now: t.ownTime(nowMS), outcome: c.GetOutcome()}
+	t.cmd.behind = nowMS - t.cmd.now
+	g.From = t.load()
+	t.perform(Entry{NowMS: nowMS, Command: c}, func() { t.dispatch(c) })
+	switch r := t.cmd.out.Reply; r.Code {
+	case wirepb.Code_OK:
+	case wirepb.Code_INTERNAL: // the error has no code, so it is no refusal
+		return g, &Failure{What: r.Detail}
+	default:
+		return g, game.Errorf(r.Code, "%s", r.Detail)
+	}
+	if t.play == nil {
+		return g, nil
+	}
+	load := t.load()
+	if t.phase == tablepb.Phase_PLAYING {
+		g.To = load
+	}
+	return g, nil
+}
+
+// Awaited is a player's seat that the table waits for, with the moves that can show whether the game lets it move.
+type Awaited struct {
+	Seat   int
+	Listed []json.RawMessage
+	// Known has the hand's last accepted move, and the seat's own.
+	Known [][]byte
+
+	player, epoch, number, prompt uint64
+}
+
+// Command returns the command with which the player would make a move.
+func (s Awaited) Command(move []byte) *tablepb.Command {
+	m := &tablepb.Move{Player: s.player, Epoch: s.epoch, Number: s.number + 1, Prompt: s.prompt, Move: move}
+	return &tablepb.Command{Body: &tablepb.Command_Move{Move: m}}
+}
+
+// Awaited returns the players that must move, and whether the state or a view is nearly at its limit.
+func (tr *Trial) Awaited() (awaited []Awaited, full bool) {
+	t, err := tr.copy()
+	if err != nil {
+		return nil, false
+	}
+	t.Inspect(func() {
+		for i, s := range t.seats {
+			if s.Bot || s.Gone() || !s.Prompt.Required() {
+				continue
+			}
+			listed, _ := t.listed(t.play.Prompt(i).Payload)
+			awaited = append(awaited, Awaited{i, listed, tr.lastMoves(i), uint64(s.player), s.epoch, s.number, s.Prompt.Number})
+		}
+		full = t.nearlyFull()
+	})
+	return awaited, full
+}
+
+// Listed returns the moves that a seat's prompt lists, and whether the seat must move.
+func (tr *Trial) Listed(seat int) (moves []json.RawMessage, required bool) {
+	t, err := tr.copy()
+	if err != nil {
+		return nil, false
+	}
+	t.Inspect(func() { moves, _ = t.listed(t.play.Prompt(seat).Payload) })
+	return moves, t.seats[seat].Prompt.Required()
+}
+
+// listed returns the moves in a prompt's payload. ok is false if it has no list.
+func (t *Table) listed(payload []byte) (moves []json.RawMessage, ok bool) {
+	var prompt struct{ Moves []json.RawMessage }
+	if !t.opened.GetJson() || json.Unmarshal(payload, &prompt) != nil {
+		return nil, false
+	}
+	return prompt.Moves, prompt.Moves != nil
+}
+
+func (tr *Trial) lastMoves(seat int) (moves [][]byte) {
+	for _, e := range slices.Backward(tr.record.all()) {
+		var c tablepb.Command
+		own := int(e.GetSeat()) == seat
+		wanted := own || len(moves) == 0
+		if e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0 || !wanted || proto.Unmarshal(e.GetCommand(), &c) != nil {
+			continue
+		}
+		moves = append(moves, c.GetMove().GetMove())
+		if own {
+			break
+		}
+	}
+	return moves
+}
+
+// Suggest returns the move of the game's bot for a seat, or nil if there is none.
+func (tr *Trial) Suggest(ctx context.Context, w script.Worker, s Awaited) (move []byte) {
+	t, err := tr.copy()
+	if err != nil {
+		return nil
+	}
+	if tr.Scripted {
+		move, _ = t.trialTask(s.Seat).Suggest(ctx, w)
+		return move
+	}
+	if !game.TraitsOf(t.game).NoBots {
+		t.Inspect(func() {
+			move, _ = t.game.Think(t.rules, t.play.View(s.Seat), t.play.Prompt(s.Seat).Payload, game.Middle)
+		})
+	}
+	return move
+}
+
+// Recompute has the game compute the position again, which involves no player's input. replaced reports whether another release has
+// played the hand so far.
+func (tr *Trial) Recompute(ctx context.Context, w script.Worker) (replaced bool, err error) {
+	t, err := tr.copy()
+	if err != nil || !tr.Scripted {
+		return tr.inherited, err
+	}
+	return t.trialTask(0).Recompute(ctx, w)
+}
+
+func (t *Table) trialTask(seat int) *script.Task {
+	task := t.scriptedHand().Task(t.MatchID().String(), script.Action{Op: script.Bot, Seat: seat}, nil)
+	task.AsTrial()
+	return task
+}
