@@ -6,6 +6,7 @@ import {
   AttachReplySchema, Code, EnvelopeSchema, LoginReplySchema, NoticeSchema, Push_Kind, RoomEnterRequestSchema, RoomListReplySchema, RoomListRequestSchema,
   RoomPublishRequestSchema, RoomReplySchema, TableViewSchema, type Call,
 } from "../src/proto/wire";
+import { wishOf } from "./challenges";
 import { GameClient, type Events } from "./game";
 
 beforeAll(() => import("../src/model/games"));
@@ -208,4 +209,10 @@ test("a ticket reports its wait for an inventory once, until the changes are sto
   expect([gateway.client.inventoryWait, gateway.client.capacityWait]).toEqual([true, undefined]);
   await gateway.notice({ case: "unqueued", value: { ticket: 9n } });
   expect(waits).toEqual([true, false, true, false]);
+});
+
+test("a challenge admits spectators only with a delay", () => {
+  expect(wishOf({ queue: "days" }).play?.watchS).toBeUndefined();
+  expect(wishOf({ queue: { queue: "days", watchDelayS: 60 } }).play).toMatchObject({ queue: "days", watchS: 60 });
+  expect(wishOf({ settings: { game: "quiz", watchDelayS: 60 } }).play).toMatchObject({ game: "quiz", watchS: 60 });
 });

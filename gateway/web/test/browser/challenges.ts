@@ -74,7 +74,7 @@ export function challenges(on: ReturnType<typeof stage>): void {
     for (const value of ["gomoku", 4, 7 * 86_400_000]) await ann.tap(`label:has([value='${value}'])`);
     const spectators = ann.page.getByRole("group", { name: "Spectators" });
     expect(await spectators.getByLabel("Off").isChecked()).toBe(true);
-    await spectators.getByText("Short delay").click();
+    await spectators.getByLabel("Short delay").check();
     await ann.tap("form .accent");
     const link = await ann.page.locator("[data-group=sent] input").inputValue();
     await ann.page.locator("[data-guest] [data-does=register]").waitFor();

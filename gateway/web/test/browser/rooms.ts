@@ -55,7 +55,7 @@ export async function spectatedRoom(on: Stage): Promise<void> {
     await shown(host, "[data-play]", "no spectators");
   }
   await bob.tap("[data-does=edit]");
-  await bob.page.getByRole("group", { name: "Spectators" }).getByText("Short delay").click();
+  await bob.page.getByRole("group", { name: "Spectators" }).getByLabel("Short delay").check();
   await bob.tap("form .accent");
   await shown(bob, "[data-play]", "open to spectators");
 

@@ -353,6 +353,14 @@ namespace Teahouse.Tests
             rig.Expect("waits:False");
         }
 
+        public static void ChallengeOfAQueueAdmitsSpectators()
+        {
+            using var rig = Online();
+            rig.Client.SendChallengeAsync(new ChallengeRequest(new RoomSettings { Queue = "days", WatchDelay = TimeSpan.FromMinutes(1) }));
+            var play = rig.Call("challenge.send")["payload"]["play"];
+            Equal(("days", "60"), (play["queue"].AsString(), play["watchS"].ToString()));
+        }
+
         public static void RoomCommandsInDoubt()
         {
             using var rig = Online();
