@@ -37,6 +37,12 @@ type fixture struct {
 	freeHands int  // hands in which a resignation has no fine
 	roundOver bool // a hand with a fine, or else the second, ends the round
 
+	concedes bool // a resignation ends the hand with the usual scores
+	dodges   bool // the timeout function lets the late seat win the hand
+	skips    bool // the timeout function does nothing
+	hurry    bool // the prompts are in a phase, whose end ends the hand
+	unrated  bool // every result makes the round unrated
+
 	// With inventory, the views show the seats' inventories and the origin, and every hand gives each seat the change reward.
 	inventory *game.Inventory
 	reward    string
@@ -52,13 +58,17 @@ type fixtureState struct {
 
 func (f fixture) act(s *fixtureState, hand, seat int, what string) {
 	switch {
-	case what == "expire":
+	case what == "expire" && s.Shown != nil:
 		s.Scores, s.Shown = s.Shown, nil
 		return
 	case s.Shown != nil:
 	case what == "finish":
 		s.Finished = append(s.Finished, seat)
-	case what == "end", what == "timeout":
+	case what == "timeout" && f.skips:
+	case what == "timeout" && f.dodges:
+		s.Scores = make([]int64, len(f.scores))
+		s.Scores[seat] = 99
+	case what == "end", what == "timeout", what == "expire", what == "resign" && f.concedes:
 		s.Scores = f.scores
 	case what == "resign" && f.fine != 0 && max(hand, 1) > f.freeHands:
 		s.Scores = make([]int64, len(f.scores))
@@ -105,9 +115,15 @@ func (f fixture) rules() game.Game {
 	if f.noResign {
 		g.Resign = nil
 	}
-	if f.pause {
+	if f.unrated {
+		g.Unrated = func(*fixtureState) bool { return true }
+	}
+	if f.pause || f.hurry {
 		g.Expire = func(t typed.Table, s *fixtureState) { f.act(s, t.Hand, 0, "expire") }
 		g.Phase = func(s *fixtureState) typed.Phase {
+			if s.Shown == nil && f.hurry {
+				return typed.Phase{Key: "play", Limit: time.Second}
+			}
 			if s.Shown == nil {
 				return typed.Phase{}
 			}
@@ -173,7 +189,10 @@ func (f fixture) Call(_ context.Context, r *script.Request) (*script.Reply, erro
 	p := script.Position{State: asJSON(s), Public: asJSON(s), Result: s.Scores, Finished: s.Finished}
 	if s.Shown != nil {
 		p.Phase = &script.Phase{Key: "show", LimitMS: 1000}
+	} else if f.hurry && s.Scores == nil {
+		p.Phase = &script.Phase{Key: "play", LimitMS: 1000}
 	}
+	p.Unrated = f.unrated && s.Scores != nil
 	for seat := range f.scores {
 		if f.isActive(s, seat) {
 			p.Active = append(p.Active, seat)
@@ -236,12 +255,16 @@ func (r fixtureRound) apply(c *tablepb.Command) bool {
 	return true
 }
 
-// act lets a seat's player resign, offer a draw or make a move, and reports whether the table has accepted that.
+// act lets a seat's player resign, leave, return, offer a draw or make a move, and reports whether the table has accepted that.
 func (r fixtureRound) act(seat int, what string) bool {
 	s := r.table.Message().Seats[seat]
 	switch what {
 	case "resign":
 		return r.apply(from(s, &tablepb.Move{Resign: true}))
+	case "leave":
+		return r.apply(detachCommand(uint32(seat), s.Attachment))
+	case "return":
+		return r.apply(attachCommand(s.Player, 1, 0))
 	case "draw":
 		return r.apply(from(s, &tablepb.Move{Action: offerDraw}))
 	}

@@ -98,6 +98,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	t.answered = t.policy.FairResults
 	s.grown = t.cmd.outcome.GetGrown()
 	t.notePlayerMove()
+	t.noteOwnMove(s)
 	if t.countsPrompt(s) {
 		s.part.moves.Own++
 	}

@@ -30,7 +30,7 @@ func (r fixtureRound) play(steps string) {
 	}
 }
 
-func TestQuittersAmongNewcomers(t *testing.T) {
+func TestQuittersAtOlderTables(t *testing.T) {
 	pairs, threePairs := [][]int{{0, 2}, {1, 3}}, [][]int{{0, 3}, {1, 4}, {2, 5}}
 	first, firstTwo := []int{0}, []int{0, 1}
 	leads, teamLeads, six := []int64{10, 0}, []int64{10, 0, 10, 0}, []int64{5, 4, 3, 2, 1, 0}
@@ -72,19 +72,10 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 	} {
 		c.fixture.inBothForms(t, c.name, func(t *testing.T, f fixture) {
 			table++
-			spec := &linkpb.CreateTable{Hands: c.hands, Timers: c.timers}
-			for seat := range f.scores {
-				spec.Seats = append(spec.Seats, &linkpb.Seat{Player: 10*table + uint64(seat)})
-			}
-			r := f.open(t, versions.Levels().Max, spec)
+			r := f.open(t, versions.Leavers.Level(), newcomers(table, f, c.hands, c.timers))
 			r.play(c.steps)
 			hands, ended := r.finish()
-			l.settle(table, hands...)
-			var changes []int64
-			for _, player := range hands[0].Players {
-				p, _ := l.store.Profile(t.Context(), player)
-				changes = append(changes, p.Rating-1000)
-			}
+			changes := l.changes(table, hands)
 			if got := fmt.Sprint(changes, ended.Places, ended.LostOnTime); got != c.want {
 				t.Errorf("got %s, want %s", got, c.want)
 			}

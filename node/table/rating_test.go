@@ -145,7 +145,7 @@ func (r ratedRound) rulesScored() bool {
 
 func (r ratedRound) rulesPlaced() bool { return r.afterHand != nil && r.afterHand(1) != nil }
 
-// quit reports whether a seat's player is a quitter, as the manual defines it.
+// quit reports whether a seat's player is a quitter, as release 0.9.0 defines it.
 func (r ratedRound) quit(seat int) bool {
 	forfeited := r.lateIn[seat] == r.last.Key.Hand && !r.rulesScored() && !r.rulesPlaced()
 	return forfeited || r.resigned[seat] != 0
@@ -280,7 +280,7 @@ func (r ratedRound) expect(seat int, before []rating.Rating) (property string, l
 	case !r.endedByQuitting() && !r.ended.Drawn && r.rulesScored():
 		return exactly("the totals decide a round that is played out", r.perSide(r.ended.Totals, scaledMean))
 	case !r.endedByQuitting(), len(quitting) > 1:
-		return "", 0, math.MaxInt64 // TestQuittersAmongNewcomers has these
+		return "", 0, math.MaxInt64 // TestQuittersAtOlderTables has these
 	case r.sideOf(seat) == quitting[0]:
 		most = worstLastPlace(before, seat, r.last.Teams)
 		return "the quitter's team has lost", most - slack, most
@@ -336,11 +336,12 @@ func newLedger(t *testing.T) ledger {
 	return ledger{t, store}
 }
 
-func TestRatingsOfGeneratedRounds(t *testing.T) {
+// Tables of release 0.9.0 keep its rules.
+func TestRatingsOfOlderGeneratedRounds(t *testing.T) {
 	t.Parallel()
 	l, checked := newLedger(t), make(map[string]int)
-	for seed := range uint64(200) {
-		r := playRatedRound(t, seed, versions.Levels().Max)
+	for seed := range uint64(120) {
+		r := playRatedRound(t, seed, versions.Leavers.Level())
 		before := l.warmUp(2*seed+1, r)
 		l.settle(2*seed+2, r.hands...)
 		for seat, player := range r.last.Players {

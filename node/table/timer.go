@@ -127,6 +127,7 @@ func (t *Table) expire() {
 	for i, s := range t.seats {
 		if s.Prompt.Required() {
 			t.noteMoved(i)
+			t.noteExpiry(s)
 		}
 	}
 	t.outdateOffer()
@@ -205,6 +206,7 @@ func (t *Table) missed(i int, secret bool) {
 	}
 	t.supervision.used.shares.payer = 0
 	t.countAutoMove(t.seats[i])
+	t.noteTimeout(t.seats[i])
 	t.noteLate(i)
 	t.noteMoved(i)
 	if !secret {

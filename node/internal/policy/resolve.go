@@ -115,6 +115,9 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	if versions.Leavers.At(level) {
 		t.Rounds.Leavers = true
 	}
+	if versions.OwnPlay.At(level) {
+		t.Rounds.OwnPlay = true
+	}
 	if versions.CurrentInventories.At(level) && t.Rounds.Inventories != nil {
 		t.Rounds.Inventories.Current = true
 	}

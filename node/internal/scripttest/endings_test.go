@@ -37,21 +37,24 @@ var shapes = []shape{
 	{mode: "knockout"}, {mode: "knockout", teams: true}, {mode: "knockout", match: true}, {mode: "race"}, {mode: "golf"}, {mode: "golf", open: true},
 }
 
-// Random rounds at real tables combine every way to end a hand with every kind of round (shapes). They run in each language, once with
-// an afterHand function and once with a carry function.
-func TestEveryEnding(t *testing.T) {
-	for language, start := range map[string]func(*testing.T, string, func(game.Ending)) game.Game{
+// cardsGames starts the game in each language.
+var cardsGames = map[string]func(*testing.T, string, func(game.Ending)) game.Game{
 		"Go":         func(_ *testing.T, style string, see func(game.Ending)) game.Game { return cardsGame(style, see) },
 		"JavaScript": scriptedCards("node", "./testdata/cards.js"),
 		"Python":     scriptedCards("python3", "testdata/cards.py"),
-	} {
+}
+
+// Random rounds at real tables combine every way to end a hand with every kind of round (shapes). They run in each language, once with
+// an afterHand function and once with a carry function.
+func TestEveryEnding(t *testing.T) {
+	for language, start := range cardsGames {
 		for _, style := range []string{"afterHand", "carry"} {
 			t.Run(language+"/"+style, func(t *testing.T) {
 				var r *round
 				reasons := make(map[game.EndReason]bool)
 				g := start(t, style, func(e game.Ending) { r.asked, reasons[e.Reason] = e, true })
 				for seed := range roundsPerShape() * len(shapes) {
-					r = &round{T: t, g: g, shape: shapes[seed%len(shapes)], seed: seed, concludes: style == "afterHand"}
+					r = &round{T: t, g: g, shape: shapes[seed%len(shapes)], seed: seed, concludes: style == "afterHand", level: versions.Endings.Level()}
 					r.play()
 					r.check()
 				}
@@ -106,6 +109,7 @@ type round struct {
 	g         game.Game
 	seed      int
 	concludes bool
+	level     uint32
 
 	rng     *rand.Rand
 	table   *nodetable.Table
@@ -158,7 +162,7 @@ func (r *round) create() {
 		spec.Open = &linkpb.OpenSeats{Chairs: 4}
 	}
 	c := &tablepb.Create{Spec: spec, Timing: &tablepb.Timing{AttachMs: 10_000, IntermissionMs: 3000, AutoMs: 500, Clock: &tablepb.Clock{}}}
-	policy.Resolve(c.Timing, policy.Game{Traits: game.TraitsOf(r.g), Seats: r.g.Seats()}, spec, versions.Endings.Level())
+	policy.Resolve(c.Timing, policy.Game{Traits: game.TraitsOf(r.g), Seats: r.g.Seats()}, spec, r.level)
 	c.Timing.Rounds.Aborts = !r.open
 	if g, is := r.g.(*script.Game); is {
 		c.Script = g.Encoded()

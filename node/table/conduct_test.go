@@ -1,0 +1,200 @@
+package table_test
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+)
+
+// newcomers describes a table whose players play at no other.
+func newcomers(table uint64, f fixture, hands uint32, timers *linkpb.Timers) *linkpb.CreateTable {
+	spec := &linkpb.CreateTable{Hands: hands, Timers: timers}
+	for seat := range f.scores {
+		spec.Seats = append(spec.Seats, &linkpb.Seat{Player: 10*table + uint64(seat)})
+	}
+	return spec
+}
+
+// changes settles a round, and returns how far each rating is from a newcomer's.
+func (l ledger) changes(table uint64, hands []game.HandResult) (changes []int64) {
+	l.settle(table, hands...)
+	for _, player := range hands[0].Players {
+		p, err := l.store.Profile(l.Context(), player)
+		if errors.Is(err, game.ErrNotFound) { // no round has counted for the player
+			p.Rating = 1000
+		} else if err != nil {
+			l.Error(err)
+		}
+		changes = append(changes, p.Rating-1000)
+	}
+	return changes
+}
+
+func TestQuittersAmongNewcomers(t *testing.T) {
+	pairs, first, firstTwo := [][]int{{0, 2}, {1, 3}}, []int{0}, []int{0, 1}
+	two, three, four, team, wolf := []int64{10, 0}, []int64{10, 2, 0}, []int64{3, 2, 1, 0}, []int64{10, 0, 10, 0}, []int64{0, 0, 0, 1}
+	firstWins := func(int) []int64 { return []int64{1, 2} }
+	const won, lost = "[138 -73] []", "[-73 138] [0]"
+	l, table := newLedger(t), uint64(0)
+	for _, c := range []struct {
+		name    string
+		fixture fixture
+		timers  *linkpb.Timers
+		hands   uint32
+		steps   string
+		want    string // the rating changes, and the seats that have quit by missing moves
+	}{
+		{"an early forfeit", fixture{scores: two, active: first}, chessClock, 2, "wait wait 0:end", lost},
+		{"a forfeit that the rules score", fixture{scores: three, active: first, fine: 6}, chessClock, 2, "0:end", "[-110 62 -110] [0]"},
+		{"a forfeit that the rules place", fixture{scores: two, active: first, afterHand: firstWins}, chessClock, 2, "0:end", lost},
+		{"a timeout function ends a hand", fixture{scores: two, active: first, timeout: true}, nil, 2, "wait wait 0:end", lost},
+		{"the same in a match", fixture{scores: two, active: first, timeout: true}, matchTimers, 2, "wait wait 0:end", lost},
+		{"a phase ends a hand", fixture{scores: two, active: first, hurry: true}, nil, 2, "wait wait 0:end", lost},
+		{"the bot plays the last hand", fixture{scores: three, active: first}, nil, 2, "0:end 0:leave", "[-110 62 -110] [0]"},
+		{"the bot plays most hands", fixture{scores: two, active: first}, nil, 3, "wait wait wait wait 0:end", lost},
+		{"nobody moves", fixture{scores: two}, chessClock, 1, "", "[-73 -73] [0 1]"},
+		{"a timeout makes the round unrated", fixture{scores: two, active: first, timeout: true, unrated: true}, nil, 1, "", lost},
+
+		{"a move makes the round unrated", fixture{scores: two, active: first, unrated: true}, nil, 1, "0:end", "[0 0] []"},
+		{"the bot makes one move", fixture{scores: two, active: first}, nil, 2, "wait wait 0:end", won},
+		{"a player reconnects", fixture{scores: two, active: first}, nil, 2, "0:leave wait 0:return wait 0:end", won},
+		{"a timeout function skips one move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 0:end", won},
+		{"the opponent resigns after a missed move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 1:resign", won},
+		{"a phase ends after a move", fixture{scores: two, active: first, hurry: true}, nil, 1, "0:pass", won},
+
+		{"the wolf wins", fixture{scores: wolf}, nil, 1, "0:end", "[-19 -19 -19 120] []"},
+		{"a villager resigns", fixture{scores: wolf, concedes: true}, nil, 1, "0:resign", "[-132 -19 -19 120] []"},
+		{"a villager forfeits", fixture{scores: wolf, active: first, concedes: true}, chessClock, 1, "", "[-132 -19 -19 120] [0]"},
+		{"a villager is fined", fixture{scores: wolf, fine: 6}, nil, 2, "0:end wait 0:resign", "[-132 -19 -19 120] []"},
+		{"the winning wolf resigns", fixture{scores: wolf, concedes: true}, nil, 1, "3:resign", "[-19 -19 -19 -132] []"},
+		{"the losing wolf resigns", fixture{scores: []int64{1, 1, 1, 0}, concedes: true}, nil, 1, "3:resign", "[21 21 21 -132] []"},
+		{"a hand without a result", fixture{scores: wolf, active: first, noResign: true}, chessClock, 1, "", "[-132 8 8 8] [0]"},
+		{"the last of four resigns", fixture{scores: four, fine: 6}, nil, 2, "0:end wait 3:resign", "[120 81 17 -132] []"},
+		{"all others resign", fixture{scores: three, active: []int{2}}, nil, 2, "2:end 0:resign 1:resign", "[-110 -110 130] []"},
+
+		{"a team's early forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "wait wait 0:end", "[-132 -73 -73 -73] [0]"},
+		{"a team's last forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "0:end", "[-132 138 -73 138] [0]"},
+		{"auto-play beats the other team", fixture{scores: team, teams: pairs, active: firstTwo}, nil, 1, "0:resign 1:end", "[-132 -73 -73 -73] []"},
+		{"auto-play loses to the other team", fixture{scores: team, teams: pairs, active: firstTwo}, nil, 1, "1:resign 0:end", "[138 -132 138 -73] []"},
+	} {
+		c.fixture.inBothForms(t, c.name, func(t *testing.T, f fixture) {
+			table++
+			r := f.open(t, versions.OwnPlay.Level(), newcomers(table, f, c.hands, c.timers))
+			r.play(c.steps)
+			hands, ended := r.finish()
+			forfeited := hands[len(hands)-1].Forfeited
+			if got := fmt.Sprint(l.changes(table, hands), forfeited); got != c.want {
+				t.Errorf("got %s, want %s", got, c.want)
+			}
+			for seat, result := range ended.SeatResults {
+				if result.Forfeited != slices.Contains(forfeited, seat) {
+					t.Errorf("the players are sent %v", ended.SeatResults)
+				}
+			}
+		})
+	}
+}
+
+// dropout is a generated round in which one seat may stop playing.
+type dropout struct {
+	fixture
+	length      uint32
+	timers      *linkpb.Timers
+	seat, other int
+}
+
+func randomDropout(rng *rand.Rand) dropout {
+	d := dropout{fixture: randomFixture(rng), length: 1 + rng.Uint32N(3), timers: []*linkpb.Timers{nil, matchTimers, chessClock}[rng.IntN(3)]}
+	seats := rng.Perm(len(d.scores))
+	d.seat, d.other, d.roundOver = seats[0], seats[1], false
+	d.dodges, d.hurry = rng.IntN(2) == 0, rng.IntN(5) == 0
+	if len(seats) > 2 && rng.IntN(2) == 0 { // hidden sides, of which the seat's loses
+		d.teams, d.afterHand, d.dodges, d.noResign, d.concedes = nil, nil, false, false, true
+		winners := 1 + rng.IntN(len(seats)-2)
+		for i, seat := range seats {
+			d.scores[seat] = 0
+			if i >= len(seats)-winners {
+				d.scores[seat] = 1
+			}
+		}
+	}
+	return d
+}
+
+// play plays the round, and has the seat stop playing in a hand. After "stall", it plays the later hands.
+func (d dropout) play(t *testing.T, table uint64, way string, hand uint32) ratedRound {
+	d.active = []int{d.seat}
+	if way == "resign" {
+		d.active = append(d.active, d.other)
+	}
+	r := d.open(t, versions.Levels().Max, newcomers(table, d.fixture, d.length, d.timers))
+	mover, stopped := d.seat, false
+	for !r.table.Over() {
+		m := r.table.Message()
+		stops := m.Hand == hand && m.Phase == tablepb.Phase_PLAYING
+		switch {
+		case stops && !stopped && way != "stall":
+			r.act(d.seat, way)
+			mover, stopped = d.other, true
+		case stops && way == "stall", m.Seats[mover].Prompt.GetNumber() == 0:
+			r.wait()
+		default:
+			r.act(mover, "end")
+		}
+	}
+	hands, ended := r.finish()
+	return ratedRound{fixture: d.fixture, hands: hands, last: hands[len(hands)-1], ended: ended}
+}
+
+// Each generated game is played to its end, and then again for each way in which one seat can stop playing in each hand.
+func TestNotPlayingNeverPays(t *testing.T) {
+	t.Parallel()
+	l, table, checked := newLedger(t), uint64(0), make(map[string]bool)
+	for seed := range uint64(25) {
+		d := randomDropout(rand.New(rand.NewPCG(seed, 17)))
+		table += 2
+		r := d.play(t, table, "", 0)
+		before := l.warmUp(table+1, r)
+		played := l.changes(table, r.hands)
+		for i := range 3 * d.length {
+			way, hand := []string{"resign", "leave", "stall"}[i%3], 1+i/3
+			table += 2
+			r := d.play(t, table, way, hand)
+			l.warmUp(table+1, r)
+			got := l.changes(table, r.hands)
+			check := func(property string, seat int, most int64) {
+				checked[property] = true
+				if got[seat] > most {
+					t.Errorf("%s: seed %d, %s in hand %d of %+v: seat %d gets %d, want at most %d", property, seed, way, hand, d, seat, got[seat], most)
+				}
+			}
+			botMoves := d.timers == nil && !d.noBot && !d.timeout && !d.hurry
+			if way == "stall" && botMoves && hand < d.length {
+				checked["a player who plays on is forgiven"] = true
+				if !slices.Equal(got, played) {
+					t.Errorf("seed %d: a missed move in hand %d changes the ratings from %v to %v", seed, hand, played, got)
+				}
+				continue
+			}
+			check("a quitter is no better than the last of all", d.seat, worstLastPlace(before, d.seat, nil)-1000)
+			for seat := range d.scores {
+				switch {
+				case r.sideOf(seat) == r.sideOf(d.seat):
+					check("its side has lost", seat, min(played[seat], worstLastPlace(before, seat, r.last.Teams)-1000))
+				case d.concedes:
+					check("its hidden partners and their opponents gain nothing", seat, played[seat])
+				}
+			}
+		}
+	}
+	if len(checked) != 4 {
+		t.Errorf("the rounds miss a property: %v", checked)
+	}
+}
