@@ -1,14 +1,11 @@
 package game
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
-	"unicode/utf8"
 
 	"teahouse/pkg/jsonint"
 	"teahouse/pkg/utf8json"
@@ -105,11 +102,13 @@ func CompactInventory(text []byte) ([]byte, error) {
 
 // CompactInventoryRequest returns a player's request as an InventoryChanger gets it, or says why it is refused.
 func CompactInventoryRequest(text []byte) ([]byte, error) {
-	var compact bytes.Buffer
-	if !utf8.Valid(text) || json.Compact(&compact, text) != nil || compact.String() == "null" {
+	request, err := utf8json.Compact(text)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("the request %w", err)
+	case string(request) == "null":
 		return nil, errors.New("a request is one JSON value other than null")
 	}
-	request := utf8json.Unescape(compact.Bytes())
 	return request, checkSize("the request", request)
 }
 

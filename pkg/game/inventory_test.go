@@ -45,8 +45,8 @@ func TestCompactInventoryRequest(t *testing.T) {
 	siblings := "[" + strings.Repeat("[],", 70) + "1]"
 	for text, want := range map[string]string{
 		"[1,\n\"\\u00e9\"]": `[1,"é"]`, siblings: siblings, filled(4097): "the request has 4097", nested(65): "the request is more than",
-		"[1e999," + nested(64) + "]": "the request is more than",
-		"":                           "a request is one", " null": "a request is one", "1 2": "a request is one", "\"\xff\"": "a request is one",
+		"[1e999]": "the request has a number", `{"a":1,"a":2}`: "the request has a key twice",
+		"": "the request is not JSON", " null": "a request is one", "1 2": "the request is not JSON", "\"\xff\"": "the request is not UTF-8",
 	} {
 		if got := outcome(game.CompactInventoryRequest([]byte(text))); !strings.HasPrefix(got, want) {
 			t.Errorf("%.80q: got %.80s, want %.80s", text, got, want)
