@@ -356,7 +356,7 @@ namespace Teahouse.Tests
         public static void ChallengeOfAQueueAdmitsSpectators()
         {
             using var rig = Online();
-            rig.Client.SendChallengeAsync(new ChallengeRequest(new RoomSettings { Queue = "days", WatchDelay = TimeSpan.FromMinutes(1) }));
+            rig.Client.SendChallengeAsync(new ChallengeRequest(new RoomSettings { Queue = "days", WatchDelay = System.TimeSpan.FromMinutes(1) }));
             var play = rig.Call("challenge.send")["payload"]["play"];
             Equal(("days", "60"), (play["queue"].AsString(), play["watchS"].ToString()));
         }
