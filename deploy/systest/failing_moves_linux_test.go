@@ -91,27 +91,25 @@ func TestFailingMovesOfScripts(t *testing.T) {
 							prompt = e.Number
 						}
 					}
-					want := wirepb.Code_INTERNAL
 					_, err := at.Move(p.ctx, prompt, fmt.Appendf(nil, "%q", move))
 					if move == "lose" || move == "break" {
-						want, prompt = wirepb.Code_OK, 0
-					}
-					if got := game.CodeOf(err, wirepb.Code_UNAVAILABLE); got != want {
-						t.Fatalf("%s gets %v, want %v", move, err, want)
+						must(t, err)
+						prompt = 0
+					} else if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_INTERNAL {
+						t.Fatalf("%s gets %v", move, err)
 					}
 				}
 				return all[0], opened.Table
 			}
+			awaitEvent := func(event string, id game.TableID) {
+				eventually(t, event, func() bool { _, sent := p.events.Load(fmt.Sprint(event, " ", uint64(id))); return sent })
+			}
 			for _, match := range []bool{false, true} {
 				_, id := play(match, "throw", "throw", "throw", "view", "large", "exit", "lose")
-				if r := p.result(t, id); r["ending"] != "played" {
-					t.Errorf("the round ends with %v", r)
-				}
+				awaitEvent("round.ended", id)
 			}
 			_, id := play(false, "break", "throw")
-			if r := p.result(t, id); r["ending"] != "voided" {
-				t.Errorf("the broken round ends with %v", r)
-			}
+			awaitEvent("round.voided", id)
 			eventually(t, "health shows the exception", func() bool {
 				result, err := operate(t, p.state).Health(p.ctx)
 				return err == nil && slices.ContainsFunc(result.Problems, func(p health.Problem) bool {

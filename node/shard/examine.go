@@ -1,7 +1,6 @@
 package shard
 
 import (
-	"context"
 	"errors"
 	"math/rand/v2"
 	"time"
@@ -43,9 +42,8 @@ var guesses = []string{`0`, `1`, `"a"`, `true`, `{}`, `[]`}
 
 // examination is one look at a table's position.
 type examination struct {
-	ctx    context.Context
 	trial  *table.Trial
-	worker script.Worker
+	caller caller
 	nowMS  uint64
 	proven bool // the leader has seen the game accept a move
 
@@ -82,8 +80,12 @@ func (e *examination) judge(seat table.Awaited, full bool) finding {
 	for _, i := range rand.Perm(len(seat.Listed)) {
 		e.try(&r, seat, seat.Listed[i])
 	}
-	for i := 0; len(seat.Listed) == 0 && i < botSamples && !r.open; i++ {
-		if move := e.trial.Suggest(e.ctx, e.worker, seat); move != nil {
+	samples := 1 // a Go bot always makes the same move
+	if e.trial.Scripted {
+		samples = botSamples
+	}
+	for i := 0; len(seat.Listed) == 0 && i < samples && !r.open; i++ {
+		if move := e.trial.Suggest(e.caller, seat); move != nil {
 			e.try(&r, seat, move)
 		}
 	}
@@ -103,7 +105,7 @@ func (e *examination) judge(seat table.Awaited, full bool) finding {
 		return playable
 	}
 	// A game may fail on all of these only because it does not check its input.
-	replaced, err := e.trial.Recompute(e.ctx, e.worker)
+	replaced, err := e.trial.Recompute(e.caller)
 	switch {
 	case errors.Is(err, script.ErrFailed):
 		return broken
@@ -123,7 +125,7 @@ func (e *examination) try(r *results, seat table.Awaited, move []byte) {
 		return
 	}
 	c := seat.Command(move)
-	_, err := e.trial.Move(e.ctx, e.worker, c, e.nowMS)
+	_, err := e.trial.Move(e.caller, c, e.nowMS)
 	rejection, rejected := errors.AsType[*game.Error](err)
 	switch {
 	case errors.Is(err, script.ErrFailed):
@@ -136,7 +138,7 @@ func (e *examination) try(r *results, seat table.Awaited, move []byte) {
 		r.open, e.unavailable = true, err != nil
 	case rejection.Code != wirepb.Code_MOVE_MALFORMED:
 		r.rejected++
-		_, err := e.trial.Move(e.ctx, e.worker, c, e.nowMS+uint64(muchLater.Milliseconds()))
+		_, err := e.trial.Move(e.caller, c, e.nowMS+uint64(muchLater.Milliseconds()))
 		r.open = err == nil
 	}
 }

@@ -93,7 +93,7 @@ func (sc *scripts) screen(m scriptedMove, earlier []costlyMove) {
 	case !w.trial.Scripted && (len(earlier) >= maxHangs || slices.Contains(earlier, again)):
 		err = errHangs
 	default:
-		_, err = w.trial.Move(sc.ctx, w.worker, m.command, w.nowMS)
+		_, err = w.trial.Move(caller{sc.ctx, w.worker}, m.command, w.nowMS)
 		sc.noteFailure(m, w, err)
 	}
 	if errors.Is(err, script.ErrUnavailable) {
@@ -200,7 +200,7 @@ func (sc *scripts) examine(id game.TableID, base uint64) (*examination, finding)
 		return nil, playable
 	}
 	_, proven := sc.proven.Load(w.game)
-	e := &examination{ctx: sc.ctx, trial: w.trial, worker: w.worker, nowMS: w.nowMS, proven: proven}
+	e := &examination{trial: w.trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS, proven: proven}
 	return e, e.run()
 }
 

@@ -348,7 +348,7 @@ func (sc *scripts) compute(m scriptedMove, w work) (script.Result, error) {
 		return r, err
 	}
 	if trial := sc.prepare(m).trial; trial != nil && trial.Base == w.base {
-		err = trial.Conclude(ctx, w.worker, m.command, r, w.nowMS)
+		err = trial.Conclude(caller{ctx, w.worker}, m.command, r, w.nowMS)
 	}
 	return r, err
 }

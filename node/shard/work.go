@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"context"
 	"errors"
 	"math/rand/v2"
 
@@ -30,6 +31,16 @@ type work struct {
 	tries bool         // the table is a Go game's, whose moves need an Outcome
 	trial *table.Trial // nil if the table would refuse the command without asking the game
 }
+
+// caller is a table.Caller for the length of one trial or examination.
+type caller struct {
+	ctx    context.Context
+	worker script.Worker
+}
+
+func (c caller) Run(t *script.Task) (script.Result, error) { return t.Run(c.ctx, c.worker) }
+func (c caller) Suggest(t *script.Task) ([]byte, error)    { return t.Suggest(c.ctx, c.worker) }
+func (c caller) Recompute(t *script.Task) (bool, error)    { return t.Recompute(c.ctx, c.worker) }
 
 // gameAt returns the game of a table, or "" if there is no such table.
 func (s *Shard) gameAt(id game.TableID) (name string, scripted bool) {
@@ -86,7 +97,7 @@ func (sc *scripts) tryMove(m scriptedMove, w work) (*tablepb.Outcome, error) {
 	if w.trial == nil {
 		return &tablepb.Outcome{}, nil // stale, if the table takes the move after all
 	}
-	growth, err := w.trial.Move(sc.ctx, nil, m.command, w.nowMS)
+	growth, err := w.trial.Move(nil, m.command, w.nowMS)
 	sc.noteFailure(m, w, err)
 	switch bot := m.command.GetBot(); {
 	case err == nil:
@@ -107,7 +118,7 @@ func (sc *scripts) replaceBotMove(c *tablepb.Command, w work, cause error) *tabl
 	listed, required := w.trial.Listed(int(bot.GetSeat()))
 	for _, i := range rand.Perm(len(listed))[:min(len(listed), maxBotStandIns)] {
 		bot.Move = listed[i]
-		_, err := w.trial.Move(sc.ctx, nil, c, w.nowMS)
+		_, err := w.trial.Move(nil, c, w.nowMS)
 		if err == nil {
 			return &tablepb.Outcome{Base: w.base}
 		}

@@ -1,7 +1,6 @@
 package table
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -99,6 +98,13 @@ func (t *Table) checkTrial() error {
 	return nil
 }
 
+// Caller calls the methods of a task on a script's workers.
+type Caller interface {
+	Run(*script.Task) (script.Result, error)
+	Suggest(*script.Task) ([]byte, error)
+	Recompute(*script.Task) (replaced bool, err error)
+}
+
 // Trial is a copy of a table with an open hand, on which the leader tries moves without holding up the shard. It is safe for concurrent use.
 type Trial struct {
 	Base     uint64 // the table's Position
@@ -126,9 +132,6 @@ func (t *Table) Trial() *Trial {
 	}
 }
 
-// Game returns the name of the table's game.
-func (tr *Trial) Game() string { return tr.table.GetGame() }
-
 // copy returns a new table at the trial's position.
 func (tr *Trial) copy() (t *Table, err error) {
 	err = panics.Try(func() (err error) {
@@ -143,7 +146,7 @@ func (tr *Trial) copy() (t *Table, err error) {
 
 // Move makes the move of a Move or Bot at a log time, and discards the result. w is needed for a script. The error is a *game.Error for a
 // move that is rejected, and matches script.ErrFailed if the game has failed.
-func (tr *Trial) Move(ctx context.Context, w script.Worker, c *tablepb.Command, nowMS uint64) (Growth, error) {
+func (tr *Trial) Move(w Caller, c *tablepb.Command, nowMS uint64) (Growth, error) {
 	t, err := tr.copy()
 	if err != nil {
 		return Growth{}, err
@@ -157,15 +160,15 @@ func (tr *Trial) Move(ctx context.Context, w script.Worker, c *tablepb.Command, 
 	}
 	task.AsTrial()
 	task.Elapsed = t.Elapsed(task.Seat(), nowMS)
-	r, err := task.Run(ctx, w)
+	r, err := w.Run(task)
 	if err == nil && r.Concludes {
-		err = tr.Conclude(ctx, w, c, r, nowMS)
+		err = tr.Conclude(w, c, r, nowMS)
 	}
 	return Growth{}, err
 }
 
 // Conclude returns the error with which a script fails to conclude the hand that a move has ended. r is the result of the move's task.
-func (tr *Trial) Conclude(ctx context.Context, w script.Worker, c *tablepb.Command, r script.Result, nowMS uint64) error {
+func (tr *Trial) Conclude(w Caller, c *tablepb.Command, r script.Result, nowMS uint64) error {
 	t, err := tr.copy()
 	if err != nil {
 		return nil
@@ -175,7 +178,7 @@ func (tr *Trial) Conclude(ctx context.Context, w script.Worker, c *tablepb.Comma
 		return nil
 	}
 	task, _ := t.Task(&tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}})
-	_, err = task.Run(ctx, w)
+	_, err = w.Run(task)
 	if errors.Is(err, script.ErrUnavailable) { // the move is computed, and the conclusion can wait for a worker
 		return nil
 	}
@@ -285,13 +288,13 @@ func (tr *Trial) lastMoves(seat int) (moves [][]byte) {
 }
 
 // Suggest returns the move of the game's bot for a seat, or nil if there is none.
-func (tr *Trial) Suggest(ctx context.Context, w script.Worker, s Awaited) (move []byte) {
+func (tr *Trial) Suggest(w Caller, s Awaited) (move []byte) {
 	t, err := tr.copy()
 	if err != nil {
 		return nil
 	}
 	if tr.Scripted {
-		move, _ = t.trialTask(s.Seat).Suggest(ctx, w)
+		move, _ = w.Suggest(t.trialTask(s.Seat))
 		return move
 	}
 	if !game.TraitsOf(t.game).NoBots {
@@ -304,12 +307,12 @@ func (tr *Trial) Suggest(ctx context.Context, w script.Worker, s Awaited) (move 
 
 // Recompute has the game compute the position again, which involves no player's input. replaced reports whether another release has
 // played the hand so far.
-func (tr *Trial) Recompute(ctx context.Context, w script.Worker) (replaced bool, err error) {
+func (tr *Trial) Recompute(w Caller) (replaced bool, err error) {
 	t, err := tr.copy()
 	if err != nil || !tr.Scripted {
 		return tr.inherited, err
 	}
-	return t.trialTask(0).Recompute(ctx, w)
+	return w.Recompute(t.trialTask(0))
 }
 
 func (t *Table) trialTask(seat int) *script.Task {
