@@ -68,8 +68,9 @@ func TestValuesAreFilledJudgedByValueOrReported(t *testing.T) {
 		}
 		burnTwo(`{}`, `{"lamps":3}`)
 		burnTwo(`{"lamps":505.0}`, `{"lamps":503}`)
+		burnTwo(`{"lamps":2.5}`, `{"lamps":0.5}`)
 		w.becomesHealthy()
-		burnTwo(`{"lamps":0.5}`, `{"lamps":0.5}`)
+		burnTwo(`{"lamps":"many"}`, `{"lamps":-2}`)
 		time.Sleep(5 * time.Second)
 		found := w.health("operator").Problems
 		if len(found) != 1 || found[0].Runbook != health.InventoryChangeSkipped || !strings.Contains(found[0].What, `"lamps"`) {

@@ -1,12 +1,12 @@
 package typed_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/panics"
 )
 
 func TestSpectatorsAreNoSeat(t *testing.T) {
@@ -19,11 +19,11 @@ func TestSpectatorsAreNoSeat(t *testing.T) {
 		View:   func(s *cards, seat int) cards { return cards{[]string{s.Hands[seat]}} },
 		Result: func(*cards) ([]int64, bool) { return nil, false },
 	})
-	err := panics.Try(func() error {
-		_, err := g.Deal(game.Setup{Seats: 2})
-		return err
-	})
-	if err == nil || !strings.Contains(err.Error(), "index out of range [-1]") {
-		t.Errorf("the deal gives %v", err)
-	}
+	defer func() {
+		got := fmt.Sprint(recover())
+		if !strings.Contains(got, "index out of range [-1]") {
+			t.Errorf("the deal gives %s", got)
+		}
+	}()
+	g.Deal(game.Setup{Seats: 2})
 }

@@ -7,6 +7,7 @@ import { serve } from "./gateway/web/kit/dist/worker.js";
 const [name, log] = process.argv.slice(2); // the log lacks its extension, because local watches the files in a command
 const staying = (state) => state.names.filter((player) => !state.out.includes(player));
 const next = (state) => staying(state).sort().find((player) => !(player in state.picks));
+const paused = (state) => ["pause", "fault"].includes(state.effect);
 const over = (state) => !next(state) || staying(state).length < 2;
 
 function note(call, { players, hand, totals, carried, openSeats, late }, more) {
@@ -20,12 +21,12 @@ const game = {
     const names = table.players.map((player) => (player.id ? player.name : "bot"));
     return { names, picks: table.carried === "deal" ? Object.fromEntries(names.map((player) => [player, 1])) : {}, out: [], finished: [], effect: "" };
   },
-  active: (state, seat) => state.effect !== "pause" && state.names[seat] === next(state),
+  active: (state, seat) => !paused(state) && state.names[seat] === next(state),
   view: ({ picks, out, effect }) => ({ picks, out, effect }),
   result: (state) => over(state) && state.names.map((player) => state.picks[player] ?? 0),
   bot: () => ({ pick: 1, effect: "" }),
-  prompt: (state) => ["timeout", "forfeit", "fault"].includes(state.effect) && { limitMs: 200 },
-  phase: (state) => state.effect === "pause" && { key: "pause", limitMs: 200 },
+  prompt: (state) => ["timeout", "forfeit"].includes(state.effect) && { limitMs: 200 },
+  phase: (state) => paused(state) && { key: "pause", limitMs: 200 },
   finished: (state, seat) => state.finished.includes(state.names[seat]),
   move(table, state, seat, move) {
     note("move", table, { state, seat, move });
@@ -35,13 +36,13 @@ const game = {
   },
   timeout(table, state, seat) {
     note("timeout", table, { state, seat });
-    if (state.effect === "fault") throw new Error("a deliberate fault");
     if (state.effect === "forfeit") table.forfeit();
     state.picks[state.names[seat]] = 0;
     state.effect = "";
   },
   expire(table, state) {
     note("expire", table, { state });
+    if (state.effect === "fault") throw new Error("a deliberate fault");
     state.picks[next(state)] = 0;
     state.effect = "";
   },

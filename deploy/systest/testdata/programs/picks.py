@@ -45,7 +45,7 @@ class Picks(Game[Json, Json]):
         return {"names": names, "picks": picks, "out": [], "finished": [], "effect": ""}
 
     def active(self, state: Json, seat: int) -> bool:
-        return state["effect"] != "pause" and state["names"][seat] in waiting(state)[:1]
+        return state["effect"] not in ("pause", "fault") and state["names"][seat] in waiting(state)[:1]
 
     def view(self, state: Json, seat: int) -> Json:
         return {key: state[key] for key in ("picks", "out", "effect")}
@@ -57,10 +57,10 @@ class Picks(Game[Json, Json]):
         return {"pick": 1, "effect": ""}
 
     def prompt(self, state: Json, seat: int) -> Prompt | None:
-        return Prompt(200) if state["effect"] in ("timeout", "forfeit", "fault") else None
+        return Prompt(200) if state["effect"] in ("timeout", "forfeit") else None
 
     def phase(self, state: Json) -> Phase | None:
-        return Phase("pause", 200) if state["effect"] == "pause" else None
+        return Phase("pause", 200) if state["effect"] in ("pause", "fault") else None
 
     def finished(self, state: Json, seat: int) -> bool:
         return state["names"][seat] in state["finished"]
@@ -74,8 +74,6 @@ class Picks(Game[Json, Json]):
 
     def timeout(self, table: Table, state: Json, seat: int) -> None:
         note("timeout", table, state=state, seat=seat)
-        if state["effect"] == "fault":
-            raise RuntimeError("a deliberate fault")
         if state["effect"] == "forfeit":
             table.forfeit()
         state["picks"][state["names"][seat]] = 0
@@ -83,6 +81,8 @@ class Picks(Game[Json, Json]):
 
     def expire(self, table: Table, state: Json) -> None:
         note("expire", table, state=state)
+        if state["effect"] == "fault":
+            raise RuntimeError("a deliberate fault")
         state["picks"][waiting(state)[0]] = 0
         state["effect"] = ""
 
