@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"teahouse/node/table"
@@ -273,20 +272,14 @@ type GameFailure struct {
 	What  string // without hidden state; the stack follows the first line
 }
 
-// forgiven has the newest GameFailure, and limits how many are logged.
-type forgiven struct {
-	last   atomic.Pointer[GameFailure]
-	logged atomic.Int64 // Unix time in seconds of the last message
-}
-
 // LastGameFailure returns the newest failure, or nil.
-func (s *Shard) LastGameFailure() *GameFailure { return s.forgiven.last.Load() }
+func (s *Shard) LastGameFailure() *GameFailure { return s.forgiven.Load() }
 
 // reportForgiven logs a failure, at most once a second because a player can repeat it.
 func (s *Shard) reportForgiven(name string, id game.TableID, what string) {
 	now := s.cfg.Now()
-	s.forgiven.last.Store(&GameFailure{now, name, id, what})
-	if s.forgiven.logged.Swap(now.Unix()) != now.Unix() {
+	before := s.forgiven.Swap(&GameFailure{now, name, id, what})
+	if before == nil || before.At.Before(now.Truncate(time.Second)) {
 		s.cfg.Logger.Error("game failed; the table plays on", "game", name, "table", id.String(), "why", what)
 	}
 }

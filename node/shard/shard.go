@@ -67,7 +67,7 @@ type Shard struct {
 	conflicts atomic.Uint64
 	voided    atomic.Uint64
 	diverged  atomic.Uint64
-	forgiven  forgiven
+	forgiven  atomic.Pointer[GameFailure] // the newest
 }
 
 // progress is a copy of the state's figures, so that Status does not wait for a game that holds up an entry.
