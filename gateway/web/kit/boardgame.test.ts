@@ -306,6 +306,22 @@ test("a match in which nobody must move ends unrated once it is idle", async () 
   expect((await seat(fromBoardgame(game()), { players: undefined })).now.phase, "below cluster level 11").toBeUndefined();
 });
 
+test("a player who has a move cannot wait for an unrated end", async () => {
+  const t = await table<{ next: number }>({
+    minPlayers: 3, setup: () => ({ next: 1 }), turn: { activePlayers: { all: "play" } },
+    moves: { act: ({ G, playerID }) => (playerID === `${G.next}` ? void G.next++ : INVALID_MOVE) },
+    ai: { enumerate: () => [{ move: "act" }] },
+  });
+  const timed = (): number[] => t.now.active.filter((seat: number) => !t.now.prompts?.[seat]?.optional);
+  await t.send(0, undefined, "expire");
+  expect([timed(), t.now.result, t.now.public.G]).toEqual([[1], undefined, { next: 1 }]);
+  await t.send(1, { move: "act" });
+  expect(timed()).toEqual([]);
+  await t.send(0, undefined, "expire");
+  expect(timed()).toEqual([2]);
+  expect(await t.send(2, undefined, "timeout")).toMatchObject({ forfeit: true });
+});
+
 test("the launcher can allow events", async () => {
   const t = await table({}, { events: ["setStage"] });
   expect((await t.send(0, { event: "setStage", args: ["a"] })).public.ctx.activePlayers).toEqual({ 0: "a" });

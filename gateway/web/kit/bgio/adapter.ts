@@ -94,10 +94,29 @@ export function adapt<G, O extends Options>(engine: Engine, original: BoardGame,
     if (!state.policy) return active;
     if (mustMove) return active.filter((seat) => mustMove({ G, ctx, playerID: `${seat}` }));
     if (active.length === 1) return active;
+    if (state.overdue?.length) return state.overdue;
     const able = active.filter((seat) => game.moveNames.some((name) => master.move(ctx, seat, name)));
     const counted = (seat: number): boolean =>
       !!ctx._activePlayersMaxMoves?.[seat] || (ctx._activePlayersNumMoves?.[seat] ?? 0) < (ctx._activePlayersMinMoves?.[seat] ?? 0);
     return able.length === 1 || able.every(counted) ? able : [];
+  }
+
+  /** Reports whether the rules accept one of the actions that ai.enumerate lists for a seat. */
+  function canMove(state: Saved, seat: number): boolean {
+    if (!ai || !master.active(state, seat)) return false;
+    return moves(state, seat).some((action) => {
+      try {
+        master.apply({ ...state }, seat, action);
+        return true;
+      } catch {
+        return false;
+      }
+    });
+  }
+
+  function play(state: Saved, seat: number, action: Action): void {
+    master.apply(state, seat, action);
+    state.overdue &&= state.overdue.filter((other) => other !== seat && canMove(state, other));
   }
 
   /** Returns the scores of a match that is over, or undefined if they are unknown. */
@@ -144,7 +163,7 @@ export function adapt<G, O extends Options>(engine: Engine, original: BoardGame,
         throw new Reject(`${action.event} is not allowed unless the launcher's or the game's events enable it, or ai.enumerate lists it`);
       }
       try {
-        master.apply(state, seat, action);
+        play(state, seat, action);
       } catch (err) {
         if (err instanceof Reject) throw err;
         // Few games validate the types of their arguments. If this counted as a failure, a losing player could void the table.
@@ -164,15 +183,19 @@ export function adapt<G, O extends Options>(engine: Engine, original: BoardGame,
     stage: ({ ctx }) => ctx.turn,
     prompt: (state, seat) => (required(state).includes(seat) ? undefined : { optional: true }),
     phase: (state) => (required(state).length > 0 ? undefined : { key: `${state._stateID}`, limitMs: state.untimed ? UNTIMED_IDLE_MS : idleMs, keepPrompts: true }),
-    expire: (_table, state) => void (state.idle = true),
+    expire(_table, state) { // a losing player who could move must not get an unrated end by waiting
+      const overdue = mustMove || state.untimed ? [] : everySeat(state.ctx).filter((seat) => canMove(state, seat));
+      Object.assign(state, overdue.length > 0 ? { overdue } : { idle: true });
+    },
     partialMoves: true,
     moves: ai && moves,
     timeout: ai && asBot<Saved, O>((table, state, seat) => {
+      if (state.overdue?.includes(seat)) return table.forfeit(); // with a random move, it could make the others wait as long again
       const late = required(state).includes(seat); // otherwise a bot has found no move, and may wait
       const skip = { event: state.ctx.activePlayers ? "endStage" : "endTurn" };
       for (const action of [...table.random.shuffle(enumerate(state, copy(state.G), seat)), ...(late ? [skip] : [])]) {
         try {
-          return master.apply(state, seat, action);
+          return play(state, seat, action);
         } catch (err) {
           if (!(err instanceof Reject)) throw err;
         }
