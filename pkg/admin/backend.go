@@ -81,6 +81,11 @@ func tableRoutes(mux *http.ServeMux, b BackendTables) {
 		}
 		return struct{}{}, b.CancelTable(r.Context(), id, c.Reason)
 	})
+	if cluster, ok := b.(Asker); ok {
+		handle(http.MethodGet, "tables/{table}/hands/{hand}", func(_ http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
+			return readHand(r, b, cluster, id)
+		})
+	}
 	s, ok := b.(seater)
 	if !ok {
 		return

@@ -34,7 +34,7 @@ var moderationPosts = []string{
 
 var moderationGet = regexp.MustCompile(`^(?:why/\d*|dashboard/stream|dashboard/tables(?:\.csv)?|clips/[^/]+)$`)
 
-var backendRequest = regexp.MustCompile(`^(?:POST ` + prefix + `tables(?:/\d+/(?:cancel|players|players/[^/]+/remove))?|GET ` + prefix + `tables/\d+)$`)
+var backendRequest = regexp.MustCompile(`^(?:POST ` + prefix + `tables(?:/\d+/(?:cancel|players|players/[^/]+/remove))?|GET ` + prefix + `tables/\d+(?:/hands/\d+)?)$`)
 
 var inventoryRequest = regexp.MustCompile(`^(?:GET|PUT) ` + prefix + `players/[^/]+/inventories/[^/]+$`)
 

@@ -44,6 +44,7 @@ func TestScopedTokens(t *testing.T) {
 		{scoped, "GET", "tables/7", 0}, {scoped, "POST", "tables/7/cancel", 0}, {scoped, "POST", "rpc/end-table", 403}, {scoped, "GET", "tables/7/../../bundle", 403},
 		{scoped, "POST", "tables/7/players", 0}, {scoped, "POST", "tables/7/players/sub:https:%2F%2Fid%23ann/remove", 0},
 		{scoped, "POST", "tables/7/players/../../../x/remove", 403}, {mod, "POST", "tables/7/players", 403},
+		{scoped, "GET", "tables/7/hands/1", 0}, {scoped, "POST", "rpc/evidence", 403}, {shop, "GET", "tables/7/hands/1", 403},
 		{mod, "GET", "tables/7", 403}, {mod, "POST", "ban", 0}, {mod, "POST", "rpc/evidence", 0}, {mod, "GET", "why/7", 0}, {mod, "GET", "dashboard/stream", 0},
 		{mod, "POST", "reset", 403}, {mod, "POST", "drain", 403}, {mod, "POST", "tables", 403}, {mod, "POST", "maintenance", 403},
 		{mod, "POST", "demo/kill", 403}, {mod, "PUT", "queues", 403}, {mod, "GET", "bundle", 403}, {mod, "GET", "objects/x", 403},

@@ -86,7 +86,10 @@ func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
 		case i < 0:
 			reply(service.Refuse(wirepb.Code_NOT_FOUND, "this hand has no record: it is unfinished, void or expired"))
 		default:
-			want := &wirepb.EventsRequest{Table: c.Body.Table, Hand: c.Body.Hand, From: c.Body.From, Deltas: proto.Uint32(1)}
+			want := &wirepb.EventsRequest{Table: c.Body.Table, Hand: c.Body.Hand, From: c.Body.From}
+			if !c.Body.WholeViews {
+				want.Deltas = proto.Uint32(1)
+			}
 			payload, _ := proto.Marshal(want) // cannot fail: the message holds only numbers
 			s.cfg.Replay(s.cfg.Node, &linkpb.Request{Method: c.Request.Method, Player: uint64(seats[i].Player), Payload: payload}, func(r *linkpb.Response) {
 				if r.Code == wirepb.Code_OK {

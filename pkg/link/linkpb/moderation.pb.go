@@ -1894,7 +1894,8 @@ type Evidence struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Hand          uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"`
-	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"` // index of the first event
+	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"`                               // index of the first event
+	WholeViews    bool                   `protobuf:"varint,4,opt,name=whole_views,json=wholeViews,proto3" json:"whole_views,omitempty"` // send no view deltas
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1948,6 +1949,13 @@ func (x *Evidence) GetFrom() uint32 {
 		return x.From
 	}
 	return 0
+}
+
+func (x *Evidence) GetWholeViews() bool {
+	if x != nil {
+		return x.WholeViews
+	}
+	return false
 }
 
 type EvidenceReply struct {
@@ -2143,11 +2151,13 @@ const file_pkg_link_linkpb_moderation_proto_rawDesc = "" +
 	"\n" +
 	"PublicChat\x12\x14\n" +
 	"\x05allow\x18\x01 \x01(\tR\x05allow\x12\x14\n" +
-	"\x05hands\x18\x02 \x01(\rR\x05hands\"H\n" +
+	"\x05hands\x18\x02 \x01(\rR\x05hands\"i\n" +
 	"\bEvidence\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
-	"\x04from\x18\x03 \x01(\rR\x04from\"'\n" +
+	"\x04from\x18\x03 \x01(\rR\x04from\x12\x1f\n" +
+	"\vwhole_views\x18\x04 \x01(\bR\n" +
+	"wholeViews\"'\n" +
 	"\rEvidenceReply\x12\x16\n" +
 	"\x06events\x18\x01 \x01(\fR\x06eventsB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
 
