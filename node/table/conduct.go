@@ -52,10 +52,10 @@ func (t *Table) noteTimeout(s *seat) {
 		return
 	}
 	result, over := t.play.Result()
-	opaque := !t.policy.WholeViews && !s.Auto // a game with its own payload format does not say whether its Timeout is a legal move
+	opaque := !t.policy.WholeViews && !s.Auto // the Timeout of a game with its own payload format may be anything
 	switch {
 	case opaque && s.Prompt.Secret && !result.TimedOut: // the player has let a chance pass, such as a claim
-	case t.policy.TimeoutDecides, result.TimedOut, opaque && over:
+	case t.policy.TimeoutDecides, result.TimedOut, opaque && over && !t.policy.LegalTimeouts:
 		s.miss(tablepb.Conduct_BY_RULES)
 	default:
 		s.miss(tablepb.Conduct_BY_BOT)

@@ -124,6 +124,8 @@ type Behaviour struct {
 	UnratedBots bool
 	// TimeoutDecides means that the rules have a timeout function, which can end a hand against a seat without a forfeit.
 	TimeoutDecides bool
+	// LegalTimeouts means that a timeout is a forfeit, or a move that the player could have made.
+	LegalTimeouts bool
 	// JudgesQuitters means that a forfeit of the last hand counts as a resignation, that a side loses if a member's quitting ends the
 	// round, and that the result has each seat's moves and rating.
 	JudgesQuitters bool
@@ -175,6 +177,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.NoStandIn, b.Endings, b.TracksPresence = b.Sleeps, r.Endings, r.TracksPresence
 		b.FairResults, b.UnratedBots, b.JudgesQuitters = r.FairResults, r.UnratedBots, r.JudgesQuitters
 		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
+		b.LegalTimeouts = r.OwnPlay && (traits.NoTimeout || traits.LegalTimeout)
 		b.WatchesQuitters, b.RecordsReattach = r.Leavers, r.Leavers
 		b.OwnPlay = r.OwnPlay && !b.Unrated && r.Open == nil
 		b.Shares, b.StrictMoves = r.Shares, r.Shares // both begin at level 17

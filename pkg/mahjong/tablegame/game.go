@@ -104,7 +104,7 @@ func (g *sichuan) Limits() []game.Limit {
 func (*sichuan) Seats() int { return mahjong.Seats }
 
 // Traits implements game.Described.
-func (*sichuan) Traits() game.Traits { return game.Traits{Policy: &policy} }
+func (*sichuan) Traits() game.Traits { return game.Traits{LegalTimeout: true, Policy: &policy} }
 
 // policy leaves the players' clocks visible. They reveal nothing, because secret prompts use no reserve time.
 var policy = game.Policy{
