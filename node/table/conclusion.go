@@ -60,6 +60,6 @@ func (t *Table) conclude(v *wirepb.TableView) {
 	if t.policy.FullContract {
 		v.Ending, v.FinalView, _ = t.Conclusion()
 		v.Places, v.LostOnTime, v.SeatResults = t.places(), t.lostOnTime(), t.seatResults()
-		v.Unrated, v.UnratedReason = t.showsUnrated(), t.unratedReason()
+		v.Unrated, v.UnratedReason = t.showsUnrated(), t.shownUnratedReason()
 	}
 }

@@ -7,9 +7,12 @@ import (
 	"slices"
 	"testing"
 
+	"teahouse/node/internal/policy"
 	"teahouse/node/table/tablepb"
+	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/versions"
 )
 
@@ -196,5 +199,68 @@ func TestNotPlayingNeverPays(t *testing.T) {
 	}
 	if len(checked) != 4 {
 		t.Errorf("the rounds miss a property: %v", checked)
+	}
+}
+
+func TestPlayersLearnOfALoadTest(t *testing.T) {
+	guest, l := game.LoadTestName(1, 1), newLedger(t)
+	for i, c := range []struct{ queue, first, second, want string }{
+		{"standard", "ann", "bo", ""}, {"standard", "ann", guest, "load_test"}, {game.LoadTestQueue, "ann", "bo", "load_test"},
+		{game.LoadTestQueue, guest, game.LoadTestName(1, 2), ""},
+	} {
+		f, table := fixture{scores: []int64{10, 0}, active: []int{0}}, uint64(i+1)
+		spec := newcomers(table, f, 1, nil)
+		spec.Queue, spec.Seats[0].Name, spec.Seats[1].Name = c.queue, c.first, c.second
+		r := f.open(t, versions.OwnPlay.Level(), spec)
+		r.play("0:end")
+		hands, ended := r.finish()
+		rated := l.changes(table, hands)[0] != 0
+		if ended.Unrated == rated || ended.UnratedReason != c.want {
+			t.Errorf("%+v: rated %t, and the players are sent %v", c, rated, ended)
+		}
+	}
+}
+
+// tinyWith is a game with its own payload format and some traits.
+type tinyWith struct {
+	tabletest.Game
+	traits game.Traits
+}
+
+func (g tinyWith) Traits() game.Traits { return g.traits }
+
+// A late discard can be the last of a hand of mahjong. The player who then plays on has not quit.
+func TestLegalTimeoutThatEndsAHand(t *testing.T) {
+	mahjong, err := tablegame.New(tablegame.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for traits, want := range map[game.Traits]string{{}: "[0]", {NoTimeout: true}: "[]", {LegalTimeout: game.TraitsOf(mahjong).LegalTimeout, MinSeats: 4}: "[]"} {
+		g := tinyWith{traits: traits}
+		spec := newcomers(1, fixture{scores: make([]int64, g.Seats())}, 2, nil)
+		spec.Table, spec.Secret, spec.Game = uint64(tableID), make([]byte, 32), g.Name()
+		spec.Rules, _ = g.Rules([]byte(`{"turns":1}`))
+		timing := &tablepb.Timing{AttachMs: 1000, IntermissionMs: 1000, AutoMs: 500, Clock: &tablepb.Clock{}}
+		policy.Resolve(timing, policy.Game{Traits: game.TraitsOf(g)}, spec, versions.OwnPlay.Level())
+		h := &history{T: t, rng: rand.New(rand.NewPCG(1, 1)), now: 1000, g: g, create: &tablepb.Create{Spec: spec, Timing: timing}}
+		h.start()
+		r := fixtureRound{h, make(map[[2]uint64][]byte)}
+		for _, s := range spec.Seats {
+			r.apply(attachCommand(s.Player, 1, 0))
+		}
+		for moves := 0; !r.table.Over(); {
+			m := r.table.Message()
+			i := slices.IndexFunc(m.Seats, func(s *tablepb.Seat) bool { return s.Prompt.GetNumber() != 0 })
+			if late := m.Hand == 1 && moves == g.Seats(); late || i < 0 {
+				r.wait()
+				continue
+			}
+			r.apply(from(m.Seats[i], &tablepb.Move{Prompt: m.Seats[i].Prompt.Number, Move: []byte{2}}))
+			moves++
+		}
+		last, _ := r.table.Result(2)
+		if got := fmt.Sprint(last.Forfeited); got != want || !last.Last {
+			t.Errorf("%+v: the seats %s have quit, want %s", traits, got, want)
+		}
 	}
 }

@@ -11,6 +11,8 @@ const (
 	unratedQueue = "queue"
 	unratedBots  = "bots"
 	unratedIdle  = "idle"
+
+	unratedLoadTest = "load_test"
 )
 
 // unratedReason returns why the table, and not its game, keeps the round out of the ratings, or "". Rooms, open tables and untimed
@@ -31,8 +33,20 @@ func (t *Table) unratedReason() string {
 	return ""
 }
 
+// shownUnratedReason is the reason that the players are told. The settlement recognizes a load test by itself.
+func (t *Table) shownUnratedReason() string {
+	r := game.HandResult{Queue: t.queue}
+	for _, s := range t.seats {
+		r.Players, r.Names = append(r.Players, s.player), append(r.Names, s.name)
+	}
+	if t.policy.OwnPlay && !r.Counts() {
+		return unratedLoadTest
+	}
+	return t.unratedReason()
+}
+
 // showsUnrated reports whether the players are told that the round is unrated, by the game's decision or the table's.
-func (t *Table) showsUnrated() bool { return t.unrated || t.unratedReason() != "" }
+func (t *Table) showsUnrated() bool { return t.unrated || t.shownUnratedReason() != "" }
 
 // uncontested reports whether no player has moved and all seats share one place. A round with a quitter is contested, whatever the
 // rules say, because quitting after a look at the deal would otherwise be free. Without policy.OwnPlay, all may quit together.

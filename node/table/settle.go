@@ -125,7 +125,7 @@ func (t *Table) endRound() {
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
 		Totals: t.totals(), Voided: t.voided, Reason: t.reason, Revealed: t.revealed(), Places: t.places(),
 		Ending: ending, View: view, Drawn: t.offers.drawn, Aborted: t.offers.aborted,
-		Unrated: t.showsUnrated(), UnratedReason: t.unratedReason(), LostOnTime: t.lostOnTime(), SeatResults: t.seatResults(),
+		Unrated: t.showsUnrated(), UnratedReason: t.shownUnratedReason(), LostOnTime: t.lostOnTime(), SeatResults: t.seatResults(),
 	}}})
 }
 

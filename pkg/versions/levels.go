@@ -112,6 +112,8 @@ const (
 	Carrying Feature = Custody
 	// OwnPlay rates a player who does not play a round to its end as last, and lets no other seat gain from that.
 	OwnPlay Feature = Custody
+	// LoadTestsApart pairs the guests of load tests only with each other.
+	LoadTestsApart Feature = Custody
 	// PrivateTables tells the coordinator and a table's players that the table is closed to spectators by default.
 	PrivateTables Feature = Custody
 	// CurrentInventories lets a hand see its table's earlier changes to inventories, and closes a player's shop during a live round.

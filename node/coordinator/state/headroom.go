@@ -79,7 +79,9 @@ func (s *State) planTables(key queueconfig.Key, placer *capacity.Placer, now uin
 		}
 		waiting = waiting[:min(len(waiting), pairingDepth+room*game.MaxSeats)]
 	}
-	plan := tickets.Plan(key, waiting, now, s.config.Matcher(key.ModeKey))
+	plan := s.planApart(key, waiting, func(list []*tickets.Ticket) match.Plan {
+		return tickets.Plan(key, list, now, s.config.Matcher(key.ModeKey))
+	})
 	if room == 0 {
 		plan.Tables = slices.DeleteFunc(plan.Tables, func(t match.Table) bool { return !slices.ContainsFunc(s.live.Planned(t), wasMoved) })
 	}

@@ -204,7 +204,9 @@ func (s *State) planMatches(key queueconfig.Key, unixMs uint64) match.Plan {
 	if key.Queue == queueconfig.Private || !s.env.Allows(versions.Challenges) {
 		return tickets.Plan(key, eligible, unixMs, settings)
 	}
-	return tickets.PlanOpponents(eligible, unixMs, settings, func(id game.PlayerID) []game.TableID { return s.players.Get(id).Matches })
+	return s.planApart(key, eligible, func(list []*tickets.Ticket) match.Plan {
+		return tickets.PlanOpponents(list, unixMs, settings, func(id game.PlayerID) []game.TableID { return s.players.Get(id).Matches })
+	})
 }
 
 // TicketsDue reports whether a MatchTickets would have an effect at this log time and Unix time. If not, next is the Unix time at

@@ -2,12 +2,15 @@ package state
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
 	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
 )
 
 func TestUnratedQueue(t *testing.T) {
@@ -48,6 +51,32 @@ func TestRatedKeyIsChecked(t *testing.T) {
 	} {
 		if _, err := readQueue(keys, game); err == nil || !strings.Contains(err.Error(), "rated") {
 			t.Errorf("%s for %s: %v", keys, game, err)
+		}
+	}
+}
+
+func TestLoadTestsPlayApart(t *testing.T) {
+	for level, want := range map[uint32]string{versions.LoadTestsApart.Level() - 1: "[2 2]", newest: "[0 4]"} {
+		w := newWorldAt(t, level, nil)
+		for i := range 4 {
+			for _, name := range []string{fmt.Sprint("player", i), game.LoadTestName(1, i)} {
+				if r := w.one(join(w.one(guest(name)), 1, "standard")); r.Code != wirepb.Code_OK {
+					t.Fatal(r.Code)
+				}
+			}
+		}
+		w.do(0, matchWith(1))
+		guests := make([]int, len(w.unconfirmed()))
+		for i, item := range w.unconfirmed() {
+			for _, seat := range item.Create.Seats {
+				if game.IsLoadTest(seat.Name) {
+					guests[i]++
+				}
+			}
+		}
+		slices.Sort(guests)
+		if got := fmt.Sprint(guests); got != want {
+			t.Errorf("level %d: the tables have %s guests of the load test, want %s", level, got, want)
 		}
 	}
 }

@@ -39,9 +39,9 @@ var shapes = []shape{
 
 // cardsGames starts the game in each language.
 var cardsGames = map[string]func(*testing.T, string, func(game.Ending)) game.Game{
-		"Go":         func(_ *testing.T, style string, see func(game.Ending)) game.Game { return cardsGame(style, see) },
-		"JavaScript": scriptedCards("node", "./testdata/cards.js"),
-		"Python":     scriptedCards("python3", "testdata/cards.py"),
+	"Go":         func(_ *testing.T, style string, see func(game.Ending)) game.Game { return cardsGame(style, see) },
+	"JavaScript": scriptedCards("node", "./testdata/cards.js"),
+	"Python":     scriptedCards("python3", "testdata/cards.py"),
 }
 
 // Random rounds at real tables combine every way to end a hand with every kind of round (shapes). They run in each language, once with

@@ -3937,7 +3937,7 @@ type RoundEnded struct {
 	Drawn   bool     `protobuf:"varint,9,opt,name=drawn,proto3" json:"drawn,omitempty"`      // as in the last HandEnded
 	Aborted bool     `protobuf:"varint,10,opt,name=aborted,proto3" json:"aborted,omitempty"` // with voided: a player has aborted the round, or has never moved in a queue's match
 	// With unrated: "queue" = the queue is unrated, "bots" = a bot without a declared strength has played, "idle" = no player has
-	// moved. Empty = the game has declared the result unrated.
+	// moved, "load_test" = the queue or another player belongs to a load test. Empty = the game has declared the result unrated.
 	UnratedReason string `protobuf:"bytes,11,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"`
 	// The seats that were resigned for missing a deadline, or whose timeout ended the last hand and lost them both the hand and the
 	// round. It can accompany any ending except ENDING_VOIDED.
