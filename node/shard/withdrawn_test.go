@@ -61,7 +61,7 @@ func TestWithdrawnBuildIsHeld(t *testing.T) {
 					t.Errorf("replica %d has the live tables %v, and lacks %q", n, live, s.Withdrawn())
 				}
 			}
-			r.snapshots = 0 // a snapshot of the older build lacks the hand
+			r.deploy(older, 1, 0, 1, 2)
 			r.deploy(v2, 0, 0, 1, 2)
 			r.play(1, 2)
 			time.Sleep(time.Second)

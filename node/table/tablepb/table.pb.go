@@ -3518,8 +3518,8 @@ func (x *Quarantine) GetIncompatible() uint32 {
 	return 0
 }
 
-// Kept is the history of a correspondence match since this replica's build has been unable to play it. A build that can play it
-// recovers the match from this.
+// Kept is the history of a table since this replica's build has been unable to play it. A build that can play it
+// recovers the table from this.
 type Kept struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         []byte                 `protobuf:"bytes,1,opt,name=table,proto3" json:"table,omitempty"` // a Table; absent = the first command creates it
