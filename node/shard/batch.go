@@ -49,6 +49,7 @@ type openMove struct {
 	span    *tracing.Span // the tracing span of the first request; nil = not traced
 
 	scripted *tablepb.Command // set for a move that goes through its table's lane; putMove's command is then nil
+	resent   bool             // a resend from another session epoch has been queued too
 }
 
 // The steps of a traced command.
@@ -83,7 +84,7 @@ func refuse(it item) {
 type moves struct {
 	mu   sync.Mutex // lock it before the runtime's mutex
 	open map[moveKey]*openMove
-	busy atomic.Uint64 // resends refused at maxJoined
+	busy atomic.Uint64 // moves and resends refused with BUSY
 }
 
 // putMove queues a move. While another move of the seat has no answer it returns MOVE_IN_FLIGHT; a
@@ -106,8 +107,12 @@ func (s *Shard) putMove(key moveKey, m *openMove, command []byte) game.Code {
 		return wirepb.Code_NOT_LEADER
 	case open.number != m.number || open.payload != m.payload:
 		return wirepb.Code_MOVE_IN_FLIGHT
+	case open.epoch != m.epoch && open.resent && m.scripted != nil: // the game runs each one, so they could fill the lane with hangs
+		s.moves.busy.Add(1)
+		return wirepb.Code_BUSY
 	case open.epoch != m.epoch:
 		// A resend from another session epoch needs its own answer, because the older epoch's may be SUPERSEDED.
+		open.resent = true
 		return put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(moveKey{}, m, r) }})
 	case len(open.replies) >= maxJoined:
 		s.moves.busy.Add(1)

@@ -69,8 +69,14 @@ func (b *brittle) typed() game.Game {
 		Name: "tiny", MinSeats: 2, Limit: time.Minute,
 		Setup:  func(typed.Table) said { return said{} },
 		Active: func(s *said, _ int) bool { b.enter("active", s); return true },
-		Move:   func(_ typed.Table, s *said, seat int, move string) error { b.move(s, seat, move); return nil },
-		View:   b.view, Result: b.result,
+		Move: func(t typed.Table, s *said, seat int, move string) error {
+			if strings.HasPrefix(move, "at once") && t.Elapsed < 30*time.Second {
+				return errors.New("too early")
+			}
+			b.move(s, seat, move)
+			return nil
+		},
+		View: b.view, Result: b.result,
 		Timeout: func(_ typed.Table, s *said, seat int) { b.enter("timeout", s); s.Loser = seat + 1 },
 		Resign:  func(_ typed.Table, s *said, _ int) { b.enter("resign", s) },
 		AfterHand: func(_ typed.Table, s *said, _ game.Ending) typed.Outcome {
@@ -288,6 +294,45 @@ func TestHangingMovesHoldUpNoOtherSeat(t *testing.T) {
 		if n := b.hangs.Load(); n > maxHangs {
 			t.Errorf("%d calls have hung", n)
 		}
+	})
+}
+
+// A player logs in again and again, and resends a move that hangs.
+func TestResendsRepeatNoHang(t *testing.T) {
+	eachBrittle(t, nil, func(t *testing.T, b brittleTable) {
+		request, pass := b.request(1, "hang"), b.request(2, "pass")
+		for epoch := range uint64(2 * maxQueued) {
+			b.send(0, "table.move", tableID(1), 1, 1+epoch, request)
+			synctest.Wait()
+		}
+		b.want(b.call("table.move", tableID(1), 2, 1, pass), wirepb.Code_OK)
+		if n := b.hangs.Load(); n > 2 {
+			t.Errorf("%d calls have hung", n)
+		}
+	})
+}
+
+// A Go game rejects a move as too early in the trial, and would fail on it when the entry is applied.
+func TestMoveThatTheTrialRejectsIsNotMade(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := &brittle{over: make(chan struct{})}
+		defer close(b.over)
+		g := guarded(t, b.typed())
+		c, log := faultCluster(t, nil, g, g)
+		defer c.close()
+		c.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
+		at := brittleTable{cluster: c, brittle: b, log: log}
+		time.Sleep(time.Duration(at.visit(1, 1).GetPrompt().GetPrompt().GetLimitMs())*time.Millisecond - 31*time.Second)
+		early := at.request(1, "at once, or !move")
+		hanging := at.send(0, "table.move", tableID(1), 2, 1, at.request(2, "hang"))
+		synctest.Wait()
+		r := at.call("table.move", tableID(1), 1, 1, early)
+		if r.Code != wirepb.Code_NOT_OFFERED || r.Detail != "NOT_OFFERED: too early" {
+			t.Errorf("the reply is %v\n%s", r, log)
+		}
+		<-hanging
+		at.say(1, "lose", wirepb.Code_OK)
+		at.wantLoser(0)
 	})
 }
 

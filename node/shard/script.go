@@ -41,7 +41,8 @@ type scripts struct {
 	ctx context.Context // ends with the leadership
 
 	began   time.Time
-	logBase atomic.Int64 // the log time at began, in milliseconds, as of the leader's latest turn; 0 = unknown
+	logBase atomic.Int64 // the log time at began, in milliseconds, as of the leader's latest turn
+	hasBase atomic.Bool
 
 	mu    sync.Mutex             // locked after Shard.mu and moves.mu
 	lanes map[game.TableID]*lane // the tables with work; nil once the leadership has ended
@@ -103,6 +104,7 @@ func (sc *scripts) add(c *tablepb.Command, it item) game.Code {
 // synchronize records the log time that corresponds to a local time.
 func (sc *scripts) synchronize(at time.Time, logMS uint64) {
 	sc.logBase.Store(int64(logMS) - at.Sub(sc.began).Milliseconds())
+	sc.hasBase.Store(true)
 }
 
 // timeOf converts a local time to the table's time: log time, or match time for a correspondence match.
@@ -116,7 +118,7 @@ func (sc *scripts) timeOf(t *table.Table, at time.Time) uint64 {
 
 // logTime returns the log time of a moment, or of the present if that is zero. The caller holds Shard.mu.
 func (sc *scripts) logTime(at time.Time) uint64 {
-	if sc.logBase.Load() == 0 {
+	if !sc.hasBase.Load() {
 		return sc.s.state.Now()
 	}
 	if at.IsZero() {

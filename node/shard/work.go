@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"strings"
 
 	"teahouse/node/internal/guard"
 	"teahouse/node/table"
@@ -99,10 +100,13 @@ func (sc *scripts) tryMove(m scriptedMove, w work) (*tablepb.Outcome, error) {
 	}
 	growth, err := w.trial.Move(nil, m.command, w.nowMS)
 	sc.noteFailure(m, w, err)
+	rejection, rejected := errors.AsType[*game.Error](err)
 	switch bot := m.command.GetBot(); {
 	case err == nil:
 		return sc.accept(m, w, &tablepb.Outcome{Base: w.base}, growth), nil
-	case !errors.Is(err, script.ErrFailed): // the table rejects the move by itself
+	case rejected: // no replica may run the move: later, the game might get past its check and fail
+		return &tablepb.Outcome{Base: w.base, Rejection: uint32(rejection.Code), Detail: strings.ToValidUTF8(rejection.Detail, "?")}, err
+	case errors.Is(err, table.ErrNotCopied):
 		return &tablepb.Outcome{Base: w.base}, err
 	case bot != nil && !script.Costly(err):
 		return sc.replaceBotMove(m.command, w, err), nil

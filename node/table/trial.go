@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -205,7 +206,7 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 	case wirepb.Code_INTERNAL: // the error has no code, so it is no refusal
 		return g, &Failure{What: r.Detail}
 	default:
-		return g, game.Errorf(r.Code, "%s", r.Detail)
+		return g, game.Errorf(r.Code, "%s", strings.TrimPrefix(r.Detail, r.Code.String()+": "))
 	}
 	if t.play == nil {
 		return g, nil
