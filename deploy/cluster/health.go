@@ -84,7 +84,8 @@ func defect(name string, status host.Status) string {
 		}
 		if g.Incompatible > 0 && !g.CatchingUp { // a replica that is catching up may yet apply entries that end these tables
 			return fmt.Sprintf("shard %d on %s cannot continue %d of its tables of %s with this build; roll back, or deploy a corrected release. "+
-				"If this build is the right one, void the tables that a wrong one started with admin end-table (the node's log names them, and admin games once they pause), and upgrade again",
+				"If this build is the right one, void the tables that a wrong one started with admin end-table TABLE --reason TEXT "+
+				"(the node's log names them, and admin games once they pause), and upgrade again",
 				g.Group, name, g.Incompatible, g.IncompatibleGames)
 		}
 	}
@@ -150,13 +151,16 @@ func (s State) Degraded(ctx context.Context) bool {
 }
 
 // Warnings returns the problems that an operator should look at: results that conflict with the database,
-// tables whose game broke, paused matches, backlogs at their bound, degraded stores.
+// tables whose game broke or is missing, paused matches, backlogs at their bound, degraded stores.
 func (s State) Warnings(ctx context.Context) []string {
 	return warnings(s.Statuses(ctx))
 }
 
 func warnings(statuses map[string]host.Status) (lines []string) {
 	for _, name := range slices.Sorted(maps.Keys(statuses)) {
+		if tables := withdrawnOn(name, statuses[name]); tables != "" {
+			lines = append(lines, tables+"; if no node can, they are voided after 10 minutes"+withdrawnRemedy)
+		}
 		if s := statuses[name].Database; s.Degraded {
 			lines = append(lines, fmt.Sprintf("the database is degraded on %s: %s", name, s.Problem))
 		}
@@ -184,7 +188,7 @@ func warnings(statuses map[string]host.Status) (lines []string) {
 		if n == 1 {
 			count = "1 match remains"
 		}
-		lines = append(lines, count+" paused because a game is failing, missing or incompatible; see admin games, and roll back or deploy a corrected release")
+		lines = append(lines, count+" paused because a game is failing, missing or incompatible; see admin games, and deploy a release that plays them")
 	}
 	return lines
 }

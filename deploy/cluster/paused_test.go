@@ -16,6 +16,13 @@ func TestPausedMatchesWarnAndStopNoRollout(t *testing.T) {
 	}
 }
 
+func TestWithdrawnTablesWarn(t *testing.T) {
+	got := warnings(map[string]host.Status{"a": {Replicas: []host.GroupStatus{{Group: 3, Withdrawn: "quiz version 2 (1 open)"}}}})
+	if len(got) != 1 || !strings.Contains(got[0], "quiz version 2 (1 open) on shard 3") || !strings.HasSuffix(got[0], "--reason TEXT") {
+		t.Errorf("%q", got)
+	}
+}
+
 func TestIncompatibleTablesNameBothRemedies(t *testing.T) {
 	got := defect("a", host.Status{Replicas: []host.GroupStatus{{Group: 1, Incompatible: 1}}})
 	if !strings.Contains(got, "roll back") || !strings.Contains(got, "admin end-table") {

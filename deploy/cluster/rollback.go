@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/node/host"
 	"teahouse/pkg/operator"
 )
 
@@ -26,18 +26,28 @@ const tablesWithin = time.Hour
 func (s State) withdrawn(ctx context.Context) map[string]string {
 	nodes := make(map[string]string)
 	for name, status := range s.Statuses(ctx) {
-		var shards []string
-		for _, g := range status.Replicas {
-			if g.Withdrawn != "" {
-				shards = append(shards, fmt.Sprintf("%s on shard %d", g.Withdrawn, g.Group))
-			}
-		}
-		if len(shards) > 0 {
-			nodes[name] = name + " cannot play the live tables of " + strings.Join(shards, ", ")
+		if tables := withdrawnOn(name, status); tables != "" {
+			nodes[name] = tables
 		}
 	}
 	return nodes
 }
+
+// withdrawnOn describes the live tables whose game version a node lacks, or returns "".
+func withdrawnOn(name string, status host.Status) string {
+	var shards []string
+	for _, g := range status.Replicas {
+		if g.Withdrawn != "" {
+			shards = append(shards, fmt.Sprintf("%s on shard %d", g.Withdrawn, g.Group))
+		}
+	}
+	if len(shards) == 0 {
+		return ""
+	}
+	return name + " cannot play the live tables of " + strings.Join(shards, ", ")
+}
+
+const withdrawnRemedy = "; let them end, upgrade to a release that plays them, or void them with admin end-table --game NAME --version N --reason TEXT"
 
 // awaitWithdrawn waits up to limit until no node lacks the game version of a live table.
 func (c *Client) awaitWithdrawn(ctx context.Context, limit time.Duration, say func(string)) error {
@@ -46,29 +56,25 @@ func (c *Client) awaitWithdrawn(ctx context.Context, limit time.Duration, say fu
 		if len(nodes) == 0 {
 			return "", nil
 		}
-		return strings.Join(nodes, "; ") + "; let them end, upgrade to a release that plays them, or void them with admin end-table --game NAME --version N", nil
+		return strings.Join(nodes, "; ") + withdrawnRemedy, nil
 	})
 }
 
-// checkRelease fails if binary ("" = the current one) and the scripts on disk lack the game version of a live table. A single node needs
-// this before it stops, because no other replica would play these tables.
-func (c *Client) checkRelease(ctx context.Context, state State, binary string) error {
-	running := state.games(ctx)
-	if !slices.ContainsFunc(running.GetGames(), func(g *linkpb.GameUse) bool { return g.LiveTables > 0 }) {
-		return nil
-	}
+// checkRelease fails if binary ("" = the current one) cannot load the scripts on disk. For a single node, it also fails if they lack
+// the game version of a live table, because no other replica would play that table.
+func (c *Client) checkRelease(ctx context.Context, state State, binary string, single bool) error {
 	body, err := c.do(ctx, http.MethodPost, "/probe", url.Values{"file": {binary}})
 	if errors.Is(err, ErrUnknownProcess) { // the supervisor runs release 0.9.0 or earlier
 		return nil
 	}
-	if err != nil {
+	if err != nil || !single {
 		return err
 	}
 	var newest map[string]uint32
 	if err := json.Unmarshal(body, &newest); err != nil || newest == nil { // such a release does not report its games either
 		return err
 	}
-	return operator.CheckLiveTables(running, newest)
+	return operator.CheckLiveTables(state.games(ctx), newest)
 }
 
 // probeGames returns the version of each game that a new node would have with this binary ("" = the current one).
@@ -89,11 +95,13 @@ func probe(ctx context.Context, file string, spec roleSpec) (said readiness, err
 	}
 	cmd := exec.CommandContext(ctx, file, RoleArgument)
 	cmd.Stdin = bytes.NewReader(append(line, '\n'))
-	out, err := cmd.CombinedOutput()
+	var printed bytes.Buffer // apart from the answer, because a game may print
+	cmd.Stderr = &printed
+	out, err := cmd.Output()
 	err = cmp.Or(err, json.NewDecoder(bytes.NewReader(out)).Decode(&said))
 	switch {
 	case err != nil:
-		return said, fmt.Errorf("%s is not a Teahouse cluster binary that runs on this machine: %v: %.200q", file, err, out)
+		return said, fmt.Errorf("%s is not a Teahouse cluster binary that runs on this machine: %v: %.200q", file, err, append(out, printed.Bytes()...))
 	case said.Error != "":
 		return said, errors.New(said.Error)
 	}

@@ -53,6 +53,7 @@ func (s *Supervisor) install(ctx context.Context, file string) error {
 // Upgrade restarts all nodes and gateways with no downtime: each node once it is safe to stop, then the gateways with their
 // clients. binary is the program that they run from then on; "" = the one on disk. say is as in operator.Await.
 //
+// It restarts nothing if a script does not start.
 // It stops at the first node that does not become healthy, and leaves the others running. Another call restarts that node first.
 // It also fails if, after all restarts, a correspondence match is paused that was not before.
 //
@@ -77,10 +78,8 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 			return err
 		}
 	}
-	if len(nodes) == 1 {
-		if err := c.checkRelease(ctx, state, binary); err != nil {
-			return fmt.Errorf("nothing was restarted: %w", err)
-		}
+	if err := c.checkRelease(ctx, state, binary, len(nodes) == 1); err != nil {
+		return fmt.Errorf("nothing was restarted: %w", err)
 	}
 	if binary != "" {
 		if _, err := c.do(ctx, http.MethodPost, "/install", url.Values{"file": {binary}}); err != nil {

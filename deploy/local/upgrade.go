@@ -15,6 +15,7 @@ func upgradeCommand(state *string) *cobra.Command {
 		Use: "upgrade", Short: "Restart or upgrade all nodes and gateways, with no downtime", Args: cobra.NoArgs,
 		Long: `Restarts the nodes one at a time, each once it is safe to stop, then hot-restarts the gateways, which keep their clients. With --binary, they
 run that build from then on, including after later restarts. With fewer than three nodes, play pauses while a node restarts.
+It restarts nothing if a script does not start.
 It stops with an error at the first node that does not become healthy, and fails if the release pauses a correspondence match.
 To roll back, run it with the previous binary or script; a binary must support the cluster level.
 If the release lacks the game version of a live table, it waits up to an hour for that table. With one node, it refuses instead.

@@ -110,14 +110,18 @@ func TestFailingMovesOfScripts(t *testing.T) {
 			}
 			_, id := play(false, "break", "throw")
 			awaitEvent("round.voided", id)
-			eventually(t, "health shows the exception", func() bool {
-				result, err := operate(t, p.state).Health(p.ctx)
-				return err == nil && slices.ContainsFunc(result.Problems, func(p health.Problem) bool {
-					return p.Runbook == health.GameFailed && strings.Contains(p.What, "Error: slipped")
+			awaitProblem := func(runbook, text string) {
+				eventually(t, runbook+" with "+text, func() bool {
+					result, err := operate(t, p.state).Health(p.ctx)
+					return err == nil && slices.ContainsFunc(result.Problems, func(p health.Problem) bool {
+						return p.Runbook == runbook && strings.Contains(p.What, text)
+					})
 				})
-			})
+			}
+			awaitProblem(health.TableBroken, fmt.Sprint(id))
 			stuck, id := play(true, "break", "throw")
 			p.row(t, stuck, uint64(id), wirepb.Match_PAUSED)
+			awaitProblem(health.GameFailed, "Error: slipped")
 		})
 	}
 }

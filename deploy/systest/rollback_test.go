@@ -100,6 +100,13 @@ func TestRollbackEndsNoGame(t *testing.T) {
 				}
 				wantOnce(t, r, ended, "why")
 			}
+			if c.interpreter != "" {
+				install("no name", 2) // the script does not start
+				err := r.Upgrade(r.ctx, next, func(text string) { t.Error(text) })
+				if err == nil || !strings.Contains(err.Error(), "nothing was restarted") {
+					t.Fatalf("the upgrade to a broken script: %v", err)
+				}
+			}
 			install(c.next, 1)
 			must(t, os.WriteFile(cfg.Queues, []byte(`{"queues": [{"name": "q", "modes": [{"name": "gomoku", "game": "gomoku"}]}]}`), 0o600))
 
@@ -110,7 +117,8 @@ func TestRollbackEndsNoGame(t *testing.T) {
 				if out, err := check.CombinedOutput(); err == nil || !strings.Contains(string(out), refusal) {
 					t.Errorf("check-tables: %v\n%s", err, out)
 				}
-				if err := r.Upgrade(r.ctx, next, func(string) {}); err == nil || !strings.Contains(err.Error(), refusal) {
+				if err := r.Upgrade(r.ctx, next, func(string) {}); err == nil || !strings.Contains(err.Error(), refusal) ||
+					!strings.Contains(err.Error(), "maintenance on --in 0s") {
 					t.Fatalf("the rollback: %v", err)
 				}
 				finish()

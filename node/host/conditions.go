@@ -77,6 +77,7 @@ func observeStatus(c *health.Conditions, s Status) {
 	for _, g := range s.Replicas {
 		observeReplica(c, g)
 	}
+	observeWithdrawn(c, s.Replicas)
 	for _, node := range s.Health.Nodes {
 		const text = "is on probation (%s), and gets no replicas or leadership"
 		switch node.Probation {
@@ -119,6 +120,25 @@ func observeReplica(c *health.Conditions, g GroupStatus) {
 	c.When(g.Delayed, health.SettlementDelayed, "has stopped dealing, because the database does not accept results")
 	c.When(g.OldestSeconds > overdueSeconds, health.HandUnsettled, "a finished hand has been unsettled for over a minute")
 	c.When(g.UnsavedSeconds > overdueSeconds, health.MatchesUnsaved, "correspondence matches have had no checkpoint for over a minute")
+}
+
+// observeWithdrawn adds one condition for the live tables whose game version the node lacks, in however many shards.
+func observeWithdrawn(c *health.Conditions, replicas []GroupStatus) {
+	var shards []string
+	for _, g := range replicas {
+		if g.Withdrawn != "" {
+			shards = append(shards, fmt.Sprintf("%s on shard %d", g.Withdrawn, g.Group))
+		}
+	}
+	if len(shards) == 0 {
+		return
+	}
+	const named = 2 // so that the remedy fits into a condition's text
+	if len(shards) > named {
+		shards = append(shards[:named], "more (see admin games)")
+	}
+	c.Add(health.GameUnavailable, "withdrawn", "cannot play the live tables of %s. A rollback waits for them; if no node has that version, they are "+
+		"voided after 10 minutes. Deploy a release that has it, or run admin end-table --game NAME --version N --reason TEXT", strings.Join(shards, ", "))
 }
 
 func observeLatencies(c *health.Conditions, nodes []*linkpb.NodeLatency) {

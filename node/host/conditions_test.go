@@ -67,6 +67,21 @@ func TestStatusShowsConditions(t *testing.T) {
 	}
 }
 
+func TestWithdrawnTablesAreNamedWithTheirRemedy(t *testing.T) {
+	for _, shards := range []uint32{1, 64} {
+		var s Status
+		for group := range shards {
+			s.Replicas = append(s.Replicas, GroupStatus{Group: group + 1, Withdrawn: "quiz version 2 (1000 open)"})
+		}
+		var c health.Conditions
+		observeStatus(&c, s)
+		if len(c) != 1 || c[0].Name != health.GameUnavailable || !strings.Contains(c[0].Text, "quiz version 2 (1000 open) on shard 1") ||
+			!strings.HasSuffix(c[0].Text, "--version N --reason TEXT") {
+			t.Errorf("%d shards: %v", shards, c)
+		}
+	}
+}
+
 func TestSlowDisksAndNodes(t *testing.T) {
 	var watch diskWatch
 	var synced latency.Histogram

@@ -109,7 +109,7 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 		}
 		if g.Withdrawn != "" {
 			say("group %d has live tables of %s, which this release cannot play; let them end on the other nodes, deploy a release that plays them, "+
-				"or void them with admin end-table --game NAME --version N", g.Group, g.Withdrawn)
+				"or void them with admin end-table --game NAME --version N --reason TEXT", g.Group, g.Withdrawn)
 		}
 		if g.Leading && !g.Serving {
 			say("group %d: the take-over is not applied yet", g.Group)

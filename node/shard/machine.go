@@ -99,6 +99,9 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	if s.pushing == 0 || t == nil {
 		return
 	}
+	if out.Void != "" {
+		s.broken.Store(&GameFailure{s.cfg.Now(), t.Game().Name(), t.ID(), out.Void})
+	}
 	if out.Forgiven != "" {
 		s.reportForgiven(t.Game().Name(), t.ID(), out.Forgiven)
 	}

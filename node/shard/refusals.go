@@ -264,7 +264,7 @@ func (sc *scripts) stillBroken(id game.TableID, scripted bool) bool {
 	return found == broken
 }
 
-// GameFailure is a failure of a Go game that its table has survived.
+// GameFailure is a failure of a game at a table.
 type GameFailure struct {
 	At    time.Time
 	Game  string
@@ -272,8 +272,11 @@ type GameFailure struct {
 	What  string // without hidden state; the stack follows the first line
 }
 
-// LastGameFailure returns the newest failure, or nil.
+// LastGameFailure returns the newest failure of a Go game that its table has survived, or nil.
 func (s *Shard) LastGameFailure() *GameFailure { return s.forgiven.Load() }
+
+// LastVoided returns the newest failure that has voided a table while this replica led, or nil.
+func (s *Shard) LastVoided() *GameFailure { return s.broken.Load() }
 
 // reportForgiven logs a failure, at most once a second because a player can repeat it.
 func (s *Shard) reportForgiven(name string, id game.TableID, what string) {

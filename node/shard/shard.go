@@ -68,6 +68,7 @@ type Shard struct {
 	voided    atomic.Uint64
 	diverged  atomic.Uint64
 	forgiven  atomic.Pointer[GameFailure] // the newest
+	broken    atomic.Pointer[GameFailure] // the newest that has voided a table under this leader
 }
 
 // progress is a copy of the state's figures, so that Status does not wait for a game that holds up an entry.

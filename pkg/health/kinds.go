@@ -66,6 +66,7 @@ const (
 	SettingsDiffer            = "SettingsDiffer"
 	SettlementDelayed         = "SettlementDelayed"
 	ShardWithoutLeader        = "ShardWithoutLeader"
+	TableBroken               = "TableBroken"
 	TokenKeyMismatch          = "TokenKeyMismatch"
 	WebhookBacklogHigh        = "WebhookBacklogHigh"
 	WebhooksDelayed           = "WebhooksDelayed"
@@ -156,7 +157,8 @@ var kinds = []kind{
 	{name: GroupDegraded, severity: ticket, after: time.Minute, source: symptom},
 	{name: RevocationsUnsaved, severity: ticket, after: 5 * time.Minute, causes: byDatabase},
 	{name: WebhooksDelayed, severity: ticket, causes: byDatabase},
-	{name: GameFailed, severity: ticket, causes: []string{GameUnavailable, GameIncompatible, MatchesPaused}},
+	{name: TableBroken, severity: ticket},
+	{name: GameFailed, severity: ticket}, // no other problem hides it, because it alone has the exception
 	{name: InventoryChangeSkipped, severity: ticket},
 	{name: JobFailing, severity: ticket, after: time.Minute, causes: byDatabase},
 	{name: MatchClocksPaused, severity: ticket, after: time.Hour},

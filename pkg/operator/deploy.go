@@ -87,7 +87,8 @@ func (w *matchWatch) judge(now *linkpb.ListGamesReply) (missing string, err erro
 	case settled < pauseLasts:
 		return checkingMatches, nil
 	}
-	return "", fmt.Errorf("%s\nTheir clocks have stopped. Roll back, or deploy a corrected release. If the break is intended, void each match with admin end-table",
+	return "", fmt.Errorf("%s\nTheir clocks have stopped. Deploy the release that ran before, or a corrected one. "+
+		"If the break is intended, void each match with admin end-table TABLE --reason TEXT",
 		strings.Join(paused, "\n"))
 }
 

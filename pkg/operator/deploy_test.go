@@ -56,7 +56,7 @@ func TestAwaitMatches(t *testing.T) {
 		phases []phase
 		want   string
 	}{
-		"a long check":       {[]phase{{time.Minute, pending(3)}, {time.Minute, pending(2)}, {time.Minute, pending(1)}, paused}, "Roll back"},
+		"a long check":       {[]phase{{time.Minute, pending(3)}, {time.Minute, pending(2)}, {time.Minute, pending(1)}, paused}, "the release that ran before"},
 		"a stuck check":      {[]phase{{3 * time.Minute, pending(1)}, healthy}, "cannot tell"},
 		"a brief pause":      {[]phase{{time.Minute, pending(1)}, {time.Second, paused.answer}, healthy}, "<nil>"},
 		"a missing shard":    {[]phase{{time.Hour, &linkpb.ListGamesReply{UnreachableShards: []uint32{2}}}}, "shard 2 does not answer"},

@@ -24,8 +24,8 @@ func CheckLiveTables(running *linkpb.ListGamesReply, newest map[string]uint32) e
 	if len(lacking) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the release cannot play the live tables of %s. Stop new tables with admin maintenance on, and try again when these "+
-		"have ended. In an emergency, void them with admin end-table --game NAME --version N", strings.Join(lacking, ", "))
+	return fmt.Errorf("the release cannot play the live tables of %s. Stop new tables with admin maintenance on --in 0s, and try again when "+
+		"these have ended. In an emergency, void them with admin end-table --game NAME --version N --reason TEXT", strings.Join(lacking, ", "))
 }
 
 // EndLiveTables voids the live tables of a game version, and returns how many it has voided. It stops after as many as were open at the

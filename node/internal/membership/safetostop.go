@@ -64,7 +64,8 @@ func (n *Node) neededForTables(group game.GroupID, voters []target, without stri
 			return lacksVersion(members, other.Name, name, version) && !lacksVersion(members, without, name, version)
 		})
 		if tables != "" {
-			return fmt.Sprintf("%s cannot play the live tables of %s; let them end, or void them with admin end-table --game NAME --version N", other.Name, tables)
+			return fmt.Sprintf("%s cannot play the live tables of %s; let them end, "+
+				"or void them with admin end-table --game NAME --version N --reason TEXT", other.Name, tables)
 		}
 	}
 	return ""

@@ -60,12 +60,11 @@ type Pool struct {
 	trial chan struct{} // a semaphore that lets one trial request (script.Request.Trial) run at a time
 	twins twins
 
-	lastFailure atomic.Pointer[Failure]
-
 	mu        sync.Mutex
 	earlier   []*generation    // replaced by a reload, and kept for their tables
 	processes map[*worker]bool // all workers, including those that are starting
 	restarts  map[string]uint64
+	recent    []Failure // the newest of each function
 
 	trialReported time.Time
 }
@@ -187,7 +186,7 @@ func (p *Pool) warn(g *generation, warnings []string) {
 func (p *Pool) failed(r *script.Request, cause error) error {
 	if !r.Trial {
 		p.failures.Add(1)
-		p.lastFailure.Store(&Failure{time.Now(), Function(r.Op, p.Describe().AfterHand), cause.Error()})
+		p.remember(Failure{time.Now(), Function(r.Op, p.Describe().AfterHand), cause.Error()})
 	}
 	if !r.Trial || p.reportsTrial() {
 		p.log.Error("game script failed", "table", r.Table, "op", r.Op, "error", cause)
@@ -212,8 +211,19 @@ type Failure struct {
 	Function, What string
 }
 
-// LastFailure returns the newest Failure, or nil.
-func (p *Pool) LastFailure() *Failure { return p.lastFailure.Load() }
+func (p *Pool) remember(f Failure) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.recent = slices.DeleteFunc(p.recent, func(old Failure) bool { return old.Function == f.Function })
+	p.recent = append(p.recent, f)
+}
+
+// FailuresSince returns the newest Failure of each function that has failed since a time.
+func (p *Pool) FailuresSince(since time.Time) []Failure {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(p.recent), func(f Failure) bool { return f.At.Before(since) })
+}
 
 // reportsTrial reports whether to log a failed trial: at most once a minute, because a wrong release fails alike on every match.
 func (p *Pool) reportsTrial() bool {

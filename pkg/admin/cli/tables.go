@@ -104,7 +104,7 @@ func playedBy(g *linkpb.GameUse, all []*linkpb.GameUse) string {
 func printPaused(w io.Writer, r *linkpb.ListGamesReply) {
 	for _, g := range r.Games {
 		if g.PausedMatches > 0 {
-			fmt.Fprintf(w, "%s; deploy a release that plays them, or void each with admin end-table\n", inert(operator.DescribePaused(g)))
+			fmt.Fprintf(w, "%s; deploy a release that plays them, or void each with admin end-table TABLE --reason TEXT\n", inert(operator.DescribePaused(g)))
 		}
 	}
 }
