@@ -29,6 +29,9 @@ func TestASeatWithoutALegalMove(t *testing.T) {
 			if !p.table.Voided() || !strings.Contains(out.Void, "no legal move") {
 				t.Errorf("the deadline does not void the table: %q", out.Void)
 			}
+			if reason := p.table.PublicView().GetReason(); reason != "The game has failed." {
+				t.Errorf("the players get the reason %q", reason)
+			}
 		})
 	}
 	t.Run("an older table allows any move", func(t *testing.T) {

@@ -337,6 +337,9 @@ func (t *Table) guard(f func()) (ok bool) {
 			t.void(t.reason)
 			return
 		}
+		if t.policy.StrictMoves { // an older table's log must give the same result on every release
+			t.reason = "The game has failed."
+		}
 		t.void(describe(p))
 	}()
 	f()
