@@ -63,6 +63,9 @@ func TestProjects(t *testing.T) {
 					t.Errorf("%s is missing", file)
 				}
 			}
+			if !strings.Contains(written["web/index.html"], `src="/page.js"`) {
+				t.Error("the page does not load its script from the root, so it hangs at a path such as /room/CODE")
+			}
 			for _, ignored := range []string{written[".gitignore"], written[".dockerignore"]} {
 				if strings.Contains(ignored, "data") {
 					t.Errorf("the author's data directory is ignored:\n%s", ignored)
