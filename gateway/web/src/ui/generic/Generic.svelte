@@ -12,6 +12,7 @@
   import { isPractice } from "../table/leave";
   import Header from "../table/Header.svelte";
   import LineDown from "../table/LineDown.svelte";
+  import { autoPlaySays } from "../table/result";
   import RoundEnd from "../table/RoundEnd.svelte";
   import { sitters } from "../table/seat";
   import { shape } from "../table/shape.svelte";
@@ -118,7 +119,7 @@
         </div>
         {#if own?.autoPlay && plays}
           <div class="row">
-            <p role="status"><b>{common("autoOn")}</b></p>
+            <p role="status"><b>{common("autoOn")}</b><br />{autoPlaySays(table)}</p>
             <button class="button accent" data-call="back" onclick={() => void client.autoPlay(false)}>{common("back")}</button>
           </div>
         {/if}

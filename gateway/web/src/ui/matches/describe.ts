@@ -1,8 +1,9 @@
 // A match in words.
+import { seatResultOf } from "../../model/standings";
 import { Match_State, type Match } from "../../proto/matches";
 import { Ending, Out } from "../../proto/wire";
 import { nameOf } from "../lobby/names.svelte";
-import { standing } from "../seats/outcome";
+import { quitResult, standing } from "../seats/outcome";
 import { count, playerName, t as common } from "../texts";
 import { t } from "./words";
 
@@ -52,6 +53,8 @@ export function ratingsOf(m: Match): string {
 /** A finished match's result, from the player's side. */
 export function resultOf(m: Match): string {
   if (m.places[m.seat] === undefined) return t(m.aborted ? "aborted" : "voided");
+  const quit = quitResult({ places: m.places, seat: m.seat, seats: m.seats, results: m.seatResults.map(seatResultOf) }, causeOf(m) !== "");
+  if (quit) return quit;
   if (m.drawn && new Set(m.places).size === 1) return t("agreed");
   return [standing(m.places, m.seat, m.seats), causeOf(m)].filter(Boolean).join(" · ");
 }

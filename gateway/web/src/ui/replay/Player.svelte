@@ -9,6 +9,7 @@
   import { address } from "../route.svelte";
   import { back, closesOnBack } from "../history";
   import { inDialog } from "../keyboard";
+  import Choice from "../lobby/Choice.svelte";
   import { handName, playedAt } from "../table/title";
   import { explain } from "../texts";
   import { toast } from "../toasts.svelte";
@@ -146,6 +147,9 @@
     {#if now.seats[0]!.gomoku}
       <Goban view={now.seats[0]!.gomoku} {people} />
     {:else if json}
+      {#if !hand.partial}
+        <div class="from"><Choice felt label={t("viewOf")} options={people.map(({ name }, value) => ({ value, label: name }))} bind:value={chosen} /></div>
+      {/if}
       <Scene table={now.seats[from]!} {people} />
     {:else}
       {#each rows as i (i)}
@@ -223,6 +227,9 @@
     font-size: 20px;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .from {
+    padding: var(--s3) var(--s4) 0;
   }
   .together {
     flex: none;

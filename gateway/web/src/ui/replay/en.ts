@@ -94,6 +94,7 @@ export const en = {
   uploadedSo: { one: "{n} hand uploaded.", other: "{n} hands uploaded." },
   fileHand: "Hand {n} in the file:",
   tooLarge: "The file is too large.",
+  viewOf: "Showing the view of",
   ownSeat: "Your view only",
   oneSeat: "Only the view of {name}",
 };

@@ -89,6 +89,7 @@ export const zh = {
   uploadedSo: "已上传 {n} 局。",
   fileHand: "文件中的第 {n} 局：",
   tooLarge: "文件过大。",
+  viewOf: "当前视角",
   ownSeat: "仅你的视角",
   oneSeat: "仅{name}的视角",
 };

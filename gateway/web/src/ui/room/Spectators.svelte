@@ -16,3 +16,11 @@
   ]}
   bind:value={watchS}
 />
+{#if watchS > 0}<small>{t("watchSays")}</small>{/if}
+
+<style>
+  small {
+    color: var(--text-2);
+    font-size: var(--fs-s);
+  }
+</style>

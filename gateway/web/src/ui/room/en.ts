@@ -64,6 +64,7 @@ export const en = {
   howTo: "How to play",
   bots: "Fill empty seats with bots",
   watch: "Spectators",
+  watchSays: "During play, select your own seat to get the spectator link.",
   watchUsual: "Long delay",
   watchSoon: "Short delay",
   watchNobody: "Off",

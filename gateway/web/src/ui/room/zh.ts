@@ -66,6 +66,7 @@ export const zh: Translation<typeof en> = {
   howTo: "玩法说明",
   bots: "机器人补位",
   watch: "观战",
+  watchSays: "对局中点击自己的座位，即可获取观战链接。",
   watchUsual: "延迟几分钟",
   watchSoon: "延迟几秒",
   watchNobody: "禁止观战",

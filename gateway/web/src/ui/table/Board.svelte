@@ -14,7 +14,7 @@
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
-  import { awaitsDeal, boardResult } from "./result";
+  import { autoPlaySays, awaitsDeal, boardResult } from "./result";
   import RoundEnd from "./RoundEnd.svelte";
   import { sitters } from "./seat";
   import SeatTime from "./SeatTime.svelte";
@@ -164,7 +164,7 @@
         {:else if table.seats[own]?.resigned}
           <Ask title={t("hasResigned")} now={clock.now} calm />
         {:else if table.seats[own]?.autoPlay}
-          <Ask title={t("autoOn")} says={result || t("autoOnSays")} now={clock.now}>
+          <Ask title={t("autoOn")} says={result || autoPlaySays(table)} now={clock.now}>
             <button class="button accent" data-call="back" onclick={() => void client.autoPlay(false)}>{t("back")}</button>
           </Ask>
         {:else if table.between && view}

@@ -7,7 +7,7 @@
   import Call from "./Call.svelte";
   import type { Play } from "./play.svelte";
   import { askedTile, asks } from "./question";
-  import { awaitsDeal } from "./result";
+  import { autoPlaySays, awaitsDeal } from "./result";
   import type { Sitter } from "./seat";
   import VoidBadge from "./VoidBadge.svelte";
   import { suitName, suitOf, t, tileName } from "./words";
@@ -57,7 +57,7 @@
 </script>
 
 {#if play.autoPlay && !table.between && !table.delayed && !table.seats[table.seat]?.resigned}
-  <Ask title={t("autoOn")} says={creditStatus(table) || t("autoOnSays")} {now}>
+  <Ask title={t("autoOn")} says={creditStatus(table) || autoPlaySays(table)} {now}>
     <button class="big" data-call="back" onclick={() => play.toggleAutoPlay()}>{t("back")}</button>
   </Ask>
 {:else if play.question && prompt}

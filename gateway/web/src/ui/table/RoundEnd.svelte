@@ -26,7 +26,7 @@
   import { rememberJoin } from "./again";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
-  import { mostReplays, replayedHands, roundResult } from "./result";
+  import { conductOf, mostReplays, replayedHands, roundResult } from "./result";
   import type { Sitter } from "./seat";
   import Sheet from "./Sheet.svelte";
   import { t } from "./words";
@@ -104,7 +104,7 @@
         <Avatar name={sitter.name} id={sitter.player} size={44} />
         <div class="who">
           <b class="name">{#if sitter.own}{sitter.name}{:else}<Name {client} player={seat.player} name={seat.name} />{/if}</b>
-          <SeatNotes team={team(sitter)} result={{ resigned: seat.resigned, ...table.seatResults?.[sitter.seat] }} lostOnTime={table.lostOnTime?.includes(sitter.seat)} />
+          <SeatNotes team={team(sitter)} {...conductOf(table, sitter.seat)} />
         </div>
         {#if !table.aborted}<span class="score" class:good={sitter.score > 0} class:bad={sitter.score < 0}>{count(sitter.score, !table.scoring)}</span>{/if}
       </li>

@@ -140,6 +140,7 @@ export const en = {
   back: "Stop auto-play",
   autoOn: "Auto-play is on",
   autoOnSays: "Moves are being made for you.",
+  autoOnRated: "Come back and move, or a rated round counts as your loss.",
   youAreOut: "You won! The others play on.",
   youLocked: "You won! Your hand is locked and plays automatically.",
   youLost: "You are out of points for this hand.",

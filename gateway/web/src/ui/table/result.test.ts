@@ -11,7 +11,7 @@ import { gameName, resultOf, titleOf } from "../matches/describe";
 import { told } from "../replay/told";
 import { announcement, voidReason } from "../seats/outcome";
 import { settings } from "../settings.svelte";
-import { boardResult, roundResult, whyUnrated } from "./result";
+import { autoPlaySays, boardResult, conductOf, roundResult, whyUnrated } from "./result";
 import { sitters } from "./seat";
 
 const [ann, bob, cy, dee, spectator] = [0, 1, 2, 3, nowhere];
@@ -51,7 +51,13 @@ test.each([
   expect(both(() => told({ line: { what: { kind: "gomoku", event } } } as Moment, sitters(at), 1).text)).toEqual(want);
 });
 
+const [stayed, quit] = [{ ratingAfter: 1138 }, { forfeited: true, ratingAfter: 927 }];
 const rounds = {
+  quitterFirst: { places: [1, 2], seatResults: [quit, stayed], gomoku: board(Over_Reason.ROW, ann) },
+  quitterUnrated: { places: [1, 2], seatResults: [{ forfeited: true }, {}] },
+  quitterAmongThree: { places: [3, 2, 1], seatResults: [quit, stayed, stayed] },
+  quitterInTeam: { places: [1, 3, 1, 3], teams: [1, 2, 1, 2], seatResults: [quit, stayed, stayed, stayed] },
+  flagged: { places: [2, 1], ending: "timeout", lostOnTime: [ann], seatResults: [quit, stayed] },
   resigned: { places: [1, 2], ending: "resignation", resigned: [bob] },
   timedOut: { places: [1, 2], ending: "timeout", gomoku: board(Over_Reason.TIMED_OUT, ann), hands: 2 },
   resignedAfterWinning: { places: [1, 2], ending: "resignation", resigned: [bob], gomoku: board(Over_Reason.ROW, bob), hands: 4 },
@@ -75,6 +81,14 @@ const rounds = {
 } satisfies Record<string, Round>;
 
 test.each<[keyof typeof rounds, number, string, string]>([
+  ["quitterFirst", ann, "You stopped playing. Leaving a rated round counts as a loss", "你中途退出了。退出计等级分的对局按失败计算"],
+  ["quitterFirst", bob, "You won · Ann stopped playing. Leaving a rated round counts as a loss", "你赢了 · Ann 中途退出了。退出计等级分的对局按失败计算"],
+  ["quitterFirst", spectator, "Ann stopped playing. Leaving a rated round counts as a loss", "Ann 中途退出了。退出计等级分的对局按失败计算"],
+  ["quitterUnrated", ann, "You won", "你赢了"],
+  ["quitterAmongThree", bob, "Place 2 of 3 · Ann stopped playing. Leaving a rated round counts as a loss", "第 2 名（共 3 人） · Ann 中途退出了。退出计等级分的对局按失败计算"],
+  ["quitterInTeam", cy, "Ann stopped playing. Leaving a rated round counts as a loss for your whole team", "Ann 中途退出了。退出计等级分的对局，你的全队按失败计算"],
+  ["quitterInTeam", dee, "You won · Ann stopped playing. Leaving a rated round counts as a loss", "你赢了 · Ann 中途退出了。退出计等级分的对局按失败计算"],
+  ["flagged", ann, "You lost · You ran out of time", "你输了 · 你已超时"],
   ["resigned", ann, "You won · Bob resigned", "你赢了 · Bob已认输"],
   ["resigned", bob, "You lost · You resigned", "你输了 · 你已认输"],
   ["resigned", spectator, "Ann won · Bob resigned", "Ann获胜 · Bob已认输"],
@@ -133,6 +147,7 @@ test.each<[MessageInitShape<typeof MatchSchema>, string, string]>([
   [{ seat: cy, ending: RESIGNATION, seats: seats(3), places: [1, 3, 2] }, "Place 2 of 3 · a player resigned", "第 2 名（共 3 人） · 有玩家认输"],
   [{ seat: bob, out: Out.TIMEOUT, seats: seats(3), places: [1, 3, 2] }, "Place 3 of 3 · You missed a deadline and are out", "第 3 名（共 3 人） · 你已超时出局"],
   [{ seat: cy, seats: [1, 2, 1, 2].map((team) => ({ team })), places: [1, 3, 1, 3] }, "Your team won", "你的队伍赢了"],
+  [{ seat: ann, seatResults: [{ forfeited: true, rating: {} }, { rating: {} }] }, "You stopped playing. Leaving a rated round counts as a loss", "你中途退出了。退出计等级分的对局按失败计算"],
   [{ seat: bob, drawn: true, places: [1, 1] }, "Draw by agreement", "协议和局"],
   [{ seat: bob, aborted: true, places: [] }, "Aborted, no rating change", "已中止，不计等级分"],
   [{ seat: bob, places: [] }, "Canceled", "已取消"],
@@ -144,6 +159,7 @@ test.each([
   [{ seat: ann, places: [1, 2] }, "Gomoku has ended · You won", "五子棋 已结束 · 你赢了"],
   [{ seat: bob, places: [1, 2] }, "Gomoku has ended · You lost", "五子棋 已结束 · 你输了"],
   [{ seat: bob, places: [1, 1] }, "Gomoku has ended · Draw", "五子棋 已结束 · 平局"],
+  [{ seat: ann, places: [1, 2], seatResults: [{ forfeited: true, rating: {} }, { rating: {} }] }, "Gomoku has ended · You stopped playing. Leaving a rated round counts as a loss", "五子棋 已结束 · 你中途退出了。退出计等级分的对局按失败计算"],
   [{ seat: bob, voided: true }, "Gomoku was canceled", "五子棋 已取消"],
 ])("the toast for a player that has left: %j", (result, ...want) => {
   expect(both(() => announcement(create(RoundResultSchema, { game: "gomoku", title: "Gomoku", seats: seats(2), ...result })))).toEqual(want);
@@ -163,10 +179,24 @@ test.each([
 test.each([
   ["table/unplayable.go", /Withdrawn = "(.*)"/, "该版本的游戏已下线。"],
   ["shard/withdraw.go", /withdrawnReason = "(.*)"/, "服务器故障，未能开桌。"],
+  ["shard/refusals.go", /brokenReason = "(.*)"/, "游戏出错，已被中止。"],
+  ["table/table.go", /t\.reason = "(The .*)"/, "游戏出错，已被中止。"],
   ["table/table.go", /t\.reason = "(.*)" \+/, "游戏出错，已被中止。"],
 ])("the reason for which %s voids a round is translated", (file, constant, want) => {
   const reason = constant.exec(readFileSync(new URL(`../../../../../node/${file}`, import.meta.url), "utf8"))![1];
   expect(both(() => voidReason({ reason }))[1]).toBe(want);
+});
+
+test("a voided round blames no player", () => {
+  const round = { places: [1, 2], lostOnTime: [bob], seatResults: [{}, { autoMoves: 1 }] };
+  expect(conductOf(table(ann, round), bob)).toMatchObject({ result: { autoMoves: 1 }, lostOnTime: true });
+  expect(conductOf(table(ann, { ...round, voided: true }), bob)).toEqual({ result: {} });
+});
+
+test("auto-play warns of the loss unless the table is known to be unrated", () => {
+  const says = (more: Partial<TableState>) => both(() => autoPlaySays(table(ann, { places: [1, 2], ...more })))[0];
+  expect(says({})).toMatch(/^Come back and move/);
+  for (const more of [{ unrated: true }, { untimed: true }, { chairs: 6 }]) expect(says(more)).toBe("Moves are being made for you.");
 });
 
 test("an operator's reason is shown as written, and an abort needs none", () => {

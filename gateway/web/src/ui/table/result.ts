@@ -1,9 +1,9 @@
 // The sentences about a result, from the side of the player or spectator that reads them.
 import { placeOf } from "../../model/standings";
-import type { Ending, TableState } from "../../model/state";
+import type { Ending, SeatResult, TableState } from "../../model/state";
 import { Over_Reason, type Over } from "../../proto/gomoku";
 import type { HandLine } from "../../proto/wire";
-import { standing } from "../seats/outcome";
+import { quitResult, standing } from "../seats/outcome";
 import { t as seats } from "../seats/words";
 import { sitters, type Sitter } from "./seat";
 import { t } from "./words";
@@ -22,7 +22,7 @@ export function gomokuResult({ reason, winner }: Over, people: readonly Sitter[]
 export function boardResult(table: TableState): string {
   const over = table.gomoku?.over;
   const onlyHand = table.hands === 1 && over !== undefined;
-  if (table.ended && !onlyHand) return roundResult(table).join(" · ");
+  if (table.ended && (!onlyHand || withQuitters(table))) return roundResult(table).join(" · ");
   if (table.drawn && table.between) return seats("drawn");
   return over ? gomokuResult(over, sitters(table)) : "";
 }
@@ -33,6 +33,8 @@ export const awaitsDeal = ({ hand, tooFew }: TableState): "sitting" | "nextHandS
 /** Who has won a round, and what has ended it early; nothing for a voided round. */
 export function roundResult(table: TableState): string[] {
   if (table.voided) return [];
+  const quit = withQuitters(table);
+  if (quit) return [quit];
   const places = table.seats.map(({ seat }) => placeOf(table, seat));
   const level = new Set(places).size === 1;
   if (table.drawn && level) return [seats("drawn")];
@@ -40,6 +42,22 @@ export function roundResult(table: TableState): string[] {
   const watching = table.seat < 0 && !level;
   const outcome = watching ? t("othersWon", { names: winners.map(subject).join(t("listed")) }) : standing(places, table.seat, table.seats);
   return [outcome, table.drawn ? t("lastHandDrawn", {}, table.game) : earlyEnd(table)].filter(Boolean);
+}
+
+function withQuitters(table: TableState): string {
+  const places = table.seats.map(({ seat }) => placeOf(table, seat));
+  return quitResult({ places, seat: table.seat, seats: table.seats, results: table.seatResults ?? [] }, earlyEnd(table) !== "");
+}
+
+/** How a seat's player has taken part in an ended round. A voided round blames no player. */
+export function conductOf(table: TableState, seat: number): { result: SeatResult; lostOnTime?: boolean } {
+  if (table.voided) return { result: {} };
+  return { result: { resigned: table.seats[seat]?.resigned, ...table.seatResults?.[seat] }, lostOnTime: table.lostOnTime?.includes(seat) };
+}
+
+/** What the notice about auto-play says. A room's table need not report that it is unrated, so the warning is conditional. */
+export function autoPlaySays({ untimed, unrated, chairs }: TableState): string {
+  return t(untimed || unrated || chairs ? "autoOnSays" : "autoOnRated");
 }
 
 export const mostReplays = 16; // at a live table, whose round may have hundreds of hands

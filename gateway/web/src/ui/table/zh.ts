@@ -135,6 +135,7 @@ export const zh: Translation<typeof en> = {
   back: "取消托管",
   autoOn: "托管中",
   autoOnSays: "系统正在替你操作。",
+  autoOnRated: "请回来亲自操作，否则计等级分的对局按失败计算。",
   youAreOut: "你已胡牌，其他玩家继续。",
   youLocked: "你已胡牌，手牌锁定，将自动出牌。",
   youLost: "你的积分已输光，本局出局。",

@@ -15,6 +15,7 @@ export const en = {
   friendNotFound: "No player has that name. Only players with an account can be found by name.",
   chatAccount: "You need an account to post here.",
   chatHands: { one: "To post here, you need an account or {n} finished rated hand.", other: "To post here, you need an account or {n} finished rated hands." },
+  moveFailed: "The game could not handle that move. Choose another one.",
   illegalMove: "That is not a legal move.",
   linkedElsewhere: "This login is linked to another account, or your account already has one.",
 };

@@ -60,11 +60,14 @@ export const chat: Call = {
   },
 };
 
+/** Only the detail tells a move on which the game has failed from another error of the server. */
+const failedMove: Call = { [Code.INTERNAL]: (detail) => (detail.endsWith("the table is unchanged") ? t("moveFailed") : common("INTERNAL")) };
+
 /** A move that is not in the prompt's list. The server rejects it in its own words, unless the list is partial. */
-export const unlistedMove: Call = { [Code.NOT_OFFERED]: text("illegalMove") };
+export const unlistedMove: Call = { ...failedMove, [Code.NOT_OFFERED]: text("illegalMove") };
 
 /** Any other move of a JSON game. A rejection carries the message of the game's author. */
-export const gameMove: Call = { [Code.NOT_OFFERED]: (message) => message || t("illegalMove") };
+export const gameMove: Call = { ...failedMove, [Code.NOT_OFFERED]: (message) => message || t("illegalMove") };
 
 const loginFailed = (): string => common("loginFailed");
 

@@ -15,6 +15,7 @@ export const zh = {
   friendNotFound: "没有叫这个名字的玩家。只有注册了账号的玩家才能按名字找到。",
   chatAccount: "注册账号后才能在这里发言。",
   chatHands: "注册账号或完成 {n} 局计等级分的对局后，才能在这里发言。",
+  moveFailed: "游戏无法处理该操作，请换一个。",
   illegalMove: "该操作不符合规则。",
   linkedElsewhere: "该登录方式已关联其他账号，或你的账号已有关联。",
 };
