@@ -539,9 +539,26 @@ function adapt(engine, original, settings) {
 			playerID: `${seat}`
 		}));
 		if (active.length === 1) return active;
+		if (state.overdue?.length) return state.overdue;
 		const able = active.filter((seat) => game.moveNames.some((name) => master.move(ctx, seat, name)));
 		const counted = (seat) => !!ctx._activePlayersMaxMoves?.[seat] || (ctx._activePlayersNumMoves?.[seat] ?? 0) < (ctx._activePlayersMinMoves?.[seat] ?? 0);
 		return able.length === 1 || able.every(counted) ? able : [];
+	}
+	/** Reports whether the rules accept one of the actions that ai.enumerate lists for a seat. */
+	function canMove(state, seat) {
+		if (!ai || !master.active(state, seat)) return false;
+		return moves(state, seat).some((action) => {
+			try {
+				master.apply({ ...state }, seat, action);
+				return true;
+			} catch {
+				return false;
+			}
+		});
+	}
+	function play(state, seat, action) {
+		master.apply(state, seat, action);
+		state.overdue &&= state.overdue.filter((other) => other !== seat && canMove(state, other));
 	}
 	/** Returns the scores of a match that is over, or undefined if they are unknown. */
 	function scores({ G, ctx, forfeit, idle }) {
@@ -614,7 +631,7 @@ function adapt(engine, original, settings) {
 			const action = parse(input);
 			if ("event" in action && !offered(state, seat, action)) throw new Reject(`${action.event} is not allowed unless the launcher's or the game's events enable it, or ai.enumerate lists it`);
 			try {
-				master.apply(state, seat, action);
+				play(state, seat, action);
 			} catch (err) {
 				if (err instanceof Reject) throw err;
 				console.error(`${JSON.stringify(nameOf(action))} threw and was rejected:`, err);
@@ -645,14 +662,18 @@ function adapt(engine, original, settings) {
 			limitMs: state.untimed ? UNTIMED_IDLE_MS : idleMs,
 			keepPrompts: true
 		},
-		expire: (_table, state) => void (state.idle = true),
+		expire(_table, state) {
+			const overdue = mustMove || state.untimed ? [] : everySeat(state.ctx).filter((seat) => canMove(state, seat));
+			Object.assign(state, overdue.length > 0 ? { overdue } : { idle: true });
+		},
 		partialMoves: true,
 		moves: ai && moves,
 		timeout: ai && asBot((table, state, seat) => {
+			if (state.overdue?.includes(seat)) return table.forfeit();
 			const late = required(state).includes(seat);
 			const skip = { event: state.ctx.activePlayers ? "endStage" : "endTurn" };
 			for (const action of [...table.random.shuffle(enumerate(state, copy(state.G), seat)), ...late ? [skip] : []]) try {
-				return master.apply(state, seat, action);
+				return play(state, seat, action);
 			} catch (err) {
 				if (!(err instanceof Reject)) throw err;
 			}

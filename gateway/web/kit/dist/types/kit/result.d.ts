@@ -30,7 +30,7 @@ export interface Result<View = unknown> {
     view?: View;
     /** The round changes no rating. Rooms are unrated in any case. */
     unrated?: boolean;
-    /** With unrated, unless the game has decided it: "queue", "bots" (of no declared strength) or "idle" (no player has moved). */
+    /** With unrated, unless the game has decided it: "queue", "bots" (of no declared strength), "idle" (no player has moved) or "load_test". */
     unratedReason?: string;
     /** The seats that have lost on time, whatever the ending. */
     lostOnTime?: number[];

@@ -22,7 +22,7 @@ export interface BoardgameSettings<G, O extends Options> extends Partial<Setting
         ctx: Ctx;
         playerID: string;
     }): boolean;
-    /** How long a match in which no player must move lasts without a move. It then ends unrated. Default: 600,000. */
+    /** How long a match in which no player must move lasts without a move. The players who have a move in ai.enumerate must then make one, or it ends unrated. Default: 600,000. */
     idleMs?: number;
     /** The size of the log's newest part, which each view includes. With 0 there is no log. Default: 16,384. */
     logBytes?: number;

@@ -16,6 +16,8 @@ export type Saved = Position & Pick<State, "_stateID"> & {
     /** The table was created at cluster level 11 or later, so it has optional prompts, phases and large views. */
     policy?: true;
     untimed?: true;
+    /** The seats that have let idleMs pass although they can move. Their timers run. */
+    overdue?: number[];
     /** The match has ended because no player moved. */
     idle?: true;
     /** Set it in a resign or timeout function of your own to end the hand with this seat as its only loser. */

@@ -1812,7 +1812,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
     aborted: boolean;
     /**
      * With unrated: "queue" = the queue is unrated, "bots" = a bot without a declared strength has played, "idle" = no player has
-     * moved. Empty = the game has declared the result unrated.
+     * moved, "load_test" = the queue or another player belongs to a load test. Empty = the game has declared the result unrated.
      *
      * @generated from field: string unrated_reason = 11;
      */
