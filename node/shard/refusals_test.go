@@ -21,11 +21,12 @@ import (
 // brittle is a game in which both seats may always move. "lose" ends the hand, and any other text is kept in the state. Some texts
 // make a function fail. It runs as a typed game, as a plain one and as a script.
 type brittle struct {
-	list    []string     // nil = free input
-	failing atomic.Value // the name of a function that fails on every call
-	hangs   atomic.Int32
-	over    chan struct{}
-	d       *script.Description
+	list     []string     // nil = free input
+	failing  atomic.Value // the name of a function that fails on every call
+	optional bool         // no seat must move; only as a typed game
+	hangs    atomic.Int32
+	over     chan struct{}
+	d        *script.Description
 }
 
 type said struct {
@@ -84,6 +85,11 @@ func (b *brittle) typed() game.Game {
 			return typed.Outcome{}
 		},
 	}
+	if b.optional {
+		def.Prompt = func(*said, int) typed.Prompt { return typed.Prompt{Optional: true} }
+		def.Phase = func(*said) typed.Phase { return typed.Phase{Key: "talk", Limit: time.Minute} }
+		def.Expire = func(_ typed.Table, s *said) { s.Loser = 2 }
+	}
 	if b.list != nil {
 		def.Moves, def.PartialMoves = func(*said, int) []string { return b.list }, true
 	}
@@ -113,6 +119,14 @@ func (h *plainHand) Move(seat int, move []byte) (game.Step, error) {
 	step, err := inner.Move(seat, move)
 	h.Hand = inner
 	return step, err
+}
+
+// View exceeds its limit after "!wide", where the typed game does not notice.
+func (h *plainHand) View(seat int) []byte {
+	if strings.Contains(string(h.Snapshot()), "!wide") {
+		return make([]byte, budget.View+1)
+	}
+	return h.Hand.View(seat)
 }
 
 func (h *plainHand) Conclude(e game.Ending) (game.Conclusion, error) { return game.Conclude(h.Hand, e) }
@@ -255,6 +269,9 @@ func TestFailingMovesAreRefusedAndTheClockRuns(t *testing.T) {
 					b.say(1, move, wirepb.Code_INTERNAL)
 				}
 			}
+			if b.kind == "plain" {
+				b.say(1, "!wide", wirepb.Code_INTERNAL)
+			}
 			time.Sleep(30 * time.Second)
 			b.say(2, "pass", wirepb.Code_OK)
 			b.say(1, "!move", wirepb.Code_INTERNAL)
@@ -271,6 +288,21 @@ func TestFailingMovesAreRefusedAndTheClockRuns(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestFailingMoveOnAnOptionalPrompt(t *testing.T) {
+	b := &brittle{optional: true}
+	synctest.Test(t, func(t *testing.T) {
+		g := guarded(t, b.typed())
+		c, log := faultCluster(t, nil, g, g)
+		defer c.close()
+		c.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
+		at := brittleTable{cluster: c, brittle: b, log: log}
+		at.say(1, "!move", wirepb.Code_INTERNAL)
+		time.Sleep(5 * time.Second)
+		at.say(1, "lose", wirepb.Code_OK)
+		at.wantLoser(0)
+	})
 }
 
 func TestHangingMovesHoldUpNoOtherSeat(t *testing.T) {

@@ -76,6 +76,7 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 		{"a villager resigns", fixture{scores: wolf, concedes: true}, nil, 1, "0:resign", "[-132 -19 -19 120] []"},
 		{"a villager forfeits", fixture{scores: wolf, active: first, concedes: true}, chessClock, 1, "", "[-132 -19 -19 120] [0]"},
 		{"a villager is fined", fixture{scores: wolf, fine: 6}, nil, 2, "0:end wait 0:resign", "[-132 -19 -19 120] []"},
+		{"a villager is fined before a pause", fixture{scores: wolf, fine: 6, pause: true}, nil, 2, "0:end wait wait 0:resign", "[-132 -19 -19 120] []"},
 		{"the winning wolf resigns", fixture{scores: wolf, concedes: true}, nil, 1, "3:resign", "[-19 -19 -19 -132] []"},
 		{"the losing wolf resigns", fixture{scores: []int64{1, 1, 1, 0}, concedes: true}, nil, 1, "3:resign", "[21 21 21 -132] []"},
 		{"a hand without a result", fixture{scores: wolf, active: first, noResign: true}, chessClock, 1, "", "[-132 8 8 8] [0]"},
