@@ -22,11 +22,17 @@ func (t *Table) Message() *tablepb.Table {
 
 // withoutEntries is Message without the entries of the record.
 func (t *Table) withoutEntries() *tablepb.Table {
-	m := t.message()
-	m.Secret, m.ToldVersion = t.secret, t.game.Version()
+	m := t.withoutPlay()
 	if t.play != nil {
 		m.Play = t.play.Snapshot()
 	}
+	return m
+}
+
+// withoutPlay is withoutEntries without the game's hand.
+func (t *Table) withoutPlay() *tablepb.Table {
+	m := t.message()
+	m.Secret, m.ToldVersion = t.secret, t.game.Version()
 	t.supervision.save(m)
 	m.Reason = t.reason
 	m.Deal, m.Seed = t.record.deal, t.record.seed
@@ -186,7 +192,7 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 		return nil, b, fmt.Errorf("table %v: %d seats", id, len(m.GetSeats()))
 	case int(max(m.GetDealer(), m.GetNextDealer())) >= max(len(m.GetSeats()), 1):
 		return nil, b, fmt.Errorf("table %v: dealers %d, %d", id, m.GetDealer(), m.GetNextDealer())
-	case m.GetPhase() == tablepb.Phase_PLAYING && m.GetPlay() == nil && m.GetQuarantine() == nil:
+	case m.GetPhase() == tablepb.Phase_PLAYING && m.GetPlay() == nil && s.fork == nil && m.GetQuarantine() == nil:
 		return nil, b, fmt.Errorf("table %v is in phase PLAYING without a hand", id)
 	}
 	t := &Table{

@@ -27,6 +27,7 @@ type Stored struct {
 	Head   *tablepb.Table
 	From   Lineage // how the executable that wrote the message relates to this one
 	record record
+	fork   game.Hand // the hand of a Trial, in place of Head.Play; nil = none
 }
 
 // ReadStored decodes a marshalled Message. The result does not share data.
@@ -53,6 +54,11 @@ func (s Stored) Table(games func(name string) (game.Game, bool)) (*Table, error)
 	t, b, err := s.withoutHand(games)
 	if err != nil {
 		return nil, err
+	}
+	if s.fork != nil {
+		t.play = s.fork
+		t.recallPrompts()
+		return t, nil
 	}
 	if err := t.restoreHand(s.Head, b, s.From); err != nil {
 		return nil, err

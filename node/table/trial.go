@@ -116,27 +116,40 @@ type Trial struct {
 
 	game      game.Game
 	table     *tablepb.Table
+	fork      game.Hand // nil = the hand is in table
 	record    record
 	inherited bool
 }
 
 // Trial copies a table whose Position is not 0. It calls the game.
 func (t *Table) Trial() *Trial {
-	m := t.withoutEntries()
+	m, fork := t.withoutPlay(), forkOf(t.play)
+	if fork == nil {
+		m.Play = t.play.Snapshot()
+	}
 	m.Pending = nil
 	for _, s := range streamsOf(m) {
 		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
 	}
 	return &Trial{
 		Base: t.Position(), Match: t.Correspondence(), Scripted: t.Scripted(), Unplayed: t.policy.FairResults && !t.answered,
-		game: t.game, table: m, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
+		game: t.game, table: m, fork: fork, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
 	}
+}
+
+// forkOf returns an independent copy of a hand, or nil if only a snapshot can copy it. h may be nil.
+func forkOf(h game.Hand) game.Hand {
+	if f, is := h.(interface{ Fork() game.Hand }); is {
+		return f.Fork()
+	}
+	return nil
 }
 
 // copy returns a new table at the trial's position.
 func (tr *Trial) copy() (t *Table, err error) {
 	err = panics.Try(func() (err error) {
-		t, err = FromMessage(proto.CloneOf(tr.table), func(string) (game.Game, bool) { return tr.game, true })
+		stored := Stored{Head: proto.CloneOf(tr.table), fork: forkOf(tr.fork)}
+		t, err = stored.Table(func(string) (game.Game, bool) { return tr.game, true })
 		return err
 	})
 	if err != nil || t.Quarantined() {

@@ -15,7 +15,7 @@ type hand struct {
 	hung  *panics.Hang // once set, an abandoned call owns inner and every method panics with it
 }
 
-// begin makes a hand and wraps it with the optional interfaces that it implements.
+// begin makes a hand and wraps it.
 func begin(method string, limit time.Duration, f func() (game.Hand, error)) (game.Hand, error) {
 	var inner game.Hand
 	var err error
@@ -23,6 +23,11 @@ func begin(method string, limit time.Duration, f func() (game.Hand, error)) (gam
 	if err != nil {
 		return nil, err
 	}
+	return wrapHand(inner, limit), nil
+}
+
+// wrapHand wraps a hand with the optional interfaces that it implements.
+func wrapHand(inner game.Hand, limit time.Duration) game.Hand {
 	h := &hand{inner: inner, limit: limit}
 	_, conceals := inner.(game.Concealer)
 	_, resigns := inner.(game.Resigner)
@@ -32,19 +37,19 @@ func begin(method string, limit time.Duration, f func() (game.Hand, error)) (gam
 			*hand
 			concealer
 			resigner
-		}{h, concealer{h}, resigner{h}}, nil
+		}{h, concealer{h}, resigner{h}}
 	case conceals:
 		return struct {
 			*hand
 			concealer
-		}{h, concealer{h}}, nil
+		}{h, concealer{h}}
 	case resigns:
 		return struct {
 			*hand
 			resigner
-		}{h, resigner{h}}, nil
+		}{h, resigner{h}}
 	}
-	return h, nil
+	return h
 }
 
 // ask calls a method of the hand.
@@ -95,6 +100,15 @@ func (h *hand) Release() (game.Step, error) { return ask2(h, "Release", h.inner.
 func (h *hand) Opening() []game.Event       { return ask(h, "Opening", h.inner.Opening) }
 func (h *hand) Result() (game.Result, bool) { return ask2(h, "Result", h.inner.Result) }
 func (h *hand) Snapshot() []byte            { return ask(h, "Snapshot", h.inner.Snapshot) }
+
+// Fork returns an independent copy of a typed hand, or nil for any other. It runs none of the author's code.
+func (h *hand) Fork() game.Hand {
+	typed, is := h.inner.(interface{ Fork() game.Hand })
+	if !is || h.hung != nil {
+		return nil
+	}
+	return wrapHand(typed.Fork(), h.limit)
+}
 
 // Left implements game.Leaver; no seat leaves a hand that does not implement it.
 func (h *hand) Left(seat int) bool {

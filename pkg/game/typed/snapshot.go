@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"hash/crc32"
+	"slices"
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
@@ -31,6 +32,13 @@ type saved struct {
 func (h *hand) Snapshot() []byte {
 	b := plainJSON(&h.saved)
 	return binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b))
+}
+
+// Fork returns a hand at the same position without computing the views again, as Restore would.
+func (h *hand) Fork() game.Hand {
+	fork := *h
+	fork.Frame.Seats = slices.Clone(h.Frame.Seats)
+	return &fork
 }
 
 var errDamaged = errors.New("typed: damaged snapshot")
