@@ -11,7 +11,7 @@ import { Cluster } from "./local.ts";
 const web = join(import.meta.dirname, "../..");
 const dir = mkdtempSync(join(tmpdir(), "teahouse-playground-"));
 
-// The seats play cards in turn, and score their values. The planted bug: a 3 throws.
+// The seats play cards in turn, and score their values. The planted bug: a 3 throws. The view earns a warning.
 const rules = (three: string): string => `
 import { serve } from "teahouse-client/worker";
 serve({
@@ -27,12 +27,11 @@ serve({
     state.hands[seat] = state.hands[seat].filter((held) => held !== card);
     state.turn = (seat + 1) % table.seats;
   },
-  view: (state, seat) => ({ points: state.points, hand: state.hands[seat] ?? [], token: state.tokens[seat] ?? "" }),
+  view: (state, seat) => ({ points: state.points, hand: state.hands.at(seat) ?? [], token: state.tokens[seat] ?? "" }),
   result: (state) => state.hands.every((hand) => hand.length === 0) && state.points,
-  phase: () => "day",
 });`;
 const save = (text: string): void => writeFileSync(join(dir, "cards.mjs"), text);
-const fixed = rules("30").replace('phase: () => "day",', "");
+const fixed = rules("30").replace(".at(seat)", "[seat]");
 
 // An open table, at which any seat ends the hand.
 const lounge = `
@@ -81,7 +80,7 @@ test("an author fixes a bug and continues from the move before it", async () => 
   await page.goto(cluster.playground.replace(/#.*/, ""));
   await shows("[role=alert]", "No access");
   await page.goto(cluster.playground);
-  await shows("#console .warning", "expire(table, state)");
+  await shows("#console .warning", "PUBLIC");
   expect(await (await fetch(`${cluster.url}/_playground/seat.js`)).text()).not.toContain("frameElement");
 
   // First the author's page plays, then the built-in table.
