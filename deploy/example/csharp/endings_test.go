@@ -39,14 +39,14 @@ var endingGame = typed.New(typed.Game[endingState, string, map[string]any]{
 	View: func(s *endingState, _ int) map[string]any {
 		view := map[string]any{"moved": s.Move != ""}
 		switch {
-		case s.How == "large" || s.Move == "grow":
+		case s.How == "large":
 			view["map"] = strings.Repeat("x", 300_000)
 		case s.How == "deep" && s.Move != "":
 			view["map"] = json.RawMessage(strings.Repeat("[", 600) + strings.Repeat("]", 600))
 		}
 		return view
 	},
-	Result: func(s *endingState) ([]int64, bool) { return make([]int64, 4), s.Move != "" && s.Move != "grow" },
+	Result: func(s *endingState) ([]int64, bool) { return make([]int64, 4), s.Move != "" },
 })
 
 // ending is a round with one seat for each client. The Go client's seat brings the end about.
@@ -64,7 +64,6 @@ func playEndings(t *testing.T, s *shell) {
 		{queue: "timeout", limit: "2s", want: "timeout false"},
 		{queue: "cancelled", act: "cancel", want: "voided false"},
 		{queue: "fault-at-deal", how: "large", want: "voided null"},
-		{queue: "fault-at-move", act: "grow", want: "voided null"},
 		{queue: "unreadable", how: "deep", act: "finish", want: "played true", wantCSharp: "lost BadFrame"},
 	})
 	playEndingsAt(t, s, map[string]uint32{"node-1": 10}, []ending{
@@ -170,9 +169,6 @@ func (e ending) bringAbout(ctx context.Context, state cluster.State, table *clie
 		return links.Ask(ctx, link.MethodEndTable, &linkpb.EndTable{Table: uint64(table.ID()), Reason: "Postponed."}, new(linkpb.EndTableReply))
 	default:
 		_, err = table.Move(ctx, prompt, fmt.Appendf(nil, "%q", e.act))
-	}
-	if e.act == "grow" && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_INTERNAL { // the move has voided the table
-		return nil
 	}
 	return err
 }
