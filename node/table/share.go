@@ -14,7 +14,7 @@ import (
 //
 //   - An eighth is kept for the timeouts, bots and pauses that end a hand in which players can no longer move.
 //   - Half of the rest is split evenly among the players, and no other seat can take a player's part.
-//   - The other half goes to whoever needs it first, so that one seat can make most of a hand's moves.
+//   - The other half goes to the seat that needs it first, so that one seat can make most of a hand's moves.
 
 // allowance is a limit of a hand, with what the hand and each of its seats have used of it.
 type allowance struct {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 )
 
-// LoadTestQueue is the queue for load tests. Whoever joins it meets only its own guests, so its rounds count for no real player,
+// LoadTestQueue is the queue for load tests. A player in it meets only its own guests, so its rounds count for no real player,
 // whatever its settings say.
 const LoadTestQueue = "bench"
 
