@@ -18,6 +18,7 @@ type result struct {
 	raw     any // written as JSON; nil = already in a file
 	page    page.Page
 	figures map[string]float64
+	doubts  report.Doubts
 	load    report.Load
 	unmet   error // the thresholds that a saved result failed when it was written
 	// unrecorded names the figures that a saved result lacks, although raw has zeros for them.
@@ -57,7 +58,7 @@ func outputFlags(cmd *cobra.Command, o *outputs) {
 
 // write writes the output files. The error includes any unmet thresholds.
 func (o *outputs) write(r result) error {
-	unmet := report.CheckThresholds(o.thresholds, r.figures)
+	unmet := errors.Join(report.CheckThresholds(o.thresholds, r.figures), r.doubts.Check(o.thresholds))
 	if len(o.thresholds) > 0 {
 		r.unmet = unmet
 	}

@@ -65,7 +65,7 @@ Figures for --threshold, which applies to the ratio to the first file:
 					return err
 				}
 				name := strings.TrimSuffix(filepath.Base(file), ".json")
-				all = append(all, report.Measured{Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings, Load: r.load})
+				all = append(all, report.Measured{Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings, Doubts: r.doubts, Load: r.load})
 			}
 			return report.Compare(cmd.OutOrStdout(), all, thresholds)
 		},

@@ -122,7 +122,7 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 }
 
 func swarmResult(s report.Summary) result {
-	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
+	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), doubts: s.Doubts(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
 // queueResult converts a queue run's summary to the figures of a swarm. A command counts as a move, a table as a hand.
@@ -192,7 +192,9 @@ func chaosResult(r chaos.Result) result {
 		})
 	}
 	p.Tables = append([]page.Table{steps}, p.Tables...)
-	return result{raw: r, page: p, figures: r.Summary.Measured(), load: report.Load{Players: r.Summary.Players, Seconds: r.Summary.DurationS}}
+	judged := r.Summary
+	judged.Turnout.InLine = 0 // a plan's faults are meant to hold players up, but not beyond its end
+	return result{raw: r, page: p, figures: r.Summary.Measured(), doubts: judged.Doubts(), load: report.Load{Players: r.Summary.Players, Seconds: r.Summary.DurationS}}
 }
 
 // failoverResult has the figures of all tries together.

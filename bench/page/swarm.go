@@ -28,11 +28,16 @@ func Swarm(s report.Summary) Page {
 	m := s.MoveLatencyMS
 	p.Tiles = []Tile{
 		{"Moves per second", report.Number(s.MovesPerS), fmt.Sprintf("%.0f in steady play, %d in all", s.MovesPerS*s.DurationS, s.MovesAcked)},
-		{"Move latency p50", report.Number(m.P50) + " ms", "in steady play, from send to reply"},
-		{"Move latency p99", report.Number(m.P99) + " ms", "in steady play; maximum " + report.Number(m.Max) + " ms"},
+		{"Move latency p50", millis(m.P50), "in steady play, from send to reply"},
+		{"Move latency p99", millis(m.P99), "in steady play; maximum " + millis(m.Max)},
 		{"Longest wait", report.Number(s.LongestOutageMS) + " ms", waitNote(s.Outages)},
 		{"Connections lost", fmt.Sprint(s.Disconnects), fmt.Sprintf("%d resumed", s.Resumes)},
 		{"Hands finished", fmt.Sprint(s.HandsFinished), fmt.Sprintf("%d unfinished", s.HandsUnfinished)},
+	}
+	if s.GeneratorShort {
+		for i := range p.Tiles[:3] {
+			p.Tiles[i].Note = "limited by the load generator, not by the cluster"
+		}
 	}
 	if ph := s.Phases; ph != nil {
 		rampUp := []string{"Ramp-up", ph.RampUp.String(), ""}
@@ -52,6 +57,14 @@ func Swarm(s report.Summary) Page {
 	return p
 }
 
+// millis formats a latency, which is zero only if it has no samples.
+func millis(ms float64) string {
+	if ms == 0 {
+		return "not measured"
+	}
+	return report.Number(ms) + " ms"
+}
+
 func waitNote(o report.Outages) string {
 	if o.LongestMS == 0 {
 		return "no player has waited"
@@ -62,6 +75,10 @@ func waitNote(o report.Outages) string {
 func latencies(s report.Summary) Table {
 	t := Table{Title: "Latency", Note: "in milliseconds", Head: []string{"What", "p50", "p90", "p99", "p99.9", "max"}}
 	add := func(name string, m report.Millis) {
+		if m == (report.Millis{}) {
+			t.Rows = append(t.Rows, []string{name, "not measured", "", "", "", ""})
+			return
+		}
 		row := []string{name}
 		for _, v := range []float64{m.P50, m.P90, m.P99, m.P999, m.Max} {
 			row = append(row, report.Number(v))
@@ -81,6 +98,9 @@ func latencies(s report.Summary) Table {
 		if m := s.Phases.Steady.LagMS; m != (report.Millis{}) {
 			add("Lag of the load generator in steady play", m)
 		}
+	}
+	if t := s.Turnout; t.SeatedMS != (report.Millis{}) {
+		add(fmt.Sprintf("Time to be seated (%d of %d players never were)", t.NeverSeated, t.Asked), t.SeatedMS)
 	}
 	add("Match wait, all phases", s.MatchWaitMS)
 	if s.Unseated.Players > 0 {

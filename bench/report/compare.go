@@ -14,6 +14,7 @@ type Measured struct {
 	Figures  map[string]float64
 	Failure  string   // why the run failed its own checks; "" = it passed
 	Warnings []string // why its figures may mislead
+	Doubts   Doubts
 	Load     Load
 }
 
@@ -31,7 +32,7 @@ func (l Load) matches(other Load) bool {
 const notable = 0.1
 
 // Compare prints each measurement beside the first, with their ratios. The error names each ratio that violates a threshold.
-// A run that failed its own checks meets no threshold, unless it is the first.
+// A run that failed its own checks meets no threshold, unless it is the first. Doubts count for the first too.
 func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 	first := all[0]
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
@@ -63,6 +64,9 @@ func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 	}
 	broken := w.Flush()
 	for _, m := range all {
+		if err := m.Doubts.Check(thresholds); err != nil {
+			broken = errors.Join(broken, fmt.Errorf("%s: %w", m.Name, err))
+		}
 		if !first.Load.matches(m.Load) {
 			fmt.Fprintf(out, "warning: %s: %d players for %.0f s, but %s had %d for %.0f s, so counts and rates are not comparable\n",
 				m.Name, m.Load.Players, m.Load.Seconds, first.Name, first.Load.Players, first.Load.Seconds)

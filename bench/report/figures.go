@@ -35,6 +35,7 @@ var Figures = []Figure{
 	}},
 	{"match_wait_p50", "ms", "time from joining the queue to being seated, median", false, known(func(s Summary) float64 { return s.MatchWaitMS.P50 })},
 	{"match_wait_p99", "ms", "time from joining the queue to being seated, 99th percentile", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
+	{"seated_p99", "ms", "time until a player has its first table, 99th percentile", false, known(func(s Summary) float64 { return s.Turnout.SeatedMS.P99 })},
 	{"players_waiting", "", "players still waiting for a table when the play ended", false, always(func(s Summary) float64 { return float64(s.Unseated.Players) })},
 	{"hand_wait_p99", "ms", "time that a connected player waits for a hand at open tables, 99th percentile", false, known(func(s Summary) float64 { return s.HandWaitMS.P99 })},
 	{"longest_gap", "ms", "the slowest move, rejected ones included", false, known(func(s Summary) float64 { return s.LongestGapMS })},

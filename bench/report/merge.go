@@ -67,6 +67,7 @@ func (s *Summary) quantiles() map[string]*Millis {
 	all := map[string]*Millis{
 		"move_latency_ms":                          &s.MoveLatencyMS,
 		"match_wait_ms":                            &s.MatchWaitMS,
+		"turnout.time_to_be_seated_ms":             &s.Turnout.SeatedMS,
 		"hand_wait_ms":                             &s.HandWaitMS,
 		"outages.by_player_ms":                     &s.Outages.ByPlayerMS,
 		"phases.ramp_up.login_latency_ms":          &p.RampUp.LoginMS,
@@ -150,6 +151,8 @@ func (s *Summary) add(o Summary) {
 	s.LongestGapMS = max(s.LongestGapMS, o.LongestGapMS)
 	s.LongestOutageMS = max(s.LongestOutageMS, o.LongestOutageMS)
 	s.StoppedEarly = s.StoppedEarly || o.StoppedEarly
+	s.Turnout.add(o.turnout())
+	s.GeneratorShare = max(s.GeneratorShare, o.GeneratorShare)
 	s.GeneratorShort = s.GeneratorShort || o.GeneratorShort
 	s.Audit.Add(o.Audit)
 	s.Outages.add(o.Outages)
@@ -226,6 +229,7 @@ func (o *Outages) add(b Outages) {
 func (p *Phase) add(o Phase) {
 	p.MovesAcked += o.MovesAcked
 	p.Outages.add(o.Outages)
+	p.Effort = Effort{max(p.Effort.Busy, o.Effort.Busy), max(p.Effort.Deciding, o.Effort.Deciding)}
 	a, b := p.LagMS, o.LagMS
 	p.LagMS = Millis{max(a.P50, b.P50), max(a.P90, b.P90), max(a.P99, b.P99), max(a.P999, b.P999), max(a.Max, b.Max)}
 }

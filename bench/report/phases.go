@@ -39,10 +39,9 @@ type Phase struct {
 	Outages       Outages `json:"outages"`         // an outage that spans two phases counts in both
 	// LagMS is how late the load generator read a message that was ready; zero = not measured.
 	LagMS Millis `json:"generator_lag_ms,omitzero"`
+	// Effort is measured only in steady play.
+	Effort Effort `json:"generator_effort,omitzero"`
 }
-
-// Starved reports whether the load generator lagged enough to distort the phase's latencies and outages.
-func (p Phase) Starved() bool { return p.LagMS.P90 >= 20 || p.LagMS.P99 >= 100 || p.LagMS.Max >= 500 }
 
 // String gives the count, duration and rate.
 func (p Phase) String() string { return throughput(p.MovesAcked, "moves", p.DurationS) }

@@ -35,6 +35,9 @@ func (s Summary) Print(out io.Writer) error {
 	} else if s.Open != nil {
 		loop = "open loop"
 	}
+	if s.GeneratorShort {
+		loop += "; THE LOAD GENERATOR'S LIMIT, not the cluster's"
+	}
 	fmt.Fprintf(w, "\nsteady play\t%v (%s)\nmove latency\t%v\n", p.Steady, loop, s.MoveLatencyMS)
 	if s.Open != nil {
 		fmt.Fprintf(w, "scheduled\t%v\n", *s.Open)
@@ -53,6 +56,9 @@ func (s Summary) Print(out io.Writer) error {
 	fmt.Fprintf(w, "\nplayers\t%d for %.1f s\n", s.Players, p.RampUp.DurationS+p.Steady.DurationS+p.WindDown.DurationS)
 	if together, _ := s.Together(); together != "" {
 		fmt.Fprintf(w, "overlap\t%s\n", together)
+	}
+	if s.Turnout.SeatedMS != (Millis{}) {
+		fmt.Fprintf(w, "time to be seated\t%v\n", s.Turnout)
 	}
 	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
 	if s.Unseated.Players > 0 {
@@ -119,12 +125,14 @@ func (s Summary) Print(out io.Writer) error {
 }
 
 func printLag(w io.Writer, p Phase) {
-	switch {
-	case p.Starved():
-		fmt.Fprintf(w, "generator lag\t%v; SHORT OF CPU\n", p.LagMS)
-	case p.LagMS != Millis{}:
-		fmt.Fprintf(w, "generator lag\t%v\n", p.LagMS)
+	if p.LagMS == (Millis{}) {
+		return
 	}
+	verdict := ""
+	if p.Starved() {
+		verdict = ", SHORT OF CPU"
+	}
+	fmt.Fprintf(w, "generator lag\t%v; its share %.0f %%%s\n", p.LagMS, 100*p.GeneratorShare(), verdict)
 }
 
 // String lists the quantiles.

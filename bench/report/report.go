@@ -71,8 +71,11 @@ type Summary struct {
 	Vanished int `json:"vanished,omitempty"`
 	// HandsShared counts the finished hands at tables whose first player is not of this swarm. Merge leaves them to that player's swarm.
 	HandsShared int `json:"hands_shared,omitempty"`
-	// GeneratorShort says that the load generator lacked CPU time before the wind-down, which inflates latencies and outages.
-	GeneratorShort bool `json:"generator_short_of_cpu,omitempty"`
+	// Turnout says whether the requested players played; zero up to release 0.9.0.
+	Turnout Turnout `json:"turnout,omitzero"`
+	// GeneratorShare is Phase.GeneratorShare of steady play, and GeneratorShort its Phase.Starved. A merge keeps the worst swarm's.
+	GeneratorShare float64 `json:"generator_share,omitempty"`
+	GeneratorShort bool    `json:"generator_short_of_cpu,omitempty"`
 	// Histograms has the samples behind each set of quantiles, by its JSON path, for Merge; nil up to release 0.4.0.
 	Histograms map[string]map[int64]int64 `json:"histograms,omitempty"`
 	// Cluster identifies the cluster; "" = the swarm had no access to its database.

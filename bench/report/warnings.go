@@ -26,8 +26,11 @@ func (s Summary) Warnings() (all []string) {
 	if s.Open != nil && s.Open.Missing > 0 {
 		all = append(all, fmt.Sprintf("the swarm missed --rate by %d moves; add players", s.Open.Missing))
 	}
-	if s.GeneratorShort {
-		all = append(all, "the load generator was short of CPU, so these latencies and waits do not measure the cluster; give it more cores or machines")
+	if err := s.Unplayed(); err != nil {
+		all = append(all, err.Error())
+	}
+	if warning := s.generatorWarning(); warning != "" {
+		all = append(all, warning)
 	}
 	return all
 }

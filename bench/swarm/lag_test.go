@@ -17,12 +17,13 @@ func TestLagOfAStall(t *testing.T) {
 			m.record(due, read(due))
 		}
 	}
+	took := report.Millis{P50: 1, P90: 2, P99: 3}
 	probe(at(0), at(10), func(due time.Time) time.Time { return due.Add(time.Millisecond) })
-	if calm := (report.Phase{LagMS: m.endPhase()}); calm.Starved() || calm.LagMS.Max != 1 {
+	if calm := (report.Phase{LagMS: m.endPhase(), MoveLatencyMS: took}); calm.Starved() || calm.LagMS.Max != 1 {
 		t.Errorf("calm: %v", calm.LagMS)
 	}
 	probe(at(10), at(12), func(time.Time) time.Time { return at(12) })
-	if stalled := (report.Phase{LagMS: m.endPhase()}); !stalled.Starved() || m.recent() != 2*time.Second || m.recent() != 0 {
+	if stalled := (report.Phase{LagMS: m.endPhase(), MoveLatencyMS: took}); !stalled.Starved() || m.recent() != 2*time.Second || m.recent() != 0 {
 		t.Errorf("stalled: %v", stalled.LagMS)
 	}
 	// The audit does not blame the cluster for a prompt that timed out while the load generator was stalled.

@@ -1,0 +1,107 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+)
+
+// lineShare is the share of the players that may be waiting for a table, beyond Turnout.Spare, in a run that counts as played.
+const lineShare = 0.05
+
+// Turnout says whether the requested players played. A player is kept waiting if the cluster has put its ticket in line for
+// capacity, or has not seated it for a few seconds.
+type Turnout struct {
+	Asked       int     `json:"asked"`
+	Absent      int     `json:"absent"`       // never logged in, or stopped for good after an error
+	NeverSeated int     `json:"never_seated"` // kept waiting for their first table until the play ended
+	InLine      float64 `json:"in_line"`      // players kept waiting, as the mean of the worst 30 s of steady play
+	InLineAtEnd int     `json:"in_line_at_end"`
+	Spare       int     `json:"spare"` // players that may be left over because they fill no table
+	// SeatedMS is each player's time from its first attempt to join a queue to its first table. It includes the waits that never ended.
+	SeatedMS Millis `json:"time_to_be_seated_ms"`
+}
+
+// Shortfall returns an error if the requested players did not play.
+func (t Turnout) Shortfall() error {
+	var why []string
+	if t.Absent > 0 {
+		why = append(why, fmt.Sprintf("%d did not log in or gave up", t.Absent))
+	}
+	if t.NeverSeated > t.Spare {
+		why = append(why, fmt.Sprintf("%d were never seated", t.NeverSeated))
+	}
+	if line := max(t.InLine, float64(t.InLineAtEnd)); line > float64(t.Spare)+lineShare*float64(t.Asked) {
+		why = append(why, fmt.Sprintf("%.0f were waiting in line for a table", line))
+	}
+	if why == nil {
+		return nil
+	}
+	return fmt.Errorf("not all of the %d players played, so the figures are those of a lower load: %s", t.Asked, strings.Join(why, ", "))
+}
+
+// String gives the time to be seated, and the players that it leaves out or whose waits never ended.
+func (t Turnout) String() string {
+	text := t.SeatedMS.String()
+	if t.NeverSeated > 0 {
+		text += fmt.Sprintf("; includes %d of %d players who were never seated", t.NeverSeated, t.Asked)
+	}
+	return text
+}
+
+func (t *Turnout) add(o Turnout) {
+	t.Asked += o.Asked
+	t.Absent += o.Absent
+	t.NeverSeated += o.NeverSeated
+	t.InLine += o.InLine
+	t.InLineAtEnd += o.InLineAtEnd
+	t.Spare = max(t.Spare, o.Spare) // the swarms share tables
+}
+
+// turnout returns s.Turnout, or what a result of release 0.9.0 or earlier tells of it.
+func (s Summary) turnout() Turnout {
+	if s.Turnout.Asked > 0 {
+		return s.Turnout
+	}
+	t := Turnout{Asked: s.Players, Spare: 3} // the built-in games have at most four seats
+	if s.Unseated.LongestMS >= 2000 {
+		t.InLineAtEnd = s.Unseated.Players
+	}
+	return t
+}
+
+// Unplayed returns an error if the requested players did not play: they did not log in, were never seated, or waited in line.
+func (s Summary) Unplayed() error { return s.turnout().Shortfall() }
+
+// Doubts are the reasons why a run's figures cannot meet thresholds, whatever their values.
+type Doubts struct {
+	Unplayed  error // fails every threshold
+	Generator error // fails the thresholds on the move rate and latencies
+}
+
+// Doubts returns the summary's doubts.
+func (s Summary) Doubts() Doubts {
+	return Doubts{Unplayed: s.Unplayed(), Generator: s.GeneratorLimit()}
+}
+
+// Check returns an error for each threshold that the doubts fail.
+func (d Doubts) Check(all []Threshold) (failed error) {
+	for _, t := range all {
+		switch {
+		case d.Unplayed != nil:
+			failed = errors.Join(failed, fmt.Errorf("threshold %s not met: %w", t.text, d.Unplayed))
+		case d.Generator != nil && t.figure.ofMoves():
+			failed = errors.Join(failed, fmt.Errorf("threshold %s not met: %w", t.text, d.Generator))
+		}
+	}
+	return failed
+}
+
+// ofMoves reports whether the figure is the rate or a latency of moves.
+func (f Figure) ofMoves() bool {
+	switch f.Name {
+	case "p50", "p90", "p99", "p999", "max", "due_p99", "moves_per_second":
+		return true
+	}
+	return false
+}

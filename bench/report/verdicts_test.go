@@ -1,0 +1,62 @@
+package report
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestGeneratorShare(t *testing.T) {
+	ms := func(p50, p90, p99 float64) Millis { return Millis{P50: p50, P90: p90, P99: p99} }
+	for name, c := range map[string]struct {
+		phase Phase
+		short bool
+	}{
+		"no pace, beside its cluster":   {Phase{MoveLatencyMS: ms(7.2, 18.6, 29.9), LagMS: ms(1.6, 4.7, 10.3), Effort: Effort{Busy: 0.25}}, false},
+		"a cluster faster than a timer": {Phase{MoveLatencyMS: ms(0.3, 0.6, 2), LagMS: ms(1.6, 2, 6)}, false},
+		"an overloaded cluster":         {Phase{MoveLatencyMS: ms(900, 2000, 3000), LagMS: ms(8, 30, 120)}, false},
+		"no moves":                      {Phase{LagMS: ms(3, 6, 30)}, false},
+		"a lag below 20 ms":             {Phase{MoveLatencyMS: ms(12, 22, 35), LagMS: ms(10, 17, 19)}, true},
+		"frequent stalls":               {Phase{MoveLatencyMS: ms(1, 2, 90), LagMS: ms(1.6, 2, 85)}, true},
+		"all cores in use":              {Phase{MoveLatencyMS: ms(12, 22, 35), LagMS: ms(2, 4, 8), Effort: Effort{Busy: 0.95}}, true},
+		"a slow choice of moves":        {Phase{MoveLatencyMS: ms(1, 2, 3), LagMS: ms(1.6, 2, 3), Effort: Effort{Busy: 0.1, Deciding: 0.9}}, true},
+	} {
+		if c.phase.Starved() != c.short {
+			t.Errorf("%s: a share of %.2f", name, c.phase.GeneratorShare())
+		}
+	}
+}
+
+func TestDoubtsFailThresholds(t *testing.T) {
+	for name, c := range map[string]struct {
+		run          Summary
+		why          string
+		otherFigures bool // a threshold on disconnects fails too
+	}{
+		"all played":        {run: Summary{Turnout: Turnout{Asked: 400, Spare: 3}}},
+		"left over":         {run: Summary{Turnout: Turnout{Asked: 7, Spare: 3, NeverSeated: 3, InLine: 3, InLineAtEnd: 3}}},
+		"in line":           {Summary{Turnout: Turnout{Asked: 400, Spare: 3, InLine: 248}}, "248 were waiting in line", true},
+		"a late line":       {Summary{Turnout: Turnout{Asked: 400, Spare: 3, InLine: 9, InLineAtEnd: 60}}, "60 were waiting in line", true},
+		"never seated":      {Summary{Turnout: Turnout{Asked: 400, Spare: 3, NeverSeated: 4}}, "4 were never seated", true},
+		"not logged in":     {Summary{Turnout: Turnout{Asked: 400, Spare: 3, Absent: 1}}, "1 did not log in", true},
+		"an earlier result": {Summary{Players: 400, Unseated: Unseated{248, 30_000}}, "248 were waiting in line", true},
+		"generator":         {Summary{GeneratorShort: true, GeneratorShare: 0.8}, "short of CPU (its share of the result is 80 %)", false},
+	} {
+		for text, fails := range map[string]bool{"p99<50ms": c.why != "", "moves_per_second>1": c.why != "", "disconnects=0": c.otherFigures} {
+			gate, _ := ParseThresholds([]string{text}, false)
+			if err := c.run.Doubts().Check(gate); (err != nil) != fails || fails && !strings.Contains(err.Error(), c.why) {
+				t.Errorf("%s, %s: %v", name, text, err)
+			}
+		}
+		if warnings := strings.Join(c.run.Warnings(), "; "); !strings.Contains(warnings, c.why) || c.why == "" && warnings != "" {
+			t.Errorf("%s: warnings %q", name, warnings)
+		}
+	}
+}
+
+func TestMergeKeepsTheLine(t *testing.T) {
+	a, b := startedAt(t, 0), startedAt(t, 0.1)
+	a.Turnout, b.Turnout = Turnout{Asked: 100, InLine: 40}, Turnout{Asked: 100, InLine: 20}
+	if err := mustMerge(t, a, b).Unplayed(); err == nil || !strings.Contains(err.Error(), "60 were waiting") {
+		t.Error(err)
+	}
+}
