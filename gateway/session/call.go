@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -127,9 +128,10 @@ func (s *session) finishCall(c *wirepb.Call, lastEvent uint64, r *linkpb.Respons
 	method, _ := s.hub.methods.Lookup(c.Method)
 	login := method.Login
 	var older *session
+	var offers []*wirepb.RematchOffered
 	switch {
 	case r.Code == wirepb.Code_OK && login:
-		older, r = s.loggedIn(r, now)
+		older, offers, r = s.loggedIn(r, now)
 		s.hub.reportLogin(s)
 	case login:
 		s.mu.Lock()
@@ -155,7 +157,7 @@ func (s *session) finishCall(c *wirepb.Call, lastEvent uint64, r *linkpb.Respons
 		// Send no reply: only a Bye can tell the client when to reconnect.
 		s.byeLocked(r.Code, r.Detail, now)
 	case r.Code == wirepb.Code_LOGGED_OUT && !login:
-		s.byeLocked(r.Code, loggedOut, now)
+		s.byeLocked(r.Code, cmp.Or(r.Detail, loggedOut), now)
 	case r.Code == wirepb.Code_SUPERSEDED:
 		s.replyLocked(c.Id, r, now)
 		s.byeLocked(r.Code, superseded, now)
@@ -166,6 +168,9 @@ func (s *session) finishCall(c *wirepb.Call, lastEvent uint64, r *linkpb.Respons
 		}
 		if startsAt := s.hub.maintenance.Load(); login && startsAt != 0 && r.Code == wirepb.Code_OK {
 			s.maintenanceLocked(startsAt, now)
+		}
+		for _, offer := range offers {
+			s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_RematchOffered{RematchOffered: offer}}, now)
 		}
 		s.askReaderLocked(now)
 	}
@@ -355,14 +360,14 @@ func (s *session) readBinding(ticket uint64) {
 
 // endIfDisownedLocked closes the session if the coordinator's answer to one of the gateway's own calls says that the session is
 // superseded, forgotten or logged out.
-func (s *session) endIfDisownedLocked(answer wirepb.Code, now time.Time) {
-	switch answer {
+func (s *session) endIfDisownedLocked(r *linkpb.Response, now time.Time) {
+	switch r.Code {
 	case wirepb.Code_SUPERSEDED:
-		s.byeLocked(answer, superseded, now)
+		s.byeLocked(r.Code, superseded, now)
 	case wirepb.Code_SESSION_FORGOTTEN:
-		s.byeLocked(answer, forgotten, now)
+		s.byeLocked(r.Code, forgotten, now)
 	case wirepb.Code_LOGGED_OUT:
-		s.byeLocked(answer, loggedOut, now)
+		s.byeLocked(r.Code, cmp.Or(r.Detail, loggedOut), now)
 	}
 }
 
@@ -374,7 +379,7 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 	m := &wirepb.BindingReply{}
 	switch {
 	case r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil:
-		s.endIfDisownedLocked(r.Code, now)
+		s.endIfDisownedLocked(r, now)
 		return
 	case !s.binding.read(asked, m.Ticket, game.TableID(m.Table)):
 		if s.binding.news && s.binding.waits(m.Progress.GetTicket()) {

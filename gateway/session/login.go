@@ -124,7 +124,7 @@ func (s *session) loginRefusedLocked(code wirepb.Code, now time.Time) {
 
 // loggedIn opens the session. It returns the session that this supersedes, if any; that may be s
 // itself.
-func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *session, _ *linkpb.Response) {
+func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *session, offers []*wirepb.RematchOffered, _ *linkpb.Response) {
 	login := &wirepb.LoginReply{}
 	err := proto.Unmarshal(r.Payload, login)
 	s.mu.Lock()
@@ -146,7 +146,7 @@ func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *sessi
 		s.mu.Lock()
 		s.loginRefusedLocked(wirepb.Code_INTERNAL, now)
 		s.mu.Unlock()
-		return nil, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the node sent a malformed login reply"}
+		return nil, nil, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the node sent a malformed login reply"}
 	}
 	s.hub.cfg.Availability.Admitted.Add(1)
 	s.epoch.Store(login.Epoch)
@@ -164,5 +164,5 @@ func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *sessi
 	s.mu.Unlock()
 	older := s.hub.claim(s, game.PlayerID(login.Player), login.Epoch)
 	s.endIfRevoked() // a revocation that arrived before Hub.claim could not find this session
-	return older, r
+	return older, login.RematchOffers, r
 }

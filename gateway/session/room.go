@@ -42,7 +42,7 @@ func (s *session) readRoom() {
 		defer s.unlock()
 		m := &wirepb.RoomReply{}
 		if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil || m.Room == nil {
-			s.endIfDisownedLocked(r.Code, now) // after any other error, the next presence report triggers another read
+			s.endIfDisownedLocked(r, now) // after any other error, the next presence report triggers another read
 			return
 		}
 		if s.roomLocked(m.Room, now) {

@@ -155,6 +155,9 @@ func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
 	c.mu.Lock()
 	code := c.state.CheckSession(id, c.req.GetEpoch())
 	others := c.state.RematchPlayers(id, table)
+	if code == wirepb.Code_OK && len(others) > 0 {
+		c.offers.drop(table)
+	}
 	c.mu.Unlock()
 	if code != wirepb.Code_OK {
 		c.reply(&linkpb.Response{Code: code})

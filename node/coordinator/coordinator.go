@@ -54,6 +54,7 @@ type Coordinator struct {
 	said    chat.Circles[uint32]     // in rooms, by code; guarded by mu
 	screens map[uint32]*screen       // what rooms watch together, by code; guarded by mu
 	orders  map[*coordpb.Order]error // of the OpenTable calls in progress, with a shard's permanent refusal; guarded by mu
+	offers  recentOffers             // guarded by mu
 	results recentResults            // guarded by mu
 	applied time.Time                // when the last entry was, by this process's clock; guarded by mu
 
@@ -144,6 +145,9 @@ func (c *Coordinator) Apply(e raftgroup.Entry) any {
 	c.applied = c.cfg.Now()
 	if leads {
 		told = c.state.Pushes(done)
+		for _, o := range done.Offers() {
+			c.offers.put(o, c.applied)
+		}
 	}
 	if done.Viewed {
 		view = c.state.View()

@@ -129,6 +129,16 @@ func (c *Coordinator) Ended(player, family uint64) bool {
 	return c.state.Ended(player, family)
 }
 
+// explainingBan wraps a session's reply so that LOGGED_OUT names the player's ban, which the gateway may not have heard of yet.
+func (c *Coordinator) explainingBan(player uint64, reply func(*linkpb.Response)) func(*linkpb.Response) {
+	return func(r *linkpb.Response) {
+		if r.Code == wirepb.Code_LOGGED_OUT && r.Detail == "" {
+			r.Detail = c.RevocationReason(player, 0) // only a revocation of all families, such as a ban, covers 0
+		}
+		reply(r)
+	}
+}
+
 // RevocationReason returns why a login was revoked, or "" if this replica knows of no revocation. It may be called from any goroutine.
 func (c *Coordinator) RevocationReason(player, family uint64) string {
 	c.mu.Lock()

@@ -112,6 +112,9 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 	if m.present {
 		c.attend(func(a *state.Attendance) { a.Here(req.GetEpoch()) })
 	}
+	if req.GetEpoch() != 0 {
+		reply = c.explainingBan(req.GetPlayer(), reply)
+	}
 	var err error
 	switch {
 	case !known:

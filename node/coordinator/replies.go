@@ -55,6 +55,7 @@ func (c *Coordinator) loginReply(to request, r state.Result) *linkpb.Response {
 		}
 	}
 	m.LeftRoom, m.MissedResult = c.missed(r.Player, family.Number)
+	m.RematchOffers = c.openOffers(r.Player)
 	return c.result(r.Code, m)
 }
 

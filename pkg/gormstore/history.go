@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// History is Hands with each hand's game, opponents, place, rating change and match. Id is game.HandLine.ID.
+// History is Hands with each hand's game, opponents, places, rating change and match. Id is game.HandLine.ID.
 func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
 	rows, err := s.playedHands(ctx, player, before, limit)
 	if err != nil || len(rows) == 0 {
@@ -23,7 +23,7 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 	}
 	var seats []score
 	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Table("scores").Select("settlement_id, player, "+seatName()).Where("settlement_id IN ?", ids).Order("settlement_id, seat").Find(&seats).Error
+		return db.Table("scores").Select("settlement_id, player, place, "+seatName()).Where("settlement_id IN ?", ids).Order("settlement_id, seat").Find(&seats).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: opponents of player %d: %w", player, err)
@@ -33,7 +33,11 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 		return nil, fmt.Errorf("gormstore: matches of player %d: %w", player, err)
 	}
 	opponents := make(map[int64][]*wirepb.Person)
+	places := make(map[int64][]uint32)
 	for _, seat := range seats {
+		if seat.Place != 0 {
+			places[seat.SettlementID] = append(places[seat.SettlementID], seat.Place)
+		}
 		if seat.Player != 0 && seat.Player != int64(player) {
 			opponents[seat.SettlementID] = append(opponents[seat.SettlementID], &wirepb.Person{Player: uint64(seat.Player), Name: seat.Name})
 		}
@@ -42,7 +46,7 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 	for i, r := range rows {
 		lines[i] = &wirepb.HandLine{
 			Id: uint64(r.ID), Table: uint64(r.TableID), Hand: r.Hand, Seat: uint32(r.Seat), Score: r.Score, FinishedUnixMs: r.FinishedMs, Queue: r.Queue,
-			Game: r.Game, Opponents: opponents[r.ID], Place: r.Place, RatingChange: r.RatingChange,
+			Game: r.Game, Opponents: opponents[r.ID], Place: r.Place, Places: places[r.ID], RatingChange: r.RatingChange,
 		}
 		if slices.Contains(inMatches, r.ID) {
 			lines[i].Match = uint64(r.TableID)

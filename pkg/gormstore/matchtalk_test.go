@@ -224,6 +224,9 @@ func testHistory(t *testing.T, dsn string) {
 		if l.Game != "relay" || l.Match != uint64(c.id) || l.Place != place || len(l.Opponents) != 2 || l.RatingChange == nil || *l.RatingChange != change {
 			t.Errorf("player %d, whose rating has changed by %d, has %v", player, change, l)
 		}
+		if len(l.Places) != len(matchPlayers) || l.Places[l.Seat] != place || lines[1].Places != nil {
+			t.Errorf("player %d has the places %v, and %v before the last hand", player, l.Places, lines[1].Places)
+		}
 		if m.RatingChange == nil || *m.RatingChange != change || (m.Out == exit.Out) != (player == 1) {
 			t.Errorf("player %d has the result %v", player, m)
 		}

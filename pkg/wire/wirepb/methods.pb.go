@@ -1119,7 +1119,8 @@ type LoginReply struct {
 	Unseated *Unseated              `protobuf:"bytes,12,opt,name=unseated,proto3" json:"unseated,omitempty"`                  // the last open table, until the player queues again
 	LeftRoom *RoomLeft              `protobuf:"bytes,13,opt,name=left_room,json=leftRoom,proto3" json:"left_room,omitempty"`  // the last room, until the player enters one or gets a ticket
 	// The last live round, if the player may have missed its end, as when disconnected or on auto-play; until the next ticket.
-	MissedResult  *RoundResult `protobuf:"bytes,14,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"`
+	MissedResult  *RoundResult      `protobuf:"bytes,14,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"`
+	RematchOffers []*RematchOffered `protobuf:"bytes,15,rep,name=rematch_offers,json=rematchOffers,proto3" json:"rematch_offers,omitempty"` // those that wait for the player's answer; a notice for each follows
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1234,6 +1235,13 @@ func (x *LoginReply) GetLeftRoom() *RoomLeft {
 func (x *LoginReply) GetMissedResult() *RoundResult {
 	if x != nil {
 		return x.MissedResult
+	}
+	return nil
+}
+
+func (x *LoginReply) GetRematchOffers() []*RematchOffered {
+	if x != nil {
+		return x.RematchOffers
 	}
 	return nil
 }
@@ -4255,8 +4263,9 @@ type HandLine struct {
 	Game           string                 `protobuf:"bytes,8,opt,name=game,proto3" json:"game,omitempty"`
 	Opponents      []*Person              `protobuf:"bytes,9,rep,name=opponents,proto3" json:"opponents,omitempty"` // the other players of the hand, without bots
 	// These are set in a round's last hand.
-	Place        uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"`                                           // 1 = best; 0 = not known
-	RatingChange *int64 `protobuf:"zigzag64,11,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // in the round's rating pool; absent = unrated, or not known
+	Place        uint32   `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"`                                           // 1 = best; 0 = not known
+	RatingChange *int64   `protobuf:"zigzag64,11,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // in the round's rating pool; absent = unrated, or not known
+	Places       []uint32 `protobuf:"varint,13,rep,packed,name=places,proto3" json:"places,omitempty"`                                  // of all seats, by seat; equal ones are a draw. Absent = not known
 	// In any hand of a correspondence match: Match.id, while the match is open or its result is kept.
 	Match         uint64 `protobuf:"varint,12,opt,name=match,proto3" json:"match,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -4368,6 +4377,13 @@ func (x *HandLine) GetRatingChange() int64 {
 		return *x.RatingChange
 	}
 	return 0
+}
+
+func (x *HandLine) GetPlaces() []uint32 {
+	if x != nil {
+		return x.Places
+	}
+	return nil
 }
 
 func (x *HandLine) GetMatch() uint64 {
@@ -4920,7 +4936,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04json\x18\x01 \x01(\tR\x04json\x12'\n" +
 	"\x0fidempotency_key\x18\x02 \x01(\tR\x0eidempotencyKey\"\x1e\n" +
 	"\bAppReply\x12\x12\n" +
-	"\x04json\x18\x01 \x01(\tR\x04json\"\x9c\x03\n" +
+	"\x04json\x18\x01 \x01(\tR\x04json\"\xe0\x03\n" +
 	"\n" +
 	"LoginReply\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
@@ -4935,7 +4951,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	" \x01(\x03R\bendsUnix\x121\n" +
 	"\bunseated\x18\f \x01(\v2\x15.teahouse.v1.UnseatedR\bunseated\x122\n" +
 	"\tleft_room\x18\r \x01(\v2\x15.teahouse.v1.RoomLeftR\bleftRoom\x12=\n" +
-	"\rmissed_result\x18\x0e \x01(\v2\x18.teahouse.v1.RoundResultR\fmissedResult\"\f\n" +
+	"\rmissed_result\x18\x0e \x01(\v2\x18.teahouse.v1.RoundResultR\fmissedResult\x12B\n" +
+	"\x0erematch_offers\x18\x0f \x03(\v2\x1b.teahouse.v1.RematchOfferedR\rrematchOffers\"\f\n" +
 	"\n" +
 	"HttpResume\"V\n" +
 	"\fHttpRegister\x12\x12\n" +
@@ -5132,7 +5149,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x06before\x18\x02 \x01(\x04R\x06before\"9\n" +
 	"\n" +
 	"HandsReply\x12+\n" +
-	"\x05hands\x18\x01 \x03(\v2\x15.teahouse.v1.HandLineR\x05hands\"\xdd\x02\n" +
+	"\x05hands\x18\x01 \x03(\v2\x15.teahouse.v1.HandLineR\x05hands\"\xf5\x02\n" +
 	"\bHandLine\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x12\n" +
@@ -5145,7 +5162,8 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\topponents\x18\t \x03(\v2\x13.teahouse.v1.PersonR\topponents\x12\x14\n" +
 	"\x05place\x18\n" +
 	" \x01(\rR\x05place\x12(\n" +
-	"\rrating_change\x18\v \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12\x14\n" +
+	"\rrating_change\x18\v \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12\x16\n" +
+	"\x06places\x18\r \x03(\rR\x06places\x12\x14\n" +
 	"\x05match\x18\f \x01(\x04R\x05matchB\x10\n" +
 	"\x0e_rating_change\"\xa8\x01\n" +
 	"\fBoardRequest\x12\x14\n" +
@@ -5486,70 +5504,71 @@ var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(*Unseated)(nil),           // 84: teahouse.v1.Unseated
 	(*RoomLeft)(nil),           // 85: teahouse.v1.RoomLeft
 	(*RoundResult)(nil),        // 86: teahouse.v1.RoundResult
-	(*Progress)(nil),           // 87: teahouse.v1.Progress
-	(*Watched)(nil),            // 88: teahouse.v1.Watched
-	(*Person)(nil),             // 89: teahouse.v1.Person
-	(*HintsRequest)(nil),       // 90: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 91: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 92: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 93: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 94: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 95: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 96: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 97: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 98: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 99: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 100: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 101: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 102: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 103: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 104: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 105: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 106: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 107: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 108: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 109: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 110: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 111: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 112: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 113: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 114: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 115: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 116: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 117: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 118: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 119: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 120: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 121: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 122: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 123: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 124: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 125: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 126: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 127: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 128: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 129: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 130: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 131: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 132: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 133: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 134: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 135: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 136: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 137: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 138: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 139: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 140: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 141: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 142: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 143: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 144: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 145: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 146: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 147: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 148: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 149: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 150: teahouse.v1.LadderPlayReply
+	(*RematchOffered)(nil),     // 87: teahouse.v1.RematchOffered
+	(*Progress)(nil),           // 88: teahouse.v1.Progress
+	(*Watched)(nil),            // 89: teahouse.v1.Watched
+	(*Person)(nil),             // 90: teahouse.v1.Person
+	(*HintsRequest)(nil),       // 91: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 92: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 93: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 94: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 95: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 96: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 97: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 98: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 99: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 100: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 101: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 102: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 103: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 104: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 105: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 106: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 107: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 108: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 109: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 110: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 111: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 112: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 113: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 114: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 115: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 116: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 117: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 118: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 119: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 120: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 121: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 122: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 123: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 124: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 125: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 126: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 127: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 128: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 129: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 130: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 131: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 132: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 133: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 134: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 135: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 136: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 137: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 138: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 139: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 140: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 141: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 142: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 143: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 144: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 145: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 146: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 147: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 148: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 149: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 150: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 151: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	13,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
@@ -5557,166 +5576,167 @@ var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	84,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
 	85,  // 3: teahouse.v1.LoginReply.left_room:type_name -> teahouse.v1.RoomLeft
 	86,  // 4: teahouse.v1.LoginReply.missed_result:type_name -> teahouse.v1.RoundResult
-	24,  // 5: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
-	37,  // 6: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	87,  // 7: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	83,  // 8: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
-	54,  // 9: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	54,  // 10: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
-	55,  // 11: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	56,  // 12: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
-	1,   // 13: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
-	0,   // 14: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
-	88,  // 15: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	75,  // 16: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	89,  // 17: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
-	78,  // 18: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	78,  // 19: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
-	2,   // 20: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
-	3,   // 21: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
-	3,   // 22: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
-	4,   // 23: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
-	5,   // 24: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
-	6,   // 25: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	7,   // 26: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
-	9,   // 27: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
-	11,  // 28: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
-	14,  // 29: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
-	42,  // 30: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	44,  // 31: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	46,  // 32: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	48,  // 33: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
-	50,  // 34: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	52,  // 35: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	57,  // 36: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	59,  // 37: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
-	61,  // 38: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	90,  // 39: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	63,  // 40: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	91,  // 41: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	65,  // 42: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	91,  // 43: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	67,  // 44: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	69,  // 45: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	71,  // 46: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	73,  // 47: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	76,  // 48: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	92,  // 49: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	93,  // 50: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	94,  // 51: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	95,  // 52: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	96,  // 53: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	97,  // 54: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	98,  // 55: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	99,  // 56: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	100, // 57: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	101, // 58: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	102, // 59: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	103, // 60: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	104, // 61: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	105, // 62: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	106, // 63: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	107, // 64: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	22,  // 65: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	25,  // 66: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	27,  // 67: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	29,  // 68: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	31,  // 69: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	33,  // 70: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	35,  // 71: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	38,  // 72: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	40,  // 73: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	79,  // 74: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	108, // 75: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	109, // 76: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	110, // 77: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	111, // 78: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	112, // 79: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	113, // 80: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	114, // 81: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	115, // 82: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	116, // 83: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	117, // 84: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	118, // 85: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	119, // 86: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	120, // 87: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	16,  // 88: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	81,  // 89: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	18,  // 90: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	18,  // 91: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	18,  // 92: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	18,  // 93: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	18,  // 94: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	18,  // 95: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	18,  // 96: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	10,  // 97: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	12,  // 98: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	15,  // 99: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	43,  // 100: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	45,  // 101: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	47,  // 102: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	49,  // 103: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
-	51,  // 104: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	53,  // 105: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	58,  // 106: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	60,  // 107: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
-	62,  // 108: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	121, // 109: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	64,  // 110: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	122, // 111: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	66,  // 112: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	122, // 113: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	68,  // 114: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	70,  // 115: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	72,  // 116: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	74,  // 117: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	77,  // 118: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	123, // 119: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	124, // 120: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	125, // 121: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	126, // 122: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	127, // 123: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	128, // 124: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	129, // 125: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	130, // 126: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	131, // 127: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	132, // 128: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	133, // 129: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	134, // 130: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	135, // 131: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	136, // 132: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	137, // 133: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	138, // 134: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	23,  // 135: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	26,  // 136: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	28,  // 137: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	30,  // 138: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	32,  // 139: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	34,  // 140: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	36,  // 141: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	39,  // 142: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	41,  // 143: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	80,  // 144: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	139, // 145: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	140, // 146: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	141, // 147: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	142, // 148: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	143, // 149: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	144, // 150: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	139, // 151: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	145, // 152: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	146, // 153: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	147, // 154: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	148, // 155: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	149, // 156: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	150, // 157: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	17,  // 158: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	82,  // 159: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	90,  // [90:160] is the sub-list for method output_type
-	20,  // [20:90] is the sub-list for method input_type
-	20,  // [20:20] is the sub-list for extension type_name
-	20,  // [20:20] is the sub-list for extension extendee
-	0,   // [0:20] is the sub-list for field type_name
+	87,  // 5: teahouse.v1.LoginReply.rematch_offers:type_name -> teahouse.v1.RematchOffered
+	24,  // 6: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
+	37,  // 7: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
+	88,  // 8: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	83,  // 9: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	54,  // 10: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
+	54,  // 11: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
+	55,  // 12: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	56,  // 13: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	1,   // 14: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
+	0,   // 15: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
+	89,  // 16: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	75,  // 17: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	90,  // 18: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
+	78,  // 19: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	78,  // 20: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	2,   // 21: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
+	3,   // 22: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
+	3,   // 23: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
+	4,   // 24: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
+	5,   // 25: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
+	6,   // 26: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
+	7,   // 27: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	9,   // 28: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
+	11,  // 29: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
+	14,  // 30: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	42,  // 31: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	44,  // 32: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	46,  // 33: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	48,  // 34: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
+	50,  // 35: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	52,  // 36: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	57,  // 37: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	59,  // 38: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	61,  // 39: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	91,  // 40: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	63,  // 41: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	92,  // 42: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	65,  // 43: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	92,  // 44: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	67,  // 45: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	69,  // 46: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	71,  // 47: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	73,  // 48: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	76,  // 49: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	93,  // 50: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	94,  // 51: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	95,  // 52: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	96,  // 53: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	97,  // 54: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	98,  // 55: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	99,  // 56: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	100, // 57: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	101, // 58: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	102, // 59: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	103, // 60: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	104, // 61: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	105, // 62: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	106, // 63: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	107, // 64: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	108, // 65: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	22,  // 66: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	25,  // 67: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	27,  // 68: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	29,  // 69: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	31,  // 70: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	33,  // 71: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	35,  // 72: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	38,  // 73: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	40,  // 74: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	79,  // 75: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	109, // 76: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	110, // 77: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	111, // 78: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	112, // 79: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	113, // 80: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	114, // 81: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	115, // 82: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	116, // 83: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	117, // 84: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	118, // 85: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	119, // 86: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	120, // 87: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	121, // 88: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	16,  // 89: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	81,  // 90: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	18,  // 91: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	18,  // 92: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	18,  // 93: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	18,  // 94: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	18,  // 95: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	18,  // 96: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	18,  // 97: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	10,  // 98: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	12,  // 99: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	15,  // 100: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	43,  // 101: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	45,  // 102: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	47,  // 103: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	49,  // 104: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
+	51,  // 105: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	53,  // 106: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	58,  // 107: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	60,  // 108: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	62,  // 109: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	122, // 110: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	64,  // 111: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	123, // 112: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	66,  // 113: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	123, // 114: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	68,  // 115: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	70,  // 116: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	72,  // 117: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	74,  // 118: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	77,  // 119: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	124, // 120: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	125, // 121: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	126, // 122: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	127, // 123: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	128, // 124: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	129, // 125: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	130, // 126: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	131, // 127: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	132, // 128: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	133, // 129: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	134, // 130: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	135, // 131: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	136, // 132: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	137, // 133: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	138, // 134: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	139, // 135: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	23,  // 136: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	26,  // 137: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	28,  // 138: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	30,  // 139: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	32,  // 140: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	34,  // 141: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	36,  // 142: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	39,  // 143: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	41,  // 144: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	80,  // 145: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	140, // 146: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	141, // 147: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	142, // 148: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	143, // 149: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	144, // 150: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	145, // 151: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	140, // 152: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	146, // 153: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	147, // 154: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	148, // 155: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	149, // 156: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	150, // 157: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	151, // 158: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	17,  // 159: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	82,  // 160: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	91,  // [91:161] is the sub-list for method output_type
+	21,  // [21:91] is the sub-list for method input_type
+	21,  // [21:21] is the sub-list for extension type_name
+	21,  // [21:21] is the sub-list for extension extendee
+	0,   // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_methods_proto_init() }
