@@ -209,6 +209,8 @@ func roomDetail(a *coordpb.RoomAct, code game.Code, r *wirepb.Room) string {
 	switch {
 	case code == wirepb.Code_ROOM_GONE:
 		return "the room is no longer open: read the list again"
+	case code == wirepb.Code_KICKED:
+		return "the host has removed the player from this room"
 	case code == wirepb.Code_RULES_INVALID: // the leader has validated the rules, so this is the only remaining cause
 		return "a listed room plays at a private table, not in a queue"
 	case a.GetSeat() != nil && code == wirepb.Code_ROOM_FULL:

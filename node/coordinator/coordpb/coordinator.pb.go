@@ -7643,11 +7643,14 @@ func (x *RoomRemoval) GetRevision() uint64 {
 }
 
 type RoomMember struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Ready         bool                   `protobuf:"varint,2,opt,name=ready,proto3" json:"ready,omitempty"`
-	Away          bool                   `protobuf:"varint,3,opt,name=away,proto3" json:"away,omitempty"`
-	Seat          uint32                 `protobuf:"varint,4,opt,name=seat,proto3" json:"seat,omitempty"` // the seat that the member chose, from 1; 0 = any
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Player uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Ready  bool                   `protobuf:"varint,2,opt,name=ready,proto3" json:"ready,omitempty"`
+	Away   bool                   `protobuf:"varint,3,opt,name=away,proto3" json:"away,omitempty"`
+	Seat   uint32                 `protobuf:"varint,4,opt,name=seat,proto3" json:"seat,omitempty"` // the seat that the member chose, from 1; 0 = any
+	// From level 17 on:
+	CameFrom      uint32 `protobuf:"varint,5,opt,name=came_from,json=cameFrom,proto3" json:"came_from,omitempty"` // the code of the room that the member left by entering this one; 0 = none
+	CameMs        uint64 `protobuf:"varint,6,opt,name=came_ms,json=cameMs,proto3" json:"came_ms,omitempty"`       // the log time of that switch
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7706,6 +7709,20 @@ func (x *RoomMember) GetAway() bool {
 func (x *RoomMember) GetSeat() uint32 {
 	if x != nil {
 		return x.Seat
+	}
+	return 0
+}
+
+func (x *RoomMember) GetCameFrom() uint32 {
+	if x != nil {
+		return x.CameFrom
+	}
+	return 0
+}
+
+func (x *RoomMember) GetCameMs() uint64 {
+	if x != nil {
+		return x.CameMs
 	}
 	return 0
 }
@@ -10101,13 +10118,15 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\vRoomRemoval\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\rR\x04room\x12\x16\n" +
 	"\x06kicked\x18\x02 \x01(\bR\x06kicked\x12\x1a\n" +
-	"\brevision\x18\x03 \x01(\x04R\brevision\"b\n" +
+	"\brevision\x18\x03 \x01(\x04R\brevision\"\x98\x01\n" +
 	"\n" +
 	"RoomMember\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05ready\x18\x02 \x01(\bR\x05ready\x12\x12\n" +
 	"\x04away\x18\x03 \x01(\bR\x04away\x12\x12\n" +
-	"\x04seat\x18\x04 \x01(\rR\x04seat\"\xde\x01\n" +
+	"\x04seat\x18\x04 \x01(\rR\x04seat\x12\x1b\n" +
+	"\tcame_from\x18\x05 \x01(\rR\bcameFrom\x12\x17\n" +
+	"\acame_ms\x18\x06 \x01(\x04R\x06cameMs\"\xde\x01\n" +
 	"\n" +
 	"Revocation\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +

@@ -8,6 +8,7 @@ import (
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/pkg/game"
 	"teahouse/pkg/planted"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -43,8 +44,8 @@ func (s *State) refuseStranger(r *rooms.Room) game.Code {
 	return wirepb.Code_OK
 }
 
-// refuseEntry checks a player's room.enter against the room with its code, which may be nil. A kicked or blocked player learns no more
-// than one with a wrong code.
+// refuseEntry checks a player's room.enter against the room with its code, which may be nil. A blocked player learns no more than
+// one with a wrong code.
 func (s *State) refuseEntry(p *players.Player, r *rooms.Room, a *coordpb.RoomAct) game.Code {
 	excluded := r == nil || r.Kicked(p.ID) || hasAvoided(r, a)
 	unchecked := func(id game.PlayerID) bool { return !slices.Contains(a.GetChecked(), uint64(id)) }
@@ -57,6 +58,8 @@ func (s *State) refuseEntry(p *players.Player, r *rooms.Room, a *coordpb.RoomAct
 		}
 	}
 	switch {
+	case r != nil && r.Kicked(p.ID) && s.env.Allows(versions.RoomSwitches):
+		return wirepb.Code_KICKED
 	case excluded:
 		return wirepb.Code_ROOM_UNKNOWN
 	case !r.Listed(), r.AbsentHost() == p.ID:

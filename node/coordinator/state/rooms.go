@@ -72,7 +72,8 @@ func (s *State) roomChanged(r *rooms.Room, e *Effects) {
 	}
 }
 
-// enterRoom takes a player into a new or existing room. The player also gets a seat if the room's open table has one.
+// enterRoom takes a player into a new or existing room. The player also gets a seat if the room's open table has one. A refusal
+// changes nothing, so a player that switches keeps the old room or ticket.
 func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) game.Code {
 	rematch := game.TableID(a.GetRematch())
 	r := s.privateRoomOf(p, rematch)
@@ -80,13 +81,16 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 		r = nil
 	}
 	play, code := s.config.Complete(a.GetCreate())
+	switches := s.env.Allows(versions.RoomSwitches) && a.GetEnter() != 0 && a.GetEnter() != p.Room.Code()
 	switch {
 	case r != nil && r == p.Room:
 		s.offerRematch(p, a, e)
 		return wirepb.Code_OK
-	case p.Room != nil:
+	case p.Room != nil && !switches:
 		return wirepb.Code_IN_ROOM
-	case p.Ticket != 0:
+	case !a.GetListed() && s.rooms.Crossed(p.Room, p.ID, a.GetEnter()):
+		return wirepb.Code_OK
+	case p.Ticket != 0 && !(switches && s.live.Get(p.Ticket).Waits()):
 		return wirepb.Code_ALREADY_QUEUED
 	case s.players.OriginFull(p):
 		return wirepb.Code_QUEUE_FULL
@@ -132,7 +136,13 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 	case !r.HasSeatFor(p.ID) || r.Ticket() != 0:
 		return wirepb.Code_ROOM_FULL
 	}
-	s.rooms.Enter(r, p.ID)
+	s.rooms.Enter(r, p.ID, p.Room) // first, because leaving may close an empty room
+	if p.Room != nil {
+		s.leaveRoom(p, wirepb.Code_OK, e)
+	}
+	if t := s.live.Get(p.Ticket); t != nil {
+		s.endTicket(t, p.ID, wirepb.Code_OK, e)
+	}
 	p.Room, p.Removal = r, nil
 	if a.GetRematch() != 0 {
 		r.KeepTeam(p.ID, p.Played.Seat)

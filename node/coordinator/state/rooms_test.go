@@ -153,7 +153,7 @@ func TestHost(t *testing.T) {
 	if len(e.out) != 1 || e.out[0].player != p.all[2].Player || e.out[0].code != wirepb.Code_KICKED || e.out[0].revision == 0 {
 		t.Errorf("told %+v", e.out)
 	}
-	p.ask(2, enter(r.Code()), wirepb.Code_ROOM_UNKNOWN)
+	p.ask(2, enter(r.Code()), wirepb.Code_KICKED)
 	p.ask(0, enter(r.Code()), wirepb.Code_OK)
 	p.ask(1, leave, wirepb.Code_OK)
 	p.ask(0, leave, wirepb.Code_OK)

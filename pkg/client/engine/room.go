@@ -45,6 +45,10 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 		if method == "room.sit" && err == nil && e.queue.matched == matched {
 			e.queue.table = 0 // forget the table of the earlier stay; a Matched notice follows
 		}
+		if method == "room.enter" && err == nil && reply.GetRoom().GetTicket() != e.queue.ticket {
+			e.queue.ticket = 0 // the entry has ended it
+			e.changed()
+		}
 		if reply.Room != nil {
 			e.takeRoom(reply.Room)
 		}

@@ -1875,13 +1875,13 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xc2\x1c\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xc9\x1d\n" +
 	"\x05Rooms\x12\xb0\x02\n" +
 	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xed\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xce\x01\n" +
-	"\r\x1a?@R)K(-.,%\x04!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xca\x01\n" +
-	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"\x89\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.enter\xa2\xb5\x18l\n" +
-	"\x0f\x1a?@R)P\x8c\x01QWo,%\x04!\x12YA burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x83\x03\n" +
+	"\r\x1a?@R)K(-.,%\x04!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xd1\x02\n" +
+	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"\x90\x02\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.enter\xa2\xb5\x18\xf2\x01\n" +
+	"\x10\x1a?@R)P\x8c\x01QWoX,%\x04!\x12\xdd\x01A burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s. From level 17 on, IN_ROOM means that the player is in this room, and ALREADY_QUEUED that the player's ticket has just been matched.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x83\x03\n" +
 	"\x05Leave\x12\x1d.teahouse.v1.RoomLeaveRequest\x1a\x16.teahouse.v1.RoomReply\"\xc2\x02\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"room.leave\xa2\xb5\x18\xa4\x02\n" +
 	"\a\x1a?@S*%!\x12\x98\x02A member is removed after 2 minutes disconnected, which do not count while the room's round runs. If that removes the host and no connected member remains, the room is kept for the host for 30 minutes. Leaving does not end a table. AT_TABLE means that one is being created: retry.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xaa\x01\n" +

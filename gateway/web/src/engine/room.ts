@@ -71,6 +71,7 @@ export class Rooms {
     this.e.out.changed = true; // see Queue.joining
     return queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
       if (what === "sit" && err === undefined && queue.announced === announced) queue.table = 0n; // that of the earlier stay; Matched follows
+      if (what === "enter" && err === undefined && reply?.room?.ticket !== queue.ticket) queue.ticket = 0n; // the entry has ended it
       if (reply?.room) this.take(reply.room);
       const wayBackClosed = codeOf(err) === Code.ROOM_UNKNOWN && this.removal?.code === request.code;
       if (wayBackClosed && this.removal) this.removal = { ...this.removal, code: 0, host: false };

@@ -294,6 +294,24 @@ test("whoever follows the link of his own room is there, and of another one hear
   expect(c.client.state).toMatchObject({ room: { code: 123456 }, notices: [{ code: Code.IN_ROOM, about: "room" }] });
 });
 
+test("entering a room ends the ticket, and a refusal keeps it", async () => {
+  const c = new Cluster();
+  await c.client.resume();
+  await tick();
+  const answer = async (done: Promise<Code>, code: Code, room: { code: number; revision: bigint; ticket?: bigint }) => {
+    await tick();
+    const payload = toBinary(RoomReplySchema, create(RoomReplySchema, { room }));
+    c.send({ case: "reply", value: { $typeName: "teahouse.v1.Reply", id: c.calls.at(-1)!.id, code, detail: "", payload } });
+    await done;
+    await tick();
+    return [c.client.state.ticket?.id, c.client.state.unqueued];
+  };
+  const party = { code: 1, revision: 1n, ticket: 4n };
+  await answer(c.client.room("start", {}), Code.OK, party);
+  expect(await answer(c.client.room("enter", { code: 2 }), Code.ROOM_FULL, party)).toEqual([4n, undefined]);
+  expect(await answer(c.client.room("enter", { code: 2 }), Code.OK, { code: 2, revision: 2n })).toEqual([undefined, undefined]);
+});
+
 test("leaving no room is refused without a notice", async () => {
   const c = new Cluster();
   await c.client.resume();

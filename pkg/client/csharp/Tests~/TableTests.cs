@@ -361,6 +361,20 @@ namespace Teahouse.Tests
             Equal(("days", "60"), (play["queue"].AsString(), play["watchS"].ToString()));
         }
 
+        public static void EnteringARoomEndsTheTicket()
+        {
+            using var rig = Online();
+            rig.Client.JoinQueueAsync("quiz");
+            rig.Reply("queue.join", "{'ticket':'4'}");
+            var refused = rig.Client.JoinRoomAsync("42");
+            rig.Reply("room.enter", "{'room':{'revision':'1'}}", "ROOM_FULL");
+            Failed<RefusedException>(Code.RoomFull, refused);
+            Equal(4UL, rig.Client.Ticket);
+            var entered = rig.Client.JoinRoomAsync("42");
+            rig.Reply("room.enter", "{'room':{'code':42,'revision':'2'}}");
+            Equal(("000042", 0UL), (Result(entered).Code, rig.Client.Ticket));
+        }
+
         public static void RoomCommandsInDoubt()
         {
             using var rig = Online();

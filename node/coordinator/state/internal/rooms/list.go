@@ -16,6 +16,8 @@ const (
 	Codes = 999_999
 	// rematchWithinMs is how long, in log time, a rematch room waits for the other players of its table.
 	rematchWithinMs = 2 * 60_000
+	// crossingMs is the log time within which two opposite switches between rooms count as simultaneous.
+	crossingMs = 10_000
 )
 
 // List holds all rooms.
@@ -119,18 +121,35 @@ func (l *List) nextRevision() uint64 {
 	return l.lastRevision
 }
 
-// Enter adds a member. A returning absent host becomes the first member, and so the host, again.
-func (l *List) Enter(r *Room, id game.PlayerID) {
+// Enter adds a member, who is about to leave room from unless that is nil. A returning absent host becomes the first member, and so
+// the host, again.
+func (l *List) Enter(r *Room, id game.PlayerID, from *Room) {
+	m := Member{Player: id}
+	if from != nil {
+		m.CameFrom, m.CameMs = from.Code(), l.env.Now()
+	}
 	if r.claim != nil && len(r.members) == 0 {
 		l.removeEmpty(r)
 	}
 	r.absent = slices.DeleteFunc(slices.Clone(r.absent), func(other game.PlayerID) bool { return other == id })
 	if id != r.AbsentHost() {
-		r.Enter(Member{Player: id})
+		r.Enter(m)
 		return
 	}
-	r.members = slices.Concat([]Member{{Player: id}}, r.members)
+	r.members = slices.Concat([]Member{m}, r.members)
 	l.Unclaim(r)
+}
+
+// Crossed reports whether another member of a player's room r has come from the room with this code, either just now or so that it
+// has closed. Two friends that accept each other's invitations would otherwise trade places, or the second would find no room.
+func (l *List) Crossed(r *Room, id game.PlayerID, code uint32) bool {
+	if r == nil || code == 0 {
+		return false
+	}
+	closed := l.Find(code) == nil
+	return r.Has(func(m Member) bool {
+		return m.Player != id && m.CameFrom == code && (closed || l.env.Now() < m.CameMs+crossingMs)
+	})
 }
 
 // Leave removes a member, and returns the revision of the removal. The room closes when its last member leaves, unless it is
@@ -181,7 +200,9 @@ func (r *Room) message() *coordpb.Room {
 		RenewedCode: r.renewed, Listing: r.listing, Claim: r.claim,
 	}
 	for _, one := range r.members {
-		m.Members = append(m.Members, &coordpb.RoomMember{Player: uint64(one.Player), Ready: one.Ready, Away: one.Away, Seat: one.Seat})
+		m.Members = append(m.Members, &coordpb.RoomMember{
+			Player: uint64(one.Player), Ready: one.Ready, Away: one.Away, Seat: one.Seat, CameFrom: one.CameFrom, CameMs: one.CameMs,
+		})
 	}
 	for _, id := range r.kicked {
 		m.Kicked = append(m.Kicked, uint64(id))
@@ -207,7 +228,7 @@ func (l *List) Load(in *coordpb.Snapshot) error {
 			return fmt.Errorf("room %d is empty, or is listed twice", r.id)
 		}
 		for _, one := range m.Members {
-			r.members = append(r.members, Member{game.PlayerID(one.Player), one.Ready, one.Away, one.Seat})
+			r.members = append(r.members, Member{game.PlayerID(one.Player), one.Ready, one.Away, one.Seat, one.CameFrom, one.CameMs})
 		}
 		for _, id := range m.Kicked {
 			r.kicked = append(r.kicked, game.PlayerID(id))

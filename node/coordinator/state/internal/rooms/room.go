@@ -48,6 +48,8 @@ type Member struct {
 	Player      game.PlayerID
 	Ready, Away bool
 	Seat        uint32 // the chosen seat, from 1; 0 = any
+	CameFrom    uint32 // the code of the room that the member left by entering this one; 0 = none
+	CameMs      uint64 // the log time of that switch
 }
 
 // ID returns the number that names the room inside the state, or 0 for nil. It never changes.

@@ -107,6 +107,7 @@ namespace Teahouse.Engine
             return Command(method, () => request, reply => reply["room"].IfSet(room => new Room(room)), (doubt, error, room) =>
             {
                 if (method == "room.sit" && error == null && Announced == announced) Table = 0; // that of the earlier stay; Matched follows
+                if (method == "room.enter" && error == null && room?.Ticket != Ticket) Ticket = 0; // the entry has ended it
                 if (room != null) Adopt(room);
                 bool repeated = (method, error?.Code) switch
                 {
