@@ -50,9 +50,10 @@ import { offers } from "./lobby/offers";
   const page = $derived(hidden ? "lobby" : route.at.page);
   const inMatch = $derived(page === "matches" && route.at.of !== "");
 
-  // An invitation is an address with a code: #/room/123456. It is followed once, after the login, also if the player is then led to a table.
+  // An invitation is an address with a code: #/room/123456. Invitations follows it once, after the login.
   // Without one, a host that returns to this page enters the room that was kept for it.
   const leftRoom = $derived($client.leftRoom);
+  let link = $state(0);
   let followed: bigint | undefined; // the removal that this page has acted on
   $effect(() => {
     const kept = leftRoom?.host && leftRoom.revision !== followed ? leftRoom.code : 0;
@@ -62,7 +63,7 @@ import { offers } from "./lobby/offers";
     followed = leftRoom?.revision;
     untrack(() => {
       route.go("room");
-      if (code !== 0 && $client.room?.code !== code) void vacate(client).then(() => client.room("enter", { code }));
+      link = code;
     });
   });
   // Whoever gets a table goes there, also from a page that has just been loaded; who has none leaves its page.
@@ -260,6 +261,7 @@ import { offers } from "./lobby/offers";
           <a class="button accent" href={address("table")}>{t("toTable")}</a>
         </section>
       {/if}
+      <Later quiet part={() => import("./room/Invited.svelte")} props={{ client, player }} />
       {#if leftRoom || $client.missedResult}
         <Later quiet part={() => import("./room/Absence.svelte")} props={{ client, player, inRoom: page === "room" }} />
       {/if}
@@ -302,6 +304,7 @@ import { offers } from "./lobby/offers";
 {#if entry.form || entry.codes.length > 0}<Later part={() => import("./account/Enter.svelte")} props={{ client }} />{/if}
 {#if player && !ended && page !== "learn"}
   {#if !standby}<Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />{/if}
+  {#if !standby}<Later quiet part={() => import("./room/Invitations.svelte")} props={{ client, player, link, taken: () => (link = 0) }} />{/if}
   {#if !standby}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
   <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (all: number, own: number) => ([due, turns] = [all, own]) }} />
 {/if}

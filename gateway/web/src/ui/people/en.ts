@@ -27,8 +27,6 @@ export const en = {
   allInRoom: "All your friends are already in this room.",
   invited: "Invitation sent to {name}.",
   notThere: "{name} is offline.",
-  invites: "{name} invited you to room {code}.",
-  join: "Join",
 
   chat: "Chat",
   lobby: "Lobby",

@@ -16,9 +16,7 @@ import {
 import { Code } from "../../proto/wire";
 import { entry } from "../account/entry.svelte";
 import { listOf } from "../matches/list.svelte";
-import { spoken } from "../room/code";
 import { shownAt } from "../room/screen";
-import { address } from "../route.svelte";
 import { settings } from "../settings.svelte";
 import { deadline, explain, playerName, type Call } from "../texts";
 import * as calls from "../texts/calls";
@@ -262,16 +260,6 @@ export class People {
             holds: () => this.friends.some((f) => f.player === friend.player && f.state === Friend_State.ASKS),
           });
         } else if (friend.state === Friend_State.FRIENDS && before?.state !== friend.state) toast(t("friendsNow", { name: playerName(friend.name) }));
-        break;
-      }
-      case "invited": {
-        const { by, room } = told.value;
-        toast(t("invites", { name: playerName(by?.name), code: spoken(room) }), {
-          does: t("join"),
-          act: () => (location.hash = address("room", spoken(room))),
-          holds: () => this.room !== room,
-          ms: 30_000,
-        });
         break;
       }
       case "news":

@@ -29,8 +29,6 @@ export const zh: Record<keyof typeof en, string> = {
   allInRoom: "你的好友都已在房间里。",
   invited: "已邀请 {name}。",
   notThere: "{name} 不在线。",
-  invites: "{name} 邀请你加入房间 {code}。",
-  join: "加入",
 
   chat: "聊天",
   lobby: "大厅",

@@ -257,9 +257,10 @@ export class Rematch {
     const before = this.#room;
     const { round } = this.#saved;
     this.#room = room;
-    if (before && !room) this.#saved.room = 0;
+    const switched = !!before && !!room && room.code !== before.code && room.playRevision !== before.playRevision; // not just a renewed code
+    if (switched || (before && !room)) this.#saved.room = 0;
     if (!round || room === before) return;
-    if (round.request && !room) this.#withdraw(round); // the player was removed
+    if (round.request && (!room || switched)) this.#withdraw(round); // the player has left the rematch's room
     if (round.entersRoom && room) {
       round.entersRoom = false;
       this.#saved.room = round.room = room.code;

@@ -8,6 +8,7 @@
   import { address } from "../route.svelte";
   import { vacate } from "../table/leave";
   import { read } from "./code";
+  import { enterRoom } from "./enter";
   import { roomGames, roomHands } from "./games";
   import { t } from "./words";
 
@@ -25,11 +26,15 @@
   async function does(work: () => Promise<Code>) {
     busy = true;
     try {
-      await vacate(client);
       if ((await work()) === Code.OK) location.hash = address("room");
     } finally {
       busy = false;
     }
+  }
+  async function create(): Promise<Code> {
+    const outcome = await client.room("create", { play });
+    if (outcome === Code.OK) await vacate(client);
+    return outcome;
   }
 </script>
 
@@ -37,7 +42,7 @@
   onsubmit={(e) => {
     e.preventDefault();
     const code = read(typed);
-    if (code > 0) void does(() => client.room("enter", { code }));
+    if (code > 0) void does(() => enterRoom(client, code));
   }}
 >
   <input
@@ -54,7 +59,7 @@
 <button
   class="button"
   disabled={busy || !play}
-  onclick={() => does(() => client.room("create", { play }))}>{t("openRoom")}</button
+  onclick={() => does(create)}>{t("openRoom")}</button
 >
 
 <style>

@@ -7,7 +7,7 @@
   import Choice from "../lobby/Choice.svelte";
   import { gameName, nameOf, offered } from "../lobby/names.svelte";
   import { address } from "../route.svelte";
-  import { vacate } from "../table/leave";
+  import { enterRoom } from "./enter";
   import { playerName, t as common } from "../texts";
   import { facts, options } from "./facts";
   import { roomGames } from "./games";
@@ -39,11 +39,7 @@
   async function join(code: number): Promise<void> {
     busy = true;
     try {
-      await vacate(client);
-      const { ticket, joining, room } = client.state;
-      const searchesAlone = !room && (!!ticket || !!joining);
-      if (searchesAlone && (await client.cancel()) === Code.AT_TABLE) return;
-      const outcome = await client.room("enter", { code, listed: true });
+      const outcome = await enterRoom(client, code, true);
       if (outcome === Code.OK) location.hash = address("room");
       if (outcome === Code.ROOM_GONE || outcome === Code.ROOM_FULL) refused = [...refused, { code, outcome }];
     } finally {

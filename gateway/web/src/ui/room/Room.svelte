@@ -52,7 +52,7 @@
   const lacks = $derived(room?.members.filter((m, i) => m.away || m.playing || (i > 0 && !m.ready)) ?? []);
   const gap = $derived(!!room && !play?.bots && room.members.some((m) => (m.seat ?? 0) >= room.members.length)); // before a chosen seat
   const tableOpen = $derived(!!play?.openSeats && !play.queue && !!room?.table); // members take a seat while it runs
-  const playing = $derived(tableOpen || (room?.members.some((m) => m.playing) ?? false));
+  const playing = $derived(tableOpen || (!!room?.table && room.members.some((m) => m.playing)));
   const needsPlayers = $derived(empty > 0 && !play?.bots && !play?.queue);
   const canStart = $derived(lacks.length === 0 && !gap && !needsPlayers && !room?.ticket);
   const name = $derived(!play ? "" : read ? nameOf(rules?.mode || play.game) : play.title || nameOf(play.game));
@@ -110,7 +110,7 @@
     }
   }
   function is(m: RoomMember, i: number): string {
-    if (m.playing) return t("isPlaying");
+    if (m.playing) return t(room?.table ? "isPlaying" : "playsElsewhere");
     const role = t(room?.absentHost ? "actingHost" : "host");
     if (i === 0) return m.away ? `${role} · ${t("isAway")}` : role;
     if (m.away) return t("isAway");

@@ -16,6 +16,7 @@ export const en = {
   notReady: "Not ready",
   isAway: "Offline",
   isPlaying: "Playing",
+  playsElsewhere: "Playing at another table",
   bot: "Open seat (bot if empty)",
   free: "Open seat",
   kick: "Remove",
@@ -116,6 +117,21 @@ export const en = {
   previous: "Previous",
   next: "Next",
   range: "{from}–{to} of {total}",
+
+  // invitations
+  invitation: "Invitation",
+  invites: "{name} invited you to room {code}.",
+  invitedTo: "You are invited to room {code}.",
+  "engaged.round": "You can join when your round is over.",
+  "engaged.practice": "Joining ends your practice round.",
+  "engaged.room": "If you join, you leave room {code}.",
+  "engaged.queue": "Joining ends your search for a table.",
+  waitsInLobby: "You can answer in the lobby after this round.",
+  leavePractice: "Leave practice and join",
+  decline: "Decline",
+  notNow: "Not now",
+  invitationOver: "The invitation to room {code} is no longer valid. The room may have closed or changed its code.",
+  invitedButRemoved: "The host removed you from room {code}, so you can't join it again.",
 
   // after an absence
   whileAway: "While you were away",
