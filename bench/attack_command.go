@@ -24,10 +24,7 @@ Only this machine can be targeted. Traffic comes from 127.1.0.0/16, which the ga
 			if err != nil {
 				return err
 			}
-			if err := r.Print(cmd.OutOrStdout()); err != nil {
-				return err
-			}
-			if err := report.WriteJSON(file, r); err != nil {
+			if err := errors.Join(r.Print(cmd.OutOrStdout()), report.WriteJSON(file, r)); err != nil {
 				return err
 			}
 			if len(r.Broken()) > 0 {

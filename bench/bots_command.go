@@ -39,10 +39,7 @@ func botsCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := r.Print(cmd.OutOrStdout()); err != nil {
-				return err
-			}
-			return report.WriteJSON(file, r)
+			return errors.Join(r.Print(cmd.OutOrStdout()), report.WriteJSON(file, r))
 		},
 	}
 	flags := cmd.Flags()

@@ -23,7 +23,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "failover", Short: "Measure failover by failing a process repeatedly under load", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			const unmeasured = `overlap recovery due_p99 match_wait_p50 match_wait_p99 hand_wait_p99 generator_lag peak_players
+			const unmeasured = `overlap recovery due_p99 match_wait_p50 match_wait_p99 seated_p99 hand_wait_p99 generator_lag peak_players
 				moves_per_second elections refused cpu_gateways cpu_nodes memory_gateways memory_nodes`
 			if err := report.CheckMeasurable(files.thresholds, unmeasured); err != nil {
 				return err

@@ -10,6 +10,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
@@ -58,7 +59,9 @@ a second Ctrl-C exits immediately.`,
 		}),
 	)
 	for _, measurement := range root.Commands() {
-		measurement.PreRunE = aboveZero
+		measurement.PreRunE = func(cmd *cobra.Command, args []string) error {
+			return errors.Join(aboveZero(cmd), checkOutputs(cmd, args))
+		}
 		count := 0
 		measurement.Flags().VisitAll(func(f *pflag.Flag) {
 			count++
@@ -96,7 +99,7 @@ var flagGroups = []process.FlagGroup{
 
 // aboveZero rejects a zero or negative number for a flag with a nonzero default, unless its help gives zero a meaning.
 // The measurements would otherwise silently use their default.
-func aboveZero(cmd *cobra.Command, _ []string) (err error) {
+func aboveZero(cmd *cobra.Command) (err error) {
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		numeric := f.Value.Type() == "int" || f.Value.Type() == "duration"
 		value := strings.TrimRight(f.Value.String(), "hmsuµn.")

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -15,12 +14,13 @@ import (
 
 // result is a measurement in the form common to all commands.
 type result struct {
-	raw     any // written as JSON; nil = already in a file
-	page    page.Page
-	figures map[string]float64
-	doubts  report.Doubts
-	load    report.Load
-	unmet   error // the thresholds that a saved result failed when it was written
+	raw        any // written as JSON; nil = already in a file
+	page       page.Page
+	figures    map[string]float64
+	doubts     report.Doubts
+	notAudited []string
+	load       report.Load
+	unmet      error // the thresholds that a saved result failed when it was written
 	// unrecorded names the figures that a saved result lacks, although raw has zeros for them.
 	unrecorded []string
 }
@@ -32,7 +32,7 @@ type outputs struct {
 	thresholds      []report.Threshold
 }
 
-// outputFlags adds --html, --csv and --threshold to cmd. Their values are validated before the command runs.
+// outputFlags adds --html, --csv and --threshold to cmd. The thresholds are validated before the command runs.
 func outputFlags(cmd *cobra.Command, o *outputs) {
 	flags := cmd.Flags()
 	flags.StringVar(&o.html, "html", "", "write a self-contained HTML report with charts to `FILE`")
@@ -46,11 +46,6 @@ func outputFlags(cmd *cobra.Command, o *outputs) {
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if o.thresholds, err = report.ParseThresholds(o.texts, false); err != nil {
 			return err
-		}
-		for _, file := range []string{o.json, o.html, o.csv} {
-			if _, err := os.Stat(filepath.Dir(file)); file != "" && err != nil {
-				return err
-			}
 		}
 		return run(cmd, args)
 	}

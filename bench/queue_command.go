@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"time"
 
@@ -18,7 +19,7 @@ func queueCommand(p *process.Process) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "queue", Short: "Load-test the queues and audit every ticket", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			unmeasured := "overlap recovery hand_wait_p99 turns_lost generator_lag elections cpu_gateways cpu_nodes"
+			unmeasured := "overlap recovery seated_p99 hand_wait_p99 turns_lost generator_lag elections cpu_gateways cpu_nodes"
 			if cfg.Rate == 0 {
 				unmeasured += " due_p99"
 			}
@@ -40,10 +41,7 @@ func queueCommand(p *process.Process) *cobra.Command {
 				return err
 			}
 			sum.Run = run
-			if err := sum.Print(cmd.OutOrStdout()); err != nil {
-				return err
-			}
-			if err := out.write(queueResult(sum)); err != nil {
+			if err := errors.Join(sum.Print(cmd.OutOrStdout()), out.write(queueResult(sum))); err != nil {
 				return err
 			}
 			if !sum.Held() {

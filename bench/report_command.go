@@ -21,9 +21,6 @@ Several results of bench swarm on one cluster are merged into one, with quantile
 gives their overlap and the peak of connected players. It warns below 90 % overlap, and refuses runs that do not overlap or are given twice.`,
 		Example: "  bench swarm --json run.json\n  bench report run.json --html run.html --threshold 'p99<50ms'\n  bench report east.json west.json --json all.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := report.CheckOutputs(args, out.json, out.html, out.csv); err != nil {
-				return err
-			}
 			r, print, err := readResults(args)
 			if err != nil {
 				return err
@@ -65,7 +62,9 @@ Figures for --threshold, which applies to the ratio to the first file:
 					return err
 				}
 				name := strings.TrimSuffix(filepath.Base(file), ".json")
-				all = append(all, report.Measured{Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings, Doubts: r.doubts, Load: r.load})
+				all = append(all, report.Measured{
+					Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings, Doubts: r.doubts, NotAudited: r.notAudited, Load: r.load,
+				})
 			}
 			return report.Compare(cmd.OutOrStdout(), all, thresholds)
 		},

@@ -73,10 +73,12 @@ func readResult(file string) (r result, print func(*cobra.Command) error, err er
 	case has("moves_acked", "audit"):
 		var s report.Summary
 		read(&s)
+		s.MarkUnaudited()
 		return swarmResult(s), func(cmd *cobra.Command) error { return s.Print(cmd.OutOrStdout()) }, err
 	case has("plan", "sections", "summary"):
 		var c chaos.Result
 		read(&c)
+		c.Summary.MarkUnaudited()
 		return chaosResult(c), func(cmd *cobra.Command) error { return printChaos(cmd.OutOrStdout(), c) }, err
 	case has("tickets", "commands"):
 		var q queue.Summary
@@ -122,7 +124,7 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 }
 
 func swarmResult(s report.Summary) result {
-	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), doubts: s.Doubts(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
+	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), doubts: s.Doubts(), notAudited: s.NotAudited, load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
 // queueResult converts a queue run's summary to the figures of a swarm. A command counts as a move, a table as a hand.
@@ -194,7 +196,10 @@ func chaosResult(r chaos.Result) result {
 	p.Tables = append([]page.Table{steps}, p.Tables...)
 	judged := r.Summary
 	judged.Turnout.InLine = 0 // a plan's faults are meant to hold players up, but not beyond its end
-	return result{raw: r, page: p, figures: r.Summary.Measured(), doubts: judged.Doubts(), load: report.Load{Players: r.Summary.Players, Seconds: r.Summary.DurationS}}
+	return result{
+		raw: r, page: p, figures: judged.Measured(), doubts: judged.Doubts(), notAudited: judged.NotAudited,
+		load: report.Load{Players: judged.Players, Seconds: judged.DurationS},
+	}
 }
 
 // failoverResult has the figures of all tries together.

@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -69,6 +70,53 @@ func TestThresholdNeedsARecordedFigure(t *testing.T) {
 				if _, err := runBench("report", file, "--threshold", threshold); err == nil || !strings.Contains(err.Error(), "did not measure") {
 					t.Errorf("%s of {%s}: %s gives %v", filepath.Base(file), c.saved, threshold, err)
 				}
+			}
+		}
+	}
+}
+
+// The saved result is that of a swarm without the database and the status endpoints, which left its seats to auto-play.
+func TestReportsSayWhatWasNotAudited(t *testing.T) {
+	saved := writeFile(t, "run.json", `{"duration_s": 30, "hands_finished": 5, "moves_acked": 9, "prompts_auto_played": 0, "disconnects": 0,
+		"audit": {"lost_moves": 0, "hands_settled_twice": 0, "events_wrong": 0, "prompts_timed_out": 0}, "timeline": {"points": [{"t": 1}]},
+		"not_audited": ["that each hand is in the database once, with its scores (needs --db DSN)", "`+report.NoStatus+`",
+			"moves and timeouts of seats left to auto-play (needs prompts that list their moves, or --binary FILE with a bot)"]}`)
+	t.Chdir(t.TempDir())
+	for _, file := range []string{saved, "first.json"} {
+		out := map[string]string{saved: "first", "first.json": "second"}[file]
+		_, err := runBench("report", file, "--json", out+".json", "--html", out+".html", "--csv", out+".csv", "--threshold", "turns_lost=0")
+		if err == nil || !strings.Contains(err.Error(), "turns_lost=0") {
+			t.Errorf("%s: the threshold gives %v", file, err)
+		}
+		for kind, wanted := range map[string][]string{
+			".json": {`"hands_settled_twice": null`, `"lost_moves": null`, `"events_wrong": 0`, `"nodes": null`},
+			".html": {"Hands settled twice not audited", "Prompts that timed out not audited", "Events that differ from the replay 0"},
+			".csv":  {"0,not audited,not audited,not audited,0"},
+		} {
+			text, _ := os.ReadFile(out + kind)
+			words := strings.Join(strings.Fields(regexp.MustCompile(`</?t[dhr]\b[^>]*>`).ReplaceAllString(string(text), " ")), " ")
+			for _, want := range wanted {
+				if !strings.Contains(words, want) {
+					t.Errorf("%s has no %q", out+kind, want)
+				}
+			}
+		}
+	}
+	audited := writeFile(t, "audited.json", `{"duration_s": 30, "hands_finished": 5, "moves_acked": 9, "prompts_auto_played": 0, "audit": {}}`)
+	text, err := runBench("compare", saved, audited, "--threshold", "turns_lost<=1")
+	if err == nil || !strings.Contains(strings.Join(strings.Fields(text), " "), "turns_lost not audited 0") {
+		t.Errorf("%v\n%s", err, text)
+	}
+}
+
+func TestThresholdsNeedThePlayersToPlay(t *testing.T) {
+	const run = `{"duration_s": 30, "hands_finished": 5, "moves_acked": 9, "audit": {}, "move_latency_ms": {"p99": 5}`
+	good := writeFile(t, "good.json", run+"}")
+	for doubt, want := range map[string]string{`"turnout": {"asked": 400, "in_line": 248}`: "248 were waiting", `"generator_short_of_cpu": true`: "short of CPU"} {
+		bad := writeFile(t, "bad.json", run+","+doubt+"}")
+		for _, args := range [][]string{{"report", bad}, {"compare", good, bad}, {"compare", bad, good}} {
+			if _, err := runBench(append(args, "--threshold", "p99<50")...); err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("%v: %v", args, err)
 			}
 		}
 	}

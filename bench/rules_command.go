@@ -1,10 +1,9 @@
 package main
 
 import (
-	"os"
-
 	"github.com/spf13/cobra"
 
+	"teahouse/bench/report"
 	"teahouse/bench/rules"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rulebook"
@@ -37,7 +36,7 @@ of the offending option.`,
 				if err != nil {
 					return err
 				}
-				return os.WriteFile(file, text, 0o644)
+				return report.WriteFile(file, text)
 			}
 			return rules.Print(cmd.OutOrStdout(), cfg)
 		},

@@ -12,7 +12,6 @@ import (
 	_ "embed"
 	"html/template"
 	"io"
-	"os"
 	"strings"
 	"time"
 
@@ -111,7 +110,7 @@ func WriteFile(file string, p Page) error {
 	if err := Write(&all, p); err != nil {
 		return err
 	}
-	return os.WriteFile(file, all.Bytes(), 0o644)
+	return report.WriteFile(file, all.Bytes())
 }
 
 // data is what the script draws.

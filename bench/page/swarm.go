@@ -32,7 +32,7 @@ func Swarm(s report.Summary) Page {
 		{"Move latency p99", millis(m.P99), "in steady play; maximum " + millis(m.Max)},
 		{"Longest wait", report.Number(s.LongestOutageMS) + " ms", waitNote(s.Outages)},
 		{"Connections lost", fmt.Sprint(s.Disconnects), fmt.Sprintf("%d resumed", s.Resumes)},
-		{"Hands finished", fmt.Sprint(s.HandsFinished), fmt.Sprintf("%d unfinished", s.HandsUnfinished)},
+		{"Hands finished", fmt.Sprint(s.HandsFinished), s.Unfinished()},
 	}
 	if s.GeneratorShort {
 		for i := range p.Tiles[:3] {
@@ -122,25 +122,7 @@ func latencies(s report.Summary) Table {
 }
 
 func audited(s report.Summary) Table {
-	t := Table{Title: "Audit", Note: "every event that players received, checked against a replay of each hand and the database"}
-	a := s.Audit
-	for _, r := range []struct {
-		what string
-		n    int
-	}{
-		{"Acknowledged moves lost", a.LostMoves},
-		{"Moves applied twice", a.DuplicateMoves},
-		{"Moves out of order", a.MovesOutOfOrder},
-		{"Unfinished hands", a.HandsUnfinished},
-		{"Hands missing from the database", a.HandsUnsettled},
-		{"Hands settled twice", a.HandsTwice},
-		{"Hands whose scores do not sum to zero", a.ScoreSumNonzero},
-		{"Events that differ from the replay", a.EventsWrong},
-		{"Prompts that timed out", a.PromptsTimedOut},
-		{"Hidden tiles exposed to a seat", a.HiddenTilesSeen},
-	} {
-		t.Rows = append(t.Rows, []string{r.what, fmt.Sprint(r.n)})
-	}
+	t := Table{Title: "Audit", Note: "every event that players received, checked against a replay of each hand and the database", Rows: s.Audit.Rows()}
 	for _, what := range s.NotAudited {
 		t.Rows = append(t.Rows, []string{"Not audited: " + what, ""})
 	}

@@ -1,10 +1,11 @@
 package report
 
 import (
+	"bytes"
 	"encoding/csv"
 	"io"
-	"os"
 	"reflect"
+	"slices"
 	"strconv"
 )
 
@@ -27,15 +28,22 @@ func (t *Timeline) Columns() (names []string, columns [][]float64) {
 	return names, columns
 }
 
-// CSV writes a line for each point.
+// serverColumns are the columns that need the processes' status.
+var serverColumns = []string{"terms", "gateway_cores", "nodes_cores", "gateway_mb", "nodes_mb"}
+
+// CSV writes a line for each point. If the run could not see the cluster's processes, their columns say so.
 func (t *Timeline) CSV(out io.Writer) error {
 	w := csv.NewWriter(out)
 	names, columns := t.Columns()
+	unseen := most(t, func(p Point) float64 { return p.GatewayMB + p.NodesMB + p.GatewayCPU + p.NodesCPU + float64(p.Terms) }) == 0
 	w.Write(names) // w.Error reports any failure below
 	for i := range t.Points {
 		line := make([]string, len(columns))
 		for j, column := range columns {
 			line[j] = strconv.FormatFloat(column[i], 'f', -1, 64)
+			if unseen && slices.Contains(serverColumns, names[j]) {
+				line[j] = notAudited
+			}
 		}
 		w.Write(line)
 	}
@@ -45,16 +53,9 @@ func (t *Timeline) CSV(out io.Writer) error {
 
 // WriteCSV writes the points to file; an empty name writes nothing.
 func (t *Timeline) WriteCSV(file string) error {
-	if file == "" {
-		return nil
-	}
-	out, err := os.Create(file)
-	if err != nil {
+	var text bytes.Buffer
+	if err := t.CSV(&text); err != nil {
 		return err
 	}
-	if err := t.CSV(out); err != nil {
-		out.Close()
-		return err
-	}
-	return out.Close()
+	return WriteFile(file, text.Bytes())
 }

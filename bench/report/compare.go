@@ -5,17 +5,31 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"text/tabwriter"
 )
 
 // Measured is one measurement of several that are compared.
 type Measured struct {
-	Name     string
-	Figures  map[string]float64
-	Failure  string   // why the run failed its own checks; "" = it passed
-	Warnings []string // why its figures may mislead
-	Doubts   Doubts
-	Load     Load
+	Name       string
+	Figures    map[string]float64
+	Failure    string   // why the run failed its own checks; "" = it passed
+	Warnings   []string // why its figures may mislead
+	Doubts     Doubts
+	NotAudited []string
+	Load       Load
+}
+
+func (m Measured) has(f Figure) bool {
+	_, known := m.Figures[f.Name]
+	return known
+}
+
+func (m Measured) show(f Figure) string {
+	if !m.has(f) {
+		return f.missing()
+	}
+	return f.show(m.Figures[f.Name])
 }
 
 // Load is what a run's counts and rates depend on.
@@ -42,17 +56,16 @@ func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 	}
 	fmt.Fprintln(w)
 	for _, f := range Figures {
-		a, known := first.Figures[f.Name]
-		if !known {
+		if !slices.ContainsFunc(all, func(m Measured) bool { return m.has(f) }) {
 			continue
 		}
-		fmt.Fprintf(w, "%s\t%s", f.Name, f.show(a))
+		fmt.Fprintf(w, "%s\t%s", f.Name, first.show(f))
 		for _, m := range all[1:] {
-			b, known := m.Figures[f.Name]
-			if !known {
-				fmt.Fprint(w, "\t–\t\t")
+			if !first.has(f) || !m.has(f) {
+				fmt.Fprintf(w, "\t%s\t\t", m.show(f))
 				continue
 			}
+			a, b := first.Figures[f.Name], m.Figures[f.Name]
 			r := ratio(a, b)
 			verdict := f.verdict(r)
 			if f.Unit == "" && !first.Load.matches(m.Load) {
@@ -73,6 +86,9 @@ func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 		}
 		for _, warning := range m.Warnings {
 			fmt.Fprintf(out, "warning: %s: %s\n", m.Name, warning)
+		}
+		for _, what := range m.NotAudited {
+			fmt.Fprintf(out, "not audited: %s: %s\n", m.Name, what)
 		}
 		if m.Failure != "" {
 			fmt.Fprintf(out, "failed run: %s: %s\n", m.Name, m.Failure)

@@ -51,7 +51,8 @@ var Figures = []Figure{
 	{"overlap", "%", "share of steady play in which all swarms played; bench report only", true, Summary.overlapPercent},
 	{"players_out", "", "players whose longest_outage was 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"turns_lost", "", "prompts that timed out or went to auto-play", false, func(s Summary) (float64, bool) {
-		return float64(s.Audit.PromptsTimedOut + s.PromptsUnreachable + s.PromptsAutoPlayed), s.HandsFinished+s.HandsUnfinished > 0
+		audited := s.HandsFinished+s.HandsUnfinished > 0 && s.Audit.Skipped&CheckTimeouts == 0
+		return float64(s.Audit.PromptsTimedOut + s.PromptsUnreachable + s.PromptsAutoPlayed), audited
 	}},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
 	{"moves_per_second", "", "acknowledged moves per second", true, always(func(s Summary) float64 { return s.MovesPerS })},
@@ -133,6 +134,14 @@ func figure(name string) (Figure, error) {
 		names[i] = f.Name
 	}
 	return Figure{}, fmt.Errorf("unknown figure %q: want one of %s", name, strings.Join(names, ", "))
+}
+
+// missing stands in a comparison for the figure of a run that lacks it.
+func (f Figure) missing() string {
+	if f.Name == "turns_lost" || f.Name == "elections" {
+		return notAudited
+	}
+	return "–"
 }
 
 // show formats a value with its unit.

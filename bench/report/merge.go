@@ -202,20 +202,6 @@ func (r *Run) add(o Run) {
 	}
 }
 
-// Add adds the findings of another audit.
-func (a *Audit) Add(b Audit) {
-	a.LostMoves += b.LostMoves
-	a.DuplicateMoves += b.DuplicateMoves
-	a.MovesOutOfOrder += b.MovesOutOfOrder
-	a.HandsUnfinished += b.HandsUnfinished
-	a.HandsUnsettled += b.HandsUnsettled
-	a.HandsTwice += b.HandsTwice
-	a.ScoreSumNonzero += b.ScoreSumNonzero
-	a.EventsWrong += b.EventsWrong
-	a.PromptsTimedOut += b.PromptsTimedOut
-	a.HiddenTilesSeen += b.HiddenTilesSeen
-}
-
 func (o *Outages) add(b Outages) {
 	if b.LongestMS >= o.LongestMS {
 		o.LongestMS, o.Cause = b.LongestMS, b.Cause

@@ -1,12 +1,10 @@
 package report
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
 	"math"
-	"os"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -67,7 +65,7 @@ func (s Summary) Print(out io.Writer) error {
 	if s.HandWaitMS != (Millis{}) {
 		fmt.Fprintf(w, "hand wait\t%v\nvanished\t%d times\n", s.HandWaitMS, s.Vanished)
 	}
-	fmt.Fprintf(w, "hands\t%d finished, %d unfinished\n", s.HandsFinished, s.HandsUnfinished)
+	fmt.Fprintf(w, "hands\t%d finished, %s\n", s.HandsFinished, s.Unfinished())
 	if open := s.HandsUnfinished - s.RoundsVoided; open > 0 {
 		fmt.Fprintf(w, "unfinished\t%d hands were still open when the wind-down ended; --grace sets its limit\n", open)
 	}
@@ -124,6 +122,14 @@ func (s Summary) Print(out io.Writer) error {
 	return w.Flush()
 }
 
+// Unfinished describes the number of unfinished hands.
+func (s Summary) Unfinished() string {
+	if s.HandsUnfinished == 0 && s.Audit.Skipped&CheckFinished != 0 {
+		return "unfinished ones " + notAudited
+	}
+	return fmt.Sprintf("%d unfinished", s.HandsUnfinished)
+}
+
 func printLag(w io.Writer, p Phase) {
 	if p.LagMS == (Millis{}) {
 		return
@@ -141,62 +147,6 @@ func (m Millis) String() string {
 		return "not measured"
 	}
 	return fmt.Sprintf("p50 %.1f ms, p90 %.1f ms, p99 %.1f ms, p99.9 %.1f ms, max %.1f ms", m.P50, m.P90, m.P99, m.P999, m.Max)
-}
-
-// String lists the counts that are not zero, or returns "clean".
-func (a Audit) String() string {
-	if a.Clean() {
-		return "clean"
-	}
-	text := "BROKEN:"
-	for _, c := range []struct {
-		n    int
-		what string
-	}{
-		{a.LostMoves, "moves lost"},
-		{a.DuplicateMoves, "moves duplicated"},
-		{a.MovesOutOfOrder, "moves out of order"},
-		{a.HandsUnfinished, "hands unfinished"},
-		{a.HandsUnsettled, "hands unsettled"},
-		{a.HandsTwice, "hands settled twice"},
-		{a.ScoreSumNonzero, "hands with wrong scores"},
-		{a.EventsWrong, "events wrong"},
-		{a.PromptsTimedOut, "prompts timed out"},
-		{a.HiddenTilesSeen, "hidden tiles seen"},
-	} {
-		if c.n != 0 {
-			text += fmt.Sprintf(" %d %s", c.n, c.what)
-		}
-	}
-	return text
-}
-
-// WriteJSON writes v to file; an empty name writes nothing.
-func WriteJSON(file string, v any) error {
-	if file == "" {
-		return nil
-	}
-	text, err := json.MarshalIndent(v, "", "  ")
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(file, append(text, '\n'), 0o644)
-}
-
-// CheckOutputs fails if writing one of the output files would overwrite an input.
-func CheckOutputs(inputs []string, outputs ...string) error {
-	for _, output := range outputs {
-		written, err := os.Stat(output)
-		if err != nil {
-			continue
-		}
-		for _, input := range inputs {
-			if read, err := os.Stat(input); err == nil && os.SameFile(read, written) {
-				return fmt.Errorf("%s is both an input and an output; leave it out, or choose another output file", input)
-			}
-		}
-	}
-	return nil
 }
 
 // Spent formats the CPU time per move with its unit; 0 means that it was not measured.

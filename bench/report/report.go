@@ -185,23 +185,6 @@ type CPU struct {
 	Swarm   float64 `json:"swarm"`
 }
 
-// Audit counts violated guarantees; all zero is the only good result.
-type Audit struct {
-	LostMoves       int `json:"lost_moves"`         // acknowledged and absent from the hand's archive
-	DuplicateMoves  int `json:"duplicate_moves"`    // twice in the archive, or archived but never sent
-	MovesOutOfOrder int `json:"moves_out_of_order"` // acknowledged before a move that precedes it in the archive was sent
-	HandsUnfinished int `json:"hands_unfinished"`   // still open when the wind-down ended, or in a voided round
-	HandsUnsettled  int `json:"hands_unsettled"`    // finished, but without scores or an archive in the database
-	HandsTwice      int `json:"hands_settled_twice"`
-	ScoreSumNonzero int `json:"score_sum_nonzero"`
-	EventsWrong     int `json:"events_wrong"`      // a seat's stream differs from the replay
-	PromptsTimedOut int `json:"prompts_timed_out"` // timed out although the client could have answered
-	HiddenTilesSeen int `json:"hidden_tiles_seen"` // tiles, prompts or messages shown to a player that must not know them
-}
-
-// Clean reports whether every guarantee held.
-func (a Audit) Clean() bool { return a == Audit{} }
-
 // Period is a time interval. A zero From or To leaves that end unbounded.
 type Period struct{ From, To time.Time }
 

@@ -1,8 +1,6 @@
 package report
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -71,21 +69,6 @@ func TestOverlapThreshold(t *testing.T) {
 	}
 	if _, err := ParseThresholds([]string{"overlap>=90"}, true); err == nil {
 		t.Error("it is accepted as a ratio")
-	}
-}
-
-func TestOutputsSpareInputs(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for _, file := range []string{"in.json", "old.json"} {
-		if err := os.WriteFile(file, nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	absolute, _ := filepath.Abs("in.json")
-	for output, refused := range map[string]bool{absolute: true, "old.json": false, "new.json": false} {
-		if err := CheckOutputs([]string{"in.json"}, "", output); (err != nil) != refused {
-			t.Errorf("%s: %v", output, err)
-		}
 	}
 }
 
