@@ -297,6 +297,10 @@ func TestWhispers(t *testing.T) {
 	if code != wirepb.Code_OK || line.Number != 2 || len(r.heard(8)) != 1 {
 		t.Errorf("blocked: %v, %v", code, line)
 	}
+	before := len(r.heard(7))
+	if _, code := r.say(8, &wirepb.SayRequest{To: 7, Text: "the last word", Key: 2}); code != wirepb.Code_BAD_REQUEST || len(r.heard(7)) > before {
+		t.Errorf("to a blocked player: %v, %v", code, r.heard(7))
+	}
 	blocked := new(wirepb.BlockedReply)
 	if r.call(8, "chat.blocked", &wirepb.BlockedRequest{}, blocked); len(blocked.Players) != 1 || blocked.Players[0].Name != "player 7" {
 		t.Errorf("%v", blocked)

@@ -138,7 +138,7 @@ type Config struct {
 
 	// Line returns what others see of what a player says in his room, or why they see nothing. It must not block. Default: nobody says anything.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
-	// HasBlock reports whether a player has blocked another, and so gets none of their messages. It must not wait. Default: no blocks.
+	// HasBlock reports whether a player has blocked another, so that neither gets the other's messages. It must not wait. Default: no blocks.
 	HasBlock func(game.Block) bool
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))

@@ -202,6 +202,10 @@ func TestRoomChatAndItsSessions(t *testing.T) {
 		if s.notices() != before+1 || len(history.Lines) != 0 {
 			t.Errorf("a blocked player's message causes %d pushes, and the history %v", s.notices()-before-1, history)
 		}
+		s.do(t, requestOf("room.talk", guest, &wirepb.TalkRequest{Text: "the last word", Key: 3}), nil)
+		if s.notices() != before+1 {
+			t.Error("a message reaches a player that its sender has blocked")
+		}
 
 		s.do(t, requestOf("auth.resume", host, &wirepb.ResumeRequest{}), nil)
 		for _, req := range []*linkpb.Request{

@@ -37,7 +37,10 @@ func (c call) say(m *wirepb.TalkRequest) (*wirepb.TalkReply, error) {
 		answer.Lines = c.said.After(circle.Code, id, m.After)
 		return answer, nil
 	}
-	circle.Omit(func(p game.PlayerID) bool { return c.cfg.HasBlock(game.Block{Player: p, Other: id}) })
+	circle.Omit(func(p game.PlayerID) bool {
+		block := game.Block{Player: p, Other: id}
+		return c.cfg.HasBlock(block) || c.cfg.HasBlock(block.Reversed())
+	})
 	now := c.cfg.Now()
 	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(id), c.state.Who(id).Name, m.Key, now.UnixMilli()
 	c.said.Keep(c.state.Counts().Rooms, c.state.HasRoom)

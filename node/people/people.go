@@ -225,6 +225,9 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return nil, err
 	}
+	if err := s.checkNotBlocked(ctx, player, other); err != nil {
+		return nil, err
+	}
 	// Reply before the write, so that neither the reply nor its timing reveals whether the name exists.
 	err = s.cfg.Pool.Submit(func() {
 		if other == 0 || other == player {
@@ -241,6 +244,15 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 		return nil, game.Errorf(wirepb.Code_BUSY, "too many concurrent requests: retry shortly")
 	}
 	return new(wirepb.AskFriendReply), nil
+}
+
+// checkNotBlocked returns game.ErrBlocked if the player has blocked the other. It takes as long if the other does not exist.
+func (s *Service) checkNotBlocked(ctx context.Context, player, other game.PlayerID) error {
+	blocked, err := s.cfg.People.Blocked(ctx, player)
+	if slices.Contains(blocked, other) {
+		return game.ErrBlocked
+	}
+	return err
 }
 
 func (s *Service) befriend(ctx context.Context, player, other game.PlayerID) error {
@@ -293,6 +305,9 @@ func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb
 		return nil, err
 	}
 	friend := game.PlayerID(want.Player)
+	if err := s.checkNotBlocked(ctx, player, friend); err != nil {
+		return nil, err
+	}
 	state, err := s.standing(ctx, player, friend)
 	if err != nil {
 		return nil, err

@@ -246,6 +246,25 @@ func TestNobodyIsEnumerated(t *testing.T) {
 	}
 }
 
+func TestNothingReachesABlockedPlayer(t *testing.T) {
+	r := newRig(t)
+	if err := r.store.Block(t.Context(), 7, 8, true, 9, r.now); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []*wirepb.AskFriendRequest{{Name: "zhou"}, {Player: 8}} {
+		if code := r.call(7, "friend.ask", want, nil); code != wirepb.Code_BAD_REQUEST {
+			t.Errorf("%v: %v", want, code)
+		}
+	}
+	if code := r.call(7, "friend.invite", &wirepb.InviteRequest{Player: 8, Room: 1}, nil); code != wirepb.Code_BAD_REQUEST {
+		t.Errorf("an invitation: %v", code)
+	}
+	r.wantTold()
+	if got := r.friends(8); got != "" {
+		t.Error(got)
+	}
+}
+
 func TestAFriendRequestFailsWhileTheDatabaseIsDown(t *testing.T) {
 	if code := newRig(t).call(7, "friend.ask", &wirepb.AskFriendRequest{Name: "outage"}, nil); code != wirepb.Code_UNAVAILABLE {
 		t.Errorf("a request that was not stored gets %v", code)

@@ -89,7 +89,7 @@ type Config struct {
 	Site func() (reachable bool, orders *linkpb.MatchClocks)
 	// Line returns a player's chat message as others will see it, or why it is rejected. It must not block. Default: chat is disabled.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
-	// HasBlock reports whether a player has blocked another, and so gets none of their messages. It must not wait. Default: no blocks.
+	// HasBlock reports whether a player has blocked another, so that neither gets the other's messages. It must not wait. Default: no blocks.
 	HasBlock func(game.Block) bool
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))

@@ -68,7 +68,10 @@ func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wir
 		answer.Lines = s.said.After(id, player, m.After)
 		return nil
 	}
-	hearers = slices.DeleteFunc(hearers, func(p game.PlayerID) bool { return s.cfg.HasBlock(game.Block{Player: p, Other: player}) })
+	hearers = slices.DeleteFunc(hearers, func(p game.PlayerID) bool {
+		block := game.Block{Player: p, Other: player}
+		return s.cfg.HasBlock(block) || s.cfg.HasBlock(block.Reversed())
+	})
 	now := s.cfg.Now()
 	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(player), name, m.Key, now.UnixMilli()
 	s.said.Keep(s.state.Counts().Tables+s.state.Counts().Matches, s.state.Has)

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -110,6 +111,9 @@ func TestTalk(t *testing.T) {
 			talk(11, 1, &wirepb.TalkRequest{Text: "flood"}, wirepb.Code_OK)
 		}
 		talk(11, 1, &wirepb.TalkRequest{Text: "flood"}, wirepb.Code_TOO_OFTEN)
+		if got := talk(14, 1, &wirepb.TalkRequest{After: blocked.Number}, wirepb.Code_OK).Lines; len(got) != 0 || slices.ContainsFunc(heard(14), func(l string) bool { return strings.Contains(l, "FLOOD") }) {
+			t.Errorf("a blocked player fetches %v, and has received %v", got, heard(14))
+		}
 		talk(14, 1, &wirepb.TalkRequest{Text: "not mine"}, wirepb.Code_OK)
 		if n := c.entryCount(); n != entries {
 			t.Errorf("talk took %d entries", n-entries)

@@ -4,11 +4,15 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"teahouse/pkg/wire/wirepb"
 )
 
 var (
 	// ErrMuted means that an operator has muted or banned the player.
 	ErrMuted = errors.New("game: the player is muted")
+	// ErrBlocked refuses what a player addresses to someone that the player has blocked.
+	ErrBlocked = Errorf(wirepb.Code_BAD_REQUEST, "you have blocked this player")
 	// ErrFull means that the player has reached the limit on friends or on blocked players.
 	ErrFull = errors.New("game: there is no room for more")
 )
@@ -40,7 +44,7 @@ type Talks interface {
 	// a stored one is a retry, and returns the stored one. Messages of muted or banned players get no number.
 	Say(context.Context, []Line) ([]Line, error)
 	// Whisper is Say for one private message. heard is false if the recipient has blocked the sender, and so never sees the message.
-	// It fails with ErrMuted if the sender is muted or banned.
+	// It fails with ErrMuted if the sender is muted or banned, and with ErrBlocked if the sender has blocked the recipient.
 	Whisper(context.Context, Line) (said Line, heard bool, err error)
 	// Lines lists up to limit messages that player can see in a private conversation, or in the lobby (with = 0), in order of number.
 	// They are the first ones above after or, if before is not 0, the last ones below before. last is the conversation's newest number.
@@ -97,6 +101,7 @@ type People interface {
 	// Ask sends a friend request to other, or accepts other's request. It returns the resulting state from the player's side, and
 	// whether other sees a change. If other has blocked the player, the request appears sent, but other never sees it. If the player already
 	// has most friends and requests, the oldest unanswered request is dropped; if there is none, it fails with ErrFull.
+	// It fails with ErrBlocked if the player has blocked other.
 	Ask(ctx context.Context, player, other PlayerID, most int, now time.Time) (state FriendState, fresh bool, err error)
 	// Drop ends a friendship, or withdraws or declines a request. A declined request still looks open to its sender.
 	Drop(ctx context.Context, player, other PlayerID) error

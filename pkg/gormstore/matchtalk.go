@@ -52,8 +52,12 @@ func (s *Store) sayInMatch(tx *gorm.DB, l game.MatchLine) (said game.Line, told 
 	if err != nil {
 		return said, nil, err
 	}
-	var blocking []game.PlayerID
+	var blocking, blocked []game.PlayerID
 	err = tx.Model(&block{}).Where("player IN ? AND other = ?", signed(l.Players), int64(l.Player)).Pluck("player", &blocking).Error
+	if err != nil {
+		return said, nil, err
+	}
+	err = tx.Model(&block{}).Where("player = ? AND other IN ?", int64(l.Player), signed(l.Players)).Pluck("other", &blocked).Error
 	if err != nil {
 		return said, nil, err
 	}
@@ -61,7 +65,7 @@ func (s *Store) sayInMatch(tx *gorm.DB, l game.MatchLine) (said game.Line, told 
 	for _, m := range members {
 		switch player := game.PlayerID(m.Player); {
 		case player == l.Player:
-		case slices.Contains(l.Hearers, player) && !slices.Contains(blocking, player):
+		case slices.Contains(l.Hearers, player) && !slices.Contains(blocking, player) && !slices.Contains(blocked, player):
 			told = append(told, player)
 		default:
 			place.Withheld |= 1 << m.Seat

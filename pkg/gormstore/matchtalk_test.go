@@ -98,6 +98,9 @@ func testMatchChat(t *testing.T, dsn string) {
 		t.Errorf("the match counts as a private conversation: %v, %v", talks, err)
 	}
 
+	apart := matchChat{t, s, game.MakeTableID(1, 99), now}
+	apart.say(apart.line(3, 1), 1, 2) // a block also withholds the messages of the player that has set it
+
 	must(t, errors.Join(s.Mute(ctx, 3, now.Add(time.Hour)), s.Ban(ctx, game.Ban{Player: 2, Guest: true})))
 	for _, player := range []game.PlayerID{2, 3} {
 		if _, _, err := s.SayInMatch(ctx, c.line(player, 9)); !errors.Is(err, game.ErrMuted) {

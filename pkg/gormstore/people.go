@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -135,7 +136,7 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 		if err != nil {
 			return err
 		}
-		blocked, err := blocks(tx, other, player)
+		blocked, err := checkBlocks(tx, player, other)
 		if err != nil {
 			return err
 		}
@@ -159,7 +160,7 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 				}
 			}
 		}
-		if own == game.AsksFriend || others == game.AskedFriend && !blocked {
+		if !blocked && (own == game.AsksFriend || others == game.AskedFriend) {
 			state, fresh = game.Friends, true
 			return b.set(game.Friends, game.Friends)
 		}
@@ -302,11 +303,16 @@ func (s *Store) BlocksAfter(ctx context.Context, after game.Block, limit int) ([
 	return all[:min(len(all), limit)], nil
 }
 
-// blocks reports whether player has blocked other.
-func blocks(db *gorm.DB, player, other game.PlayerID) (bool, error) {
-	var n int64
-	err := db.Model(&block{}).Where("player = ? AND other = ?", int64(player), int64(other)).Count(&n).Error
-	return n > 0, err
+// checkBlocks reports whether the recipient has blocked the sender. It fails with game.ErrBlocked if the sender has blocked the
+// recipient, whatever the recipient has done.
+func checkBlocks(db *gorm.DB, sender, recipient game.PlayerID) (blocked bool, err error) {
+	var blockers []int64
+	from, to := int64(sender), int64(recipient)
+	err = db.Model(&block{}).Where("player = ? AND other = ?", from, to).Or("player = ? AND other = ?", to, from).Pluck("player", &blockers).Error
+	if slices.Contains(blockers, from) {
+		return false, game.ErrBlocked
+	}
+	return len(blockers) > 0, err
 }
 
 // forget removes a deleted account from friend lists, block lists and the ladder, and deletes its links and daily attempts.

@@ -94,7 +94,7 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 	}
 	low, high := pair(l.Player, l.To)
 	err = s.write(ctx, func(tx *gorm.DB) error {
-		blocked, err := blocks(tx, l.To, l.Player)
+		blocked, err := checkBlocks(tx, l.Player, l.To)
 		if err != nil {
 			return err
 		}

@@ -145,6 +145,9 @@ func testBlocks(t *testing.T, open Opener) {
 	wantFriends(t, s, 1)
 	wantFriends(t, s, 2)
 	ask(t, s, 2, 1, game.AskedFriend, false)
+	if _, _, err := s.Ask(ctx, 1, 2, 9, finished); !errors.Is(err, game.ErrBlocked) {
+		t.Errorf("a request to a blocked player: %v", err)
+	}
 	wantFriends(t, s, 1)
 	wantFriends(t, s, 2, game.Friendship{Player: 1, State: game.AskedFriend})
 

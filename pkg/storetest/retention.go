@@ -194,6 +194,9 @@ func testOldTalks(t *testing.T, open Opener) {
 	if _, last, err := s.Lines(ctx, 1, 0, 0, 0, 9); err != nil || last != 1 {
 		t.Errorf("the lobby is at %d, %v", last, err)
 	}
+	if err := s.Block(ctx, 1, 3, false, 9, late); err != nil {
+		t.Fatal(err)
+	}
 	if anew, on := whisper(1, 2, late), whisper(1, 3, late); anew != 1 || on != 3 {
 		t.Errorf("the talks go on with %d and %d", anew, on)
 	}

@@ -121,6 +121,9 @@ func testWhispers(t *testing.T, open Opener) {
 	}
 	whisper(line(7, 3, 4, "d"), 4, false)
 	whisper(line(5, 3, 4, "stranger"), 1, true)
+	if _, _, err := s.Whisper(ctx, line(3, 7, 9, "refused")); !errors.Is(err, game.ErrBlocked) {
+		t.Errorf("to a blocked player: %v", err)
+	}
 	if err := s.Block(ctx, 3, 7, false, 10, finished); err != nil {
 		t.Fatal(err)
 	}
