@@ -5,6 +5,8 @@ import "../ui/base.css";
 import { settings } from "../ui/settings.svelte";
 import Table from "../ui/table/Table.svelte";
 import { dress } from "../ui/theme.svelte";
+import { toast } from "../ui/toasts.svelte";
+import Toasts from "../ui/Toasts.svelte";
 import "../ui/tokens.css";
 import { fake } from "./fake";
 import { screen, screens } from "./screens";
@@ -22,8 +24,9 @@ if (make || name in screens) {
   dress();
   entry.loaded = true;
   const client = make ? fake(make()) : screen(name);
-  Object.assign(window, { client });
+  Object.assign(window, { client, settings, toast });
   mount(make ? Table : App, { target, props: { client } });
+  if (make) mount(Toasts, { target });
 } else {
   target.append(
     ...Object.keys({ ...screens, ...states }).map((state) => {

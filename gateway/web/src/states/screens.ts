@@ -196,15 +196,17 @@ const people: Record<string, Record<string, unknown>> = {
 /** screen is a client in one of these cases. */
 export function screen(name: string): Fake {
   const client = fake({ ...blank, ...screens[name] }, name === "matches" || name === "match-next" ? matches : undefined);
+  const listeners = new Set<(told: Told) => void>();
   return Object.assign(client, {
+    tell: (told: Told) => listeners.forEach((run) => run(told)),
     ask: async (method: string, _: unknown, about: unknown, reply: DescMessage) => {
       client.asked.push([method, about]);
       if (name === "alone") return create(reply);
       return create(reply, people[method]);
     },
     listen: (run: (told: Told) => void) => {
-      Object.assign(client, { tell: run });
-      return () => {};
+      listeners.add(run);
+      return () => listeners.delete(run);
     },
     profile: async () =>
       create(ProfileReplySchema, { player: player.id, name: player.name, rating: 1512n, score: 27n, hands: 48n, points: 1027n }),

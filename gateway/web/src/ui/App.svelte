@@ -293,9 +293,6 @@ import { offers } from "./lobby/offers";
     {/key}
     {#if queueing}<Later quiet part={bar} props={{ ticket: $client.ticket, cancel }} />{/if}
   {/if}
-  {#if offline && connection.stage !== "ended" && !((page === "table" || inMatch) && $client.table) && page !== "learn"}
-    <Offline {connection} now={() => client.now()} />
-  {/if}
 
   {#snippet failed()}
     <Notice lobby={false} title={t("broke")} says={t("brokeSays")} does={t("reload")} act={() => location.reload()} />
@@ -309,7 +306,11 @@ import { offers } from "./lobby/offers";
   <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (all: number, own: number) => ([due, turns] = [all, own]) }} />
 {/if}
 {#if keys}<Later part={() => import("./Keys.svelte")} props={{ close: () => (keys = false) }} />{/if}
-<Toasts />
+<Toasts>
+  {#if offline && connection.stage !== "ended" && !((page === "table" || inMatch) && $client.table) && page !== "learn"}
+    <Offline {connection} now={() => client.now()} />
+  {/if}
+</Toasts>
 
 <style>
   .seated {

@@ -16,7 +16,7 @@
   );
 </script>
 
-<div class="frame">
+<div class="frame" data-toasts="menu">
   <nav aria-label={t("menu")}>
     <a class="brand" href={address("lobby")} aria-label={t("teahouse")}
       ><Icon name="tea" size={26} /><Glyph name="茶" /><Glyph name="馆" /></a
@@ -43,16 +43,16 @@
   .frame {
     display: grid;
     grid-template-columns: 216px minmax(0, 1fr);
-    min-height: 100dvh;
+    min-height: var(--screen);
     background: radial-gradient(1200px 500px at 60% -200px, color-mix(in srgb, var(--accent) 9%, transparent), transparent);
   }
   nav {
     position: sticky;
-    top: 0;
+    top: var(--toasts-top);
     display: flex;
     flex-direction: column;
     gap: var(--s1);
-    height: 100dvh;
+    height: var(--screen);
     padding: var(--s4) var(--s3);
     padding-left: calc(var(--s3) + env(safe-area-inset-left));
     border-right: 1px solid var(--line);

@@ -38,7 +38,7 @@
   .notice {
     display: grid;
     place-items: center;
-    min-height: 100dvh;
+    min-height: var(--screen);
     padding: var(--s4);
     background: radial-gradient(ellipse at 50% 38%, var(--felt-1), var(--felt-2) 55%, var(--felt-3));
   }

@@ -34,21 +34,17 @@
 
 <style>
   .offline {
-    position: fixed;
-    z-index: 50;
-    top: calc(var(--s3) + env(safe-area-inset-top));
-    left: 50%;
-    translate: -50%;
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: var(--s3);
-    width: max-content;
-    max-width: calc(100vw - 2 * var(--s3));
-    padding: var(--s3) var(--s4);
+    gap: var(--s2) var(--s3);
+    padding: var(--s2) var(--s3);
     border: 1px solid var(--accent);
     border-radius: var(--r3);
     background: var(--surface-2);
-    box-shadow: var(--shadow);
+  }
+  .offline > div {
+    flex: 1 1 7em;
   }
   .offline > :global(svg) {
     color: var(--accent);

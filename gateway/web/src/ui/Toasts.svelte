@@ -4,12 +4,13 @@
 </script>
 
 <script lang="ts">
-  import { onMount } from "svelte";
+  import { onMount, type Snippet } from "svelte";
   import Icon from "./Icon.svelte";
   import { t } from "./texts";
   import { drop, dropStale, toasts } from "./toasts.svelte";
 
-  let { modal = false }: { modal?: boolean } = $props();
+  /** children is a lasting notice, which stands above the toasts. */
+  let { modal = false, children }: { modal?: boolean; children?: Snippet } = $props();
 
   const self = Symbol();
   const topmost = $derived(modal ? modals.at(-1) === self : modals.length === 0);
@@ -20,19 +21,21 @@
   });
   $effect(dropStale);
 
-  /** Dialogs read --toasts, and keep that much of the window free above and below them. Only one that is too high for the rest changes. */
-  function reserve(box: HTMLElement) {
-    if (!modal || !topmost || !toasts.at(-1)) return;
+  let stack: HTMLElement | undefined = $state();
+  let height = $state(0);
+  // The page keeps --toast-height free (see space.css). Dialogs keep --toasts free above and below them.
+  $effect(() => {
+    if (modal && !topmost) return;
     const { style } = document.documentElement;
-    const frame = requestAnimationFrame(() => style.setProperty("--toasts", `${box.getBoundingClientRect().bottom}px`));
-    return () => {
-      cancelAnimationFrame(frame);
-      style.removeProperty("--toasts");
-    };
-  }
+    const property = modal ? "--toasts" : "--toast-height";
+    if (height > 0) style.setProperty(property, `${height}px`);
+    return () => style.removeProperty(property);
+  });
+  $effect(() => void (toasts.at(-1) && stack?.querySelector(".toast:last-of-type")?.scrollIntoView({ block: "nearest" })));
 </script>
 
-<div class="toasts" aria-live="polite" {@attach reserve}>
+<div class="toasts" data-toast-stack={modal ? "dialog" : "page"} aria-live="polite" bind:this={stack} bind:offsetHeight={height}>
+  {@render children?.()}
   {#each topmost ? toasts : [] as toast (toast.id)}
     <div class="toast">
       <span>{toast.text}</span>
@@ -55,51 +58,60 @@
   .toasts {
     position: fixed;
     z-index: 60;
-    top: calc(var(--header, 56px) + env(safe-area-inset-top));
-    left: 50%;
-    translate: -50%;
     display: grid;
-    gap: var(--s2);
+    gap: var(--s1);
     justify-items: center;
-    width: max-content;
-    max-width: calc(100vw - 2 * var(--s4));
-    pointer-events: none;
+    overflow-y: auto;
+    container-type: inline-size;
   }
-  /* Toasts start below what heads the screen: a table's header, a page's title, a table's header with its strip. */
-  :global(body:has(.frame)) .toasts {
-    --header: 76px;
+  .toasts:has(> :global(*)) {
+    padding: max(var(--s1), env(safe-area-inset-top)) var(--s2) var(--s1);
   }
-  :global(body:has(.strip)) .toasts {
-    --header: 104px;
-  }
-  :global(body dialog[open]) .toasts {
-    --header: 4px;
+  [data-toast-stack="page"] {
+    background: var(--bg-2);
   }
   .toast {
     display: flex;
     align-items: center;
     gap: var(--s2);
-    padding: var(--s1) 0 var(--s1) var(--s4);
+    padding-left: var(--s3);
+    max-width: 720px;
     min-height: var(--hit);
     border: 1px solid var(--line-2);
     border-radius: var(--r2);
     background: var(--surface-2);
     color: var(--text);
-    box-shadow: var(--shadow);
     font-weight: 600;
-    pointer-events: auto;
     animation: come var(--t-base) var(--ease);
   }
   span {
+    padding-block: var(--s1);
+    font-size: var(--fs-s);
     overflow-wrap: anywhere;
   }
   button {
     flex: none;
   }
+  /* In a side column, the buttons go below the text. */
+  @container (max-width: 280px) {
+    .toast {
+      flex-wrap: wrap;
+      justify-content: space-between;
+      gap: 0;
+      width: 100%;
+      border-color: var(--accent);
+    }
+    span {
+      flex: 1 1 0;
+    }
+    span:has(+ .button) {
+      flex-basis: 100%;
+      padding-right: var(--s3);
+    }
+  }
   @keyframes come {
     from {
       opacity: 0;
-      transform: translateY(-8px);
     }
   }
 </style>

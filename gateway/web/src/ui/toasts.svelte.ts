@@ -1,4 +1,4 @@
-// Short messages near the top of the page. Each disappears after a few seconds, or as soon as its cause is gone:
+// Short messages at the edge of the page. Each disappears after a few seconds, or as soon as its cause is gone:
 //
 //   toast(t("copied"))
 //   toast(t("wantsToBe", { name }), { does: t("accept"), act: accept, holds: () => stillAsks })

@@ -35,8 +35,10 @@
 
   /** Changes the account, and shows what it is then. */
   async function change(what: "name" | "password" | "signout" | "delete", request: object) {
+    const sent = { name, next };
     await client.mine(what, request);
-    name = next = "";
+    if (what === "name" && name === sent.name) name = "";
+    if (what === "password" && next === sent.next) next = "";
     load();
     toast(t("done"));
   }

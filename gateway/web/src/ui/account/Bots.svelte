@@ -17,7 +17,7 @@
 
   async function make(what: string) {
     made = await client.mine("bots/make", { name: what });
-    name = "";
+    if (name === what) name = "";
     await load();
   }
   const failed = (err: unknown) => toast(explain(err));

@@ -39,9 +39,7 @@
   }
   td:nth-child(2) {
     max-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   a {
     text-decoration: none;

@@ -111,7 +111,7 @@
     display: grid;
     grid-template-rows: auto 1fr auto;
     justify-items: center;
-    min-height: 100dvh;
+    min-height: var(--screen);
     padding: max(var(--s3), env(safe-area-inset-top)) var(--s4) max(var(--s4), env(safe-area-inset-bottom));
     background: radial-gradient(ellipse at 50% 38%, var(--felt-1), var(--felt-2) 55%, var(--felt-3));
     color: var(--felt-text);

@@ -291,6 +291,11 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     display: inline-block;
   }
 
+  @media (max-width: 1539px) {
+    :global(body:has([data-chat])) .lobby {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
   @media (max-width: 1199px) {
     .lobby {
       grid-template-columns: minmax(0, 1fr);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from "svelte";
   import type { Client, Player } from "../../net/client";
-  import type { ChatLine } from "../../proto/people";
+  import type { ChatLine, ChatLine_Emote } from "../../proto/people";
   import Dialog from "../Dialog.svelte";
   import Icon from "../Icon.svelte";
   import { inDialog } from "../keyboard";
@@ -16,8 +16,8 @@
   let { client, player }: { client: Client; player: Player } = $props();
   const people = $derived(peopleOf(client));
 
-  let text = $state("");
-  let busy = $state(false);
+  const draft = $derived(people.draft());
+  let emoting = $state(false);
   let reporting: ChatLine | undefined = $state.raw();
   let why = $state("");
   let shown: readonly ChatLine[] = $state.raw([]); // of blocked players, because this one wanted to see them
@@ -35,17 +35,32 @@
     drawer.addEventListener("keydown", (e) => e.stopPropagation());
   }
 
-  const covers = () => innerWidth < 600; // the page, on a phone
-  const hidden = (line: ChatLine) => people.blocked.some((b) => b.player === line.player) && !shown.includes(line);
+  const isBlocked = (id: bigint | undefined) => people.blocked.some((b) => b.player === id);
+  const nearby = $derived(people.at === atTable ? $client.table?.seats : people.at === inRoom ? $client.room?.members : undefined);
+  const blockNote = $derived(isBlocked(people.at) ? t("youBlocked") : nearby?.some((p) => isBlocked(p.player)) ? t("blockedHere") : "");
+  const partner = $derived(people.talks.find((k) => k.with === people.at));
+  const prompt = $derived(partner ? t("writeTo", { name: playerName(partner.name) }) : t("write"));
 
-  async function say(what: Parameters<typeof people.say>[0]) {
+  const covers = () => innerWidth < 960; // the page; see space.css
+  const hidden = (line: ChatLine) => isBlocked(line.player) && !shown.includes(line);
+
+  async function emote(emote: ChatLine_Emote): Promise<void> {
     const from = document.activeElement; // it is disabled meanwhile
-    busy = true;
-    if ((await people.say(what)) && what.text) text = "";
-    busy = false;
+    emoting = true;
+    await people.say({ emote });
+    emoting = false;
     await tick();
-    if (what.text) field?.focus();
-    else if (from instanceof HTMLElement) from.focus(); // a phone's keyboard would cover the table
+    if (from instanceof HTMLElement && [from, document.body].includes(document.activeElement as HTMLElement)) from.focus();
+  }
+  function send(e: SubmitEvent): void {
+    e.preventDefault();
+    field?.focus();
+    void draft.send((text) => people.say({ text }));
+  }
+  async function report(e: SubmitEvent): Promise<void> {
+    e.preventDefault();
+    const line = reporting;
+    if (line && (await people.report(line, why)) && reporting === line) reporting = undefined;
   }
   let field: HTMLInputElement | undefined = $state();
 
@@ -59,7 +74,8 @@
   // Whoever closes it goes on where he was.
   const before = document.activeElement;
   $effect(() => {
-    field?.focus();
+    const keyboardCovers = document.querySelector("[data-at-table]") && matchMedia("(pointer: coarse)").matches;
+    (keyboardCovers ? log : field)?.focus();
     return () => {
       if (before instanceof HTMLElement && [null, document.body].includes(document.activeElement as HTMLElement)) before.focus();
     };
@@ -74,24 +90,29 @@
   }}
 />
 
-<aside class:seated={people.table !== 0n} aria-label={t("chat")} {@attach own}>
+<svelte:document onvisibilitychange={() => document.hidden || people.markRead()} />
+
+{#snippet tab(at: bigint, name: string, unread = 0)}
+  <button aria-current={people.at === at} onclick={() => people.open(at)} {@attach (button) => void (people.at === at && button.scrollIntoView({ block: "nearest", inline: "nearest" }))}>
+    <bdi>{name}</bdi>
+    {#if unread > 0}<b><span aria-hidden="true">{unread}</span><span class="hidden"> {t("unread", { n: unread })}</span></b>{/if}
+  </button>
+{/snippet}
+
+<aside data-chat aria-label={t("chat")} {@attach own}>
   <header>
     <h2>{t("chat")}</h2>
     <button class="icon" aria-label={t("close")} onclick={() => people.close()}><Icon name="close" /></button>
   </header>
   <nav aria-label={t("talks")}>
-    {#if people.table !== 0n}<button aria-current={people.at === atTable} onclick={() => people.open(atTable)}>{t("table")}</button>{/if}
-    {#if people.room !== 0}<button aria-current={people.at === inRoom} onclick={() => people.open(inRoom)}>{t("room")}</button>{/if}
-    <button aria-current={people.at === 0n} onclick={() => people.open(0n)}>{t("lobby")}</button>
-    {#each people.talks as talk (talk.with)}
-      <button aria-current={people.at === talk.with} onclick={() => people.open(talk.with)}
-        ><bdi>{playerName(talk.name)}</bdi>{#if talk.unread > 0}<b><span aria-hidden="true">{talk.unread}</span><span class="hidden"> {t("unread", { n: talk.unread })}</span></b
-          >{/if}</button
-      >
-    {/each}
+    {#if people.table !== 0n}{@render tab(atTable, t("table"), people.unreadAtTable)}{/if}
+    {#if people.room !== 0}{@render tab(inRoom, t("room"), people.unreadInRoom)}{/if}
+    {@render tab(0n, t("lobby"))}
+    {#each people.talks as talk (talk.with)}{@render tab(talk.with, playerName(talk.name), talk.unread)}{/each}
   </nav>
   {#if people.at === 0n && people.forgetful && !mute}<p class="quiet note">{t("forgetful")}</p>{/if}
-  {#if mute}<p class="bad note" role="status">{mute}</p>{/if}
+  {#if mute}<p class="bad note" role="status">{mute}</p>
+  {:else if blockNote}<p class="quiet note">{blockNote}</p>{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so keys must reach it) -->
   <div
     class="log"
@@ -110,7 +131,7 @@
             <a href={address("person", String(line.player))} onclick={() => covers() && people.close()}><bdi>{playerName(line.name)}</bdi></a>
             <time>{moment(Number(line.timeMs))}</time>
             {#if line.player !== player.id && line.number > 0n}
-              <button class="plain" onclick={() => (reporting = line)}>{t("report")}</button>
+              <button class="plain" onclick={() => ([reporting, why] = [line, ""])}>{t("report")}</button>
             {/if}
           </p>
           {#if line.emote}<span class="seal">{inWords(line.emote) || "?"}</span>
@@ -121,15 +142,10 @@
       <p class="quiet">{t("quiet")}</p>
     {/each}
   </div>
-  <form
-    onsubmit={(e) => {
-      e.preventDefault();
-      if (text.trim()) void say({ text });
-    }}
-  >
-    <Emotes disabled={busy} say={(emote) => say({ emote })} />
-    <input class="field" bind:this={field} bind:value={text} {@attach (input) => checkLength(input, text)} autocomplete="off" aria-label={t("write")} placeholder={t("write")} />
-    <button class="button" disabled={busy || !text.trim()}>{t("send")}</button>
+  <form onsubmit={send}>
+    <Emotes disabled={emoting} say={emote} />
+    <input class="field" bind:this={field} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} autocomplete="off" aria-label={prompt} placeholder={prompt} />
+    <button class="button" disabled={draft.sending || !draft.text.trim()}>{t("send")}</button>
   </form>
 </aside>
 
@@ -137,16 +153,7 @@
   <Dialog title={t("reportLine", { name: playerName(reporting.name) })} close={() => (reporting = undefined)}>
     <blockquote dir="auto">{reporting.text || inWords(reporting.emote)}</blockquote>
     <p class="quiet">{t("reportSays")}</p>
-    <form
-      class="report"
-      onsubmit={async (e) => {
-        e.preventDefault();
-        if (reporting && (await people.report(reporting, why))) {
-          reporting = undefined;
-          why = "";
-        }
-      }}
-    >
+    <form class="report" onsubmit={report}>
       <input class="field" bind:value={why} maxlength="500" aria-label={t("why")} placeholder={t("why")} />
       <button class="button">{t("report")}</button>
     </form>
@@ -154,38 +161,58 @@
 {/if}
 
 <style>
+  /* space.css says how much of the window it gets. */
   aside {
     position: fixed;
-    z-index: 30;
-    inset: 0 0 0 auto;
+    z-index: 32;
+    inset: var(--toasts-top) 0 0;
     display: grid;
     grid-template: auto auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: var(--s3);
-    width: min(380px, 100vw);
     padding: var(--s3) var(--s4) calc(var(--s4) + env(safe-area-inset-bottom));
     padding-top: calc(var(--s3) + env(safe-area-inset-top));
-    border-left: 1px solid var(--line);
     background: var(--bg-2);
-    box-shadow: var(--shadow);
   }
-  /* Whoever talks at a table sees what he is asked there: at the bottom, or on the right of a phone that lies. */
-  .seated {
-    bottom: 300px;
+  @media (min-width: 960px) {
+    aside {
+      inset: 0 0 0 auto;
+      width: var(--chat-width);
+      border-left: 1px solid var(--line);
+    }
   }
-  .seated h2 {
-    display: none;
-  }
-  .seated header {
-    grid-area: 2 / 1;
-    justify-self: end;
-  }
-  .seated nav {
-    grid-column: 1;
-    margin-right: var(--hit);
-  }
-  @media (max-height: 560px) {
-    .seated {
-      inset: 0 auto 0 0;
+  @media (max-width: 959px) {
+    :global(body:has([data-at-table])) aside {
+      inset: auto 0 0;
+      gap: 0;
+      height: var(--chat-height);
+      padding: 0 var(--s2) calc(var(--s2) + env(safe-area-inset-bottom));
+      border-top: 1px solid var(--line);
+
+      @media (max-height: 499px) {
+        inset: 0 0 0 auto;
+        width: var(--chat-width);
+        height: auto;
+      }
+      h2 {
+        display: none;
+      }
+      header {
+        grid-area: 2 / 1;
+        justify-self: end;
+      }
+      nav {
+        grid-column: 1;
+        align-items: center;
+        margin-right: var(--hit);
+      }
+      form {
+        gap: var(--s1);
+        padding-top: var(--s1);
+      }
+      form > :global(div) {
+        grid-template-columns: repeat(6, 1fr);
+        overflow-x: auto;
+      }
     }
   }
   header {
@@ -205,16 +232,16 @@
     overflow-x: auto;
   }
   nav button {
+    position: relative;
+    display: flex;
     flex: none;
-    max-width: 16ch;
+    align-items: center;
     min-height: 36px;
     padding: 0 var(--s3);
     border: 1px solid var(--line);
     border-radius: 18px;
     background: none;
-    overflow: hidden;
     font-weight: 600;
-    text-overflow: ellipsis;
     white-space: nowrap;
   }
   nav button[aria-current="true"] {
@@ -248,11 +275,9 @@
     font-size: var(--fs-s);
   }
   .who a {
-    overflow: hidden;
     font-weight: 700;
     text-decoration: none;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   .own .who a {
     color: var(--accent);
@@ -272,6 +297,7 @@
     text-decoration: underline;
   }
   .who .plain {
+    flex: none;
     margin-left: auto;
   }
   .text {
@@ -302,11 +328,5 @@
   }
   .report {
     margin-top: var(--s4);
-  }
-  @media (max-width: 599px) {
-    aside {
-      width: 100vw;
-      border: 0;
-    }
   }
 </style>

@@ -26,8 +26,9 @@
   let busy = $state(false);
   async function find() {
     busy = true;
-    if (await people.befriend({ name: name.trim() })) {
-      name = "";
+    const sent = name;
+    if (await people.befriend({ name: sent.trim() })) {
+      if (name === sent) name = "";
       toast(t("asked"));
     }
     busy = false;
@@ -39,7 +40,7 @@
     <h2 id="friends">{t(entry.has("friends") ? "friends" : "chat")}</h2>
     {#if here > 0}<span class="quiet">{t("online", { n: here })}</span>{/if}
     {#if entry.has("chat")}
-      <button class="button small" onclick={() => people.open(people.talks.find((k) => k.unread > 0)?.with ?? 0n)}
+      <button class="button small" onclick={() => people.open(people.firstUnread ?? 0n)}
         >{t("chat")}{#if people.unread > 0}<b class="unread"><span aria-hidden="true">{people.unread}</span><span class="hidden"> {t("unread", { n: people.unread })}</span></b
           >{/if}</button
       >
@@ -142,9 +143,7 @@
   li b,
   li small {
     display: block;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   li small {
     color: var(--text-2);

@@ -3,7 +3,7 @@
 //   const people = peopleOf(client) // the same for the whole page
 //   people.open(player) // the drawer, with what was said with him
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { codeOf } from "../../engine/outcome";
+import { codeOf, Refused } from "../../engine/outcome";
 import type { Client, MatchTalk, Told } from "../../net/client";
 import {
   AskFriendReplySchema, AskFriendRequestSchema, BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema, DropFriendReplySchema,
@@ -21,6 +21,7 @@ import { settings } from "../settings.svelte";
 import { deadline, explain, playerName, type Call } from "../texts";
 import * as calls from "../texts/calls";
 import { clear, retract, toast } from "../toasts.svelte";
+import { Draft } from "./draft.svelte";
 import { heard, lacks, nothing, read, type Lines } from "./talk";
 import { inOwnWords, inWords, t } from "./words";
 
@@ -64,11 +65,17 @@ export class People {
   at: bigint | undefined = $state();
   lines: Lines = $state.raw(nothing); // of that talk
 
-  readonly unread = $derived(this.talks.reduce((n, talk) => n + talk.unread, 0));
+  unreadAtTable = $state(0); // of a live table; the server counts those of a correspondence match
+  unreadInRoom = $state(0);
+  readonly unread = $derived(this.talks.reduce((n, talk) => n + talk.unread, this.unreadAtTable + this.unreadInRoom));
+  /** The conversation that an unread mark leads to. */
+  readonly firstUnread = $derived(this.unreadAtTable > 0 ? atTable : this.unreadInRoom > 0 ? inRoom : this.talks.find((k) => k.unread > 0)?.with);
+
+  #drafts: Record<string, Draft> = $state.raw({}); // by conversation
   readonly #client: Client;
   #online = false;
   #player: bigint | undefined; // whose all this is
-  #match: bigint | undefined; // the correspondence match at that table
+  #match: bigint | undefined = $state(); // the correspondence match at that table
   #reading = false;
   #knowsBlocked = false;
 
@@ -101,6 +108,16 @@ export class People {
     }
   }
 
+  /** Returns the player's unsent text in a conversation, by default the drawer's. */
+  draft(conversation = this.#conversation()): Draft {
+    return (this.#drafts[conversation] ??= new Draft());
+  }
+
+  #conversation(): string {
+    if (this.at === atTable) return `table ${this.#match ?? this.table}`;
+    return this.at === inRoom ? `room ${this.room}` : `with ${this.at}`;
+  }
+
   /** Describes the player's mute; "" = there is none. */
   muteText(now = Date.now()): string {
     return this.mutedUntil < 0 ? t("mutedIndefinitely") : this.mutedUntil > now ? t("mutedUntil", { when: deadline(this.mutedUntil) }) : "";
@@ -108,6 +125,7 @@ export class People {
 
   /** Explains a failed call, with the end of a mute or the limit on public chat. */
   refusal(err: unknown, call = calls.chat): string {
+    if (err instanceof Refused && err.detail.endsWith("you have blocked this player")) return t("youBlocked"); // only the detail says so
     return (codeOf(err) === Code.MUTED && this.muteText()) || explain(err, call);
   }
 
@@ -138,7 +156,8 @@ export class People {
     if (this.#player !== undefined) clear();
     this.#player = player;
     this.#online = false;
-    this.mutedUntil = 0;
+    this.mutedUntil = this.unreadAtTable = this.unreadInRoom = 0;
+    this.#drafts = {};
     this.at = undefined;
     this.lines = nothing;
     this.friends = this.talks = this.blocked = [];
@@ -174,7 +193,7 @@ export class People {
     this.failed = failed;
     const { at } = this;
     if (at === undefined) return;
-    if (this.talks.some((k) => k.with === at && k.unread > 0)) void this.#read(at);
+    this.markRead();
     await this.#enter(at, true);
   }
 
@@ -202,6 +221,8 @@ export class People {
   #sit(table: bigint, room: number): void {
     const gone = (this.at === atTable && table !== this.table) || (this.at === inRoom && room !== this.room);
     if (room !== this.room) this.screen = "";
+    if (room !== this.room) this.unreadInRoom = 0;
+    if (table !== this.table) this.unreadAtTable = 0;
     this.table = table;
     this.room = room;
     if (gone) this.close();
@@ -231,7 +252,7 @@ export class People {
         const talk = { with: from, name: line.name, unread: open ? 0 : (before?.unread ?? 0) + 1, at: Number(line.timeMs) };
         this.talks = [talk, ...this.talks.filter((k) => k.with !== from)];
         if (open) void this.#read(from);
-        else toast(t("saysToYou", { name: playerName(line.name), text: line.text || inWords(line.emote) }), { does: t("answer"), act: () => void this.open(from), holds: () => this.at !== from });
+        else toast(t("saysToYou", { name: playerName(line.name), text: line.text || inWords(line.emote) }), { does: t("answer"), act: () => void this.open(from), about: `message ${from}`, holds: () => this.at !== from });
         break;
       }
       case "matchNews": {
@@ -275,10 +296,14 @@ export class People {
       return;
     }
     if (at === atTable && this.#match) void listOf(this.#client).refresh();
+    const { table, room } = this;
+    if (!this.#knowsBlocked) await this.loadBlocked(); // a node may not know of a new block yet
+    const left = at === atTable ? table !== this.table : room !== this.room;
+    if (left || this.at === at || this.blocked.some((b) => b.player === line.player)) return;
+    if (at === inRoom) this.unreadInRoom++;
+    else if (!this.#match) this.unreadAtTable++;
     if (!settings.chat) return;
-    if (!this.#knowsBlocked) await this.loadBlocked(); // tables and rooms tell everybody everything
-    if (this.blocked.some((b) => b.player === line.player)) return;
-    toast(t("saysToYou", { name: playerName(line.name), text: line.text || inWords(line.emote) }), { holds: () => this.at !== at, ms: 4000 });
+    toast(t("saysToYou", { name: playerName(line.name), text: line.text || inWords(line.emote) }), { about: `message ${at}`, holds: () => this.at !== at, ms: 4000 });
   }
 
   #hear(line: ChatLine): void {
@@ -350,6 +375,14 @@ export class People {
     await this.#ask("chat.read", ReadTalkRequestSchema, { with: who }, ReadTalkReplySchema).catch(() => undefined);
   }
 
+  /** Marks the drawer's conversation as read. */
+  markRead(): void {
+    const { at } = this;
+    if (at === atTable) this.unreadAtTable = 0;
+    else if (at === inRoom) this.unreadInRoom = 0;
+    else if (this.talks.some((k) => k.with === at && k.unread > 0)) void this.#read(at!);
+  }
+
   /** Opens the drawer at a talk, 0 = the lobby. */
   async open(who: bigint, name = ""): Promise<void> {
     if (this.at === who || !entry.has("chat")) return;
@@ -357,7 +390,7 @@ export class People {
     this.at = who;
     this.lines = nothing;
     if (who > 0n && !this.talks.some((k) => k.with === who)) this.talks = [{ with: who, name, unread: 0, at: Date.now() }, ...this.talks];
-    if (this.talks.some((k) => k.with === who && k.unread > 0)) void this.#read(who);
+    this.markRead();
     if (!this.#knowsBlocked) void this.loadBlocked();
     await this.#enter(who);
   }

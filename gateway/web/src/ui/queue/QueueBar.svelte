@@ -65,12 +65,12 @@
     position: fixed;
     z-index: 30;
     bottom: calc(var(--s4) + env(safe-area-inset-bottom));
-    left: 50%;
+    left: var(--content-middle);
     translate: -50%;
     display: flex;
     align-items: center;
     gap: var(--s4);
-    width: min(720px, calc(100vw - 2 * var(--s3)));
+    width: min(720px, calc(var(--content-width) - 2 * var(--s3)));
     padding: var(--s3) var(--s4) var(--s3) var(--s5);
     border: 1px solid var(--line-2);
     border-radius: var(--r3);

@@ -75,9 +75,9 @@
     position: fixed;
     z-index: 31;
     bottom: calc(var(--above) + var(--queue, 0px) + env(safe-area-inset-bottom));
-    left: 50%;
+    left: var(--content-middle);
     translate: -50%;
-    width: min(480px, calc(100vw - 2 * var(--s3)));
+    width: min(480px, calc(var(--content-width) - 2 * var(--s3)));
     padding: var(--s3) var(--s4);
     border: 1px solid var(--line-2);
     border-radius: var(--r3);

@@ -200,7 +200,7 @@
   .replay {
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-    height: 100dvh;
+    height: var(--screen);
     overflow: hidden;
     background: var(--bg);
   }
@@ -335,6 +335,7 @@
     h1 {
       margin-right: auto;
       font-size: 16px;
+      white-space: normal;
     }
     header p {
       display: none;

@@ -6,6 +6,7 @@
 
 <script lang="ts">
   import { entry } from "../account/entry.svelte";
+  import Unread from "../matches/Unread.svelte";
   import { inRoom, peopleOf } from "../people/people.svelte";
   import type { Client, Player } from "../../net/client";
   import { Code, type RoomMember, type RoomPlay } from "../../proto/wire";
@@ -150,7 +151,7 @@
       <h1>{t("room", { code: spoken(room.code) })}</h1>
       <button class="button" onclick={invite}>{t("invite")}</button>
       <InviteFriends {client} />
-      {#if entry.has("chat")}<button class="button" onclick={() => void peopleOf(client).open(inRoom)}>{t("talk")}</button>{/if}
+      {#if entry.has("chat")}<button class="button" onclick={() => void peopleOf(client).open(inRoom)}>{t("talk")}<Unread n={peopleOf(client).unreadInRoom} /></button>{/if}
       {#if entry.has("clips")}<a class="button" href={address("clip")}>{common("clip")}</a>{/if}
       {#await watched(room.code) then link}
         {#if people.screen || link}<a class="button accent" href={people.screen || link}>{t("watchAlong")}</a>{/if}

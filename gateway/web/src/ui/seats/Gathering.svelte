@@ -27,7 +27,7 @@
   .gathering {
     display: grid;
     grid-template: minmax(42px, auto) minmax(0, 1fr) / minmax(0, 1fr);
-    height: calc(100dvh - var(--strip, 0px));
+    height: calc(var(--screen) - var(--strip, 0px));
   }
   main {
     grid-row: 2;

@@ -87,8 +87,8 @@
       </button>
     {/if}
     {#if !exit.local && entry.has("chat")}
-      <button class="tool" data-does="talk" aria-label={exit.unread ? undefined : t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}>
-        <Icon name="chat" /><span class="hidden">{t("talk")}</span><Unread n={exit.unread ?? 0} />
+      <button class="tool" data-does="talk" aria-label={exit.allUnread ? undefined : t("talk")} title="{t('talk')} (C)" aria-keyshortcuts="C" onclick={talk}>
+        <Icon name="chat" /><span class="hidden">{t("talk")}</span><Unread n={exit.allUnread ?? 0} />
       </button>
     {/if}
     {#if log}<button class="tool" aria-label={t("log")} title={t("log")} onclick={open}><Icon name="log" /></button>{/if}
@@ -134,6 +134,7 @@
     margin-left: auto;
   }
   .tool {
+    position: relative;
     display: inline-flex;
     align-items: center;
     justify-content: center;
@@ -148,6 +149,11 @@
     font-size: var(--fs-s);
     font-weight: 700;
     text-decoration: none;
+  }
+  .tool :global([data-unread]) {
+    position: absolute;
+    top: 0;
+    right: -2px;
   }
   .tool:hover {
     color: var(--text);

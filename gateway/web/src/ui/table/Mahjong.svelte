@@ -16,6 +16,7 @@
   import Ask from "./Ask.svelte";
   import Banner from "./Banner.svelte";
   import Coins from "./Coins.svelte";
+  import { exitOf } from "./exit";
   import Hand from "./Hand.svelte";
   import { press } from "./keys";
   import { confirms } from "./confirm";
@@ -79,7 +80,9 @@
   const turn = $derived(table.turn?.seats ?? (view?.phase === View_Phase.TURN && view.turn !== undefined ? [view.turn] : []));
   const clock = ticks(() => play.question !== undefined || table.turn !== undefined || down || table.between, () => (down ? [] : deadlines(table)));
   const small = $derived(shape() !== "wide");
-  const room = new MediaQuery("(min-width: 1280px) and (min-height: 500px)", false); // for the log beside the felt
+  const large = new MediaQuery("(min-width: 1280px) and (min-height: 500px)", false);
+  const exit = exitOf();
+  const logBeside = $derived(large.current && !exit.chatting);
   let logOpen = $state(false);
 
   // A short break is not worth a word.
@@ -218,7 +221,7 @@
     toggleAutoPlay={told.contest || spectator || table.match ? undefined : () => play.toggleAutoPlay()}
     {mute}
     {talk}
-    log={!room.current}
+    log={!logBeside}
     open={() => (logOpen = true)}
   />
   <main class="felt" oncontextmenu={pass}>
@@ -286,8 +289,8 @@
     {#if show.win}{#key show.win}<Banner win={show.win} {people} />{/key}{/if}
     <Coins paid={show.paid} />
   </main>
-  {#if room.current}
-    <aside class="side">
+  {#if logBeside}
+    <aside class="side" data-toasts="right">
       <h2>{t("log")}</h2>
       <Log {table} {people} />
       {@render spectator?.side()}
@@ -297,7 +300,7 @@
   {/if}
   <div class="hidden" role="alert">{spoken}</div>
 </div>
-{#if logOpen && !room.current}
+{#if logOpen && !logBeside}
   <Dialog title={t("log")} close={() => (logOpen = false)}><div class="drawer"><Log {table} {people} /></div></Dialog>
 {/if}
 
@@ -324,7 +327,8 @@
   .table {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) auto;
-    height: calc(100dvh - var(--strip, 0px));
+    --height: max(var(--screen), min(var(--least, 500px), 100dvh));
+    height: calc(var(--height) - var(--strip, 0px));
     overflow: hidden;
     background: linear-gradient(var(--rail), var(--rail-2));
     touch-action: manipulation;
@@ -353,6 +357,7 @@
     flex-direction: column;
     width: 264px;
     min-height: 0;
+    padding-bottom: var(--toast-height, 0px);
     border-left: 1px solid var(--line);
     background: var(--bg-2);
   }
@@ -409,7 +414,7 @@
   }
 
   .wide .felt {
-    --river: clamp(18px, min(2.6vw, (100dvh - 155px) / 19.2), 48px);
+    --river: clamp(18px, min((100vw - var(--chat-width)) * 0.026, (var(--height) - 155px) / 19.2), 48px);
     --gap: 3px;
     --below: calc(var(--river) * 0.21);
     --between: 10px;
@@ -455,12 +460,15 @@
     --tile: calc(var(--hand) * 0.73);
   }
 
+  .portrait {
+    --least: 568px;
+  }
   .portrait .felt {
     --hand: min((100cqw - 14px) / 7 - 3px, 6.1dvh, 60px);
     --hand-gap: 3px;
     --ask: 134px;
     --others: 212px; /* header, plates and gaps */
-    --river: clamp(16px, min((100cqw - 24px) / 14 - 2px, (100dvh - var(--others) - var(--ask) - var(--hand) * 2.67) / 13.9), 32px);
+    --river: clamp(16px, min((100cqw - 24px) / 14 - 2px, (var(--height) - var(--others) - var(--ask) - var(--hand) * 2.67) / 13.9), 32px);
     --gap: 2px;
     --below: calc(var(--river) * 0.2);
     --between: 5px;
@@ -507,12 +515,13 @@
   }
 
   .landscape {
+    --least: 310px;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .landscape .felt {
     --hand: min(46px, 12dvh, (100cqw - 30px) / 15 - 2px);
     --hand-gap: 3px;
-    --river: clamp(17px, min((100cqw - 240px) / 20 - 2px, (100dvh - 30px - var(--hand) * 4 / 3) / 12.3), 32px);
+    --river: clamp(17px, min((100cqw - 240px) / 20 - 2px, (var(--height) - 30px - var(--hand) * 4 / 3) / 12.3), 32px);
     --gap: 2px;
     --below: calc(var(--river) * 0.2);
     --between: 6px;

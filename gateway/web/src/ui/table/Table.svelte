@@ -25,6 +25,8 @@
   let asked = $state.raw<number>(); // the seat that is looked at more closely
   onAsk((seat) => (asked = seat));
 
+  const people = $derived(isLone(client) ? undefined : peopleOf(client));
+
   onExit({
     get local() {
       return isLone(client);
@@ -36,12 +38,18 @@
     get resign() {
       return resign;
     },
+    get allUnread() {
+      return (unread ?? 0) + (people?.unread ?? 0);
+    },
     get unread() {
       return unread;
     },
+    get chatting() {
+      return people?.at !== undefined;
+    },
   });
 
-  const talk = () => void peopleOf(client).open(atTable);
+  const talk = () => void people?.open(unread ? atTable : (people.firstUnread ?? atTable));
 
   let volume = 70;
   function mute() {
@@ -60,7 +68,7 @@
 {#snippet status()}<Ask title={table ? seatStatus(table, told.player?.id ?? 0n) : ""} now={0} calm />{/snippet}
 {#snippet side()}{/snippet}
 
-<div class:strip={above > 0}>
+<div data-at-table>
   <div class="strips" bind:offsetHeight={above}>
     {#if table && strip}<Strip {client} {table} />{/if}
     {@render bar?.()}
@@ -85,7 +93,16 @@
   .strips {
     --strip: 48px;
   }
+  /* A game that does not fit beside the chat and the toasts scrolls, starting at its lower end. */
   .game {
+    display: flex;
+    flex-direction: column-reverse;
+    max-height: calc(var(--screen) - var(--strip));
+    overflow: auto;
+  }
+  .game > :global(div) {
     position: relative; /* in a low window the header floats */
+    flex: none;
+    min-width: min(568px, 100vw);
   }
 </style>

@@ -7,6 +7,8 @@ export interface Exit {
   leave(): void;
   readonly resign?: () => void; // asks whether to give up a correspondence match
   readonly unread?: number; // chat messages of a correspondence match
+  readonly allUnread?: number; // these, and those of every other conversation
+  readonly chatting?: boolean; // the chat is open
 }
 
 export const [exitOf, onExit] = createContext<Exit>();

@@ -14,14 +14,15 @@
   $effect(() => void people.loadBlocked()); // a table tells everybody everything
   const seen = $derived(lines.filter((l) => !people.blocked.some((b) => b.player === l.player)));
 
-  let text = $state("");
-  async function say() {
+  const draft = $derived(people.draft(`spectators ${table}`));
+  async function say(text: string): Promise<boolean> {
     const key = crypto.getRandomValues(new BigUint64Array(1))[0]!;
     try {
       await client.ask("table.cheer", TalkRequestSchema, { text, key }, TalkReplySchema, table);
-      text = "";
+      return true;
     } catch (err) {
       toast(people.refusal(err));
+      return false;
     }
   }
   let log: HTMLElement;
@@ -38,9 +39,9 @@
       <p class="quiet">{t("quiet")}</p>
     {/each}
   </div>
-  <form onsubmit={(e) => (e.preventDefault(), text.trim() && void say())}>
-    <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={text} {@attach (input) => checkLength(input, text)} />
-    <button class="button" disabled={text.trim() === ""}>{t("send")}</button>
+  <form onsubmit={(e) => (e.preventDefault(), void draft.send(say))}>
+    <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
+    <button class="button" disabled={draft.sending || draft.text.trim() === ""}>{t("send")}</button>
   </form>
 </section>
 

@@ -109,7 +109,7 @@
   .watch {
     display: grid;
     grid-template: auto minmax(0, 1fr) auto auto / minmax(0, 1fr);
-    height: 100dvh;
+    height: var(--screen);
     overflow: hidden;
     background: var(--bg);
   }
