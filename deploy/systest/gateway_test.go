@@ -110,7 +110,7 @@ func gatewayStatus(t *testing.T, c *cluster.Client, name string) (s edge.Status)
 func TestCutFrames(t *testing.T) {
 	slow(t) // the handshake may take 5 s
 	t.Parallel()
-	c := start(t, cluster.Config{Nodes: 1})
+	c := start(t, cluster.Config{Nodes: 1, GatewayFlags: []string{"--hello-timeout=5s"}})
 	state, err := c.State(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -137,8 +137,8 @@ func (f *Flags) addLimits(fs *pflag.FlagSet) {
 	} {
 		fs.Var(r.rate, r.name, r.usage)
 	}
-	fs.DurationVar(&limits.Handshake, "hello-timeout", 0, "`TIME` for a client to finish its TLS handshake, and again to send Hello (default 5s)")
-	fs.DurationVar(&limits.Login, "login-timeout", 0, "`TIME` for a client to log in (default 10s)")
+	fs.DurationVar(&limits.Handshake, "hello-timeout", 0, "`TIME` for a client to finish its TLS handshake, and again to send Hello (default 10s)")
+	fs.DurationVar(&limits.Login, "login-timeout", 0, "`TIME` for a client to log in (default 20s)")
 	fs.DurationVar(&limits.Frame, "frame-timeout", 0, "`TIME` allowed from the first byte of a message to its last; a large one after the login gets 1s more for every 3000 bytes (default 10s)")
 	fs.DurationVar(&cfg.HTTPIdleTimeout, "http-idle-timeout", 0, "`TIME` that an HTTP connection may wait for its next request; set it above a load balancer's idle timeout (default 15s)")
 	fs.IntVar(&limits.MaxEarlyFrame, "max-early-frame", 0, "maximum message size before login, in `BYTES` (default 4096)")

@@ -141,7 +141,7 @@ const alpnHTTP = "http/1.1"
 // unwrap reads a connection's PROXY header, and applies the limits of the client address in it.
 func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, net.Conn, error) {
 	strange := func(what string) error {
-		return &refusal{bye: never(wirepb.Code_BAD_FRAME, what), counter: func(s *Stats) *uint64 { return &s.ProxiesRefused }}
+		return &refusal{bye: later(wirepb.Code_BAD_FRAME, what, time.Second), counter: func(s *Stats) *uint64 { return &s.ProxiesRefused }}
 	}
 	read := readProxy
 	switch speaks {
@@ -171,7 +171,7 @@ func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, n
 	return unclear, conn, nil
 }
 
-// misunderstood returns the refusal for a protocol that this gateway does not serve.
+// misunderstood returns the refusal for a protocol that this gateway does not serve. What a proxy may have caused is not final.
 func misunderstood(speaks protocol) *refusal {
 	r := &refusal{counter: func(s *Stats) *uint64 { return &s.NotUnderstood }}
 	switch speaks {
@@ -180,10 +180,10 @@ func misunderstood(speaks protocol) *refusal {
 	case isTLS:
 		r.bye = never(wirepb.Code_BAD_FRAME, "TLS is not configured on this gateway")
 	case isProxy, isProxyV1:
-		r.bye = never(wirepb.Code_BAD_FRAME, "A PROXY protocol header is not taken from this address: add the proxy to --proxy-from.")
+		r.bye = later(wirepb.Code_BAD_FRAME, "A PROXY protocol header is not taken from this address: add the proxy to --proxy-from.", time.Second)
 		r.counter = func(s *Stats) *uint64 { return &s.ProxiesRefused }
 	default: // Read as a frame length, these bytes exceed every limit.
-		r.bye = never(wirepb.Code_FRAME_TOO_LONG, "unknown protocol: expected a Teahouse frame, HTTP or TLS")
+		r.bye = later(wirepb.Code_FRAME_TOO_LONG, "unknown protocol: expected a Teahouse frame, HTTP or TLS", time.Second)
 	}
 	return r
 }

@@ -16,7 +16,7 @@
 // # TLS
 //
 // Handshakes use at most half of the cores and hold no worker while they wait for the client. Under overload, started handshakes
-// finish first, and one that has waited 4/5 of --hello-timeout is shed before any work is done. Tokens are likewise verified and
+// finish first, and one that has waited 2/5 of --hello-timeout is shed before any work is done. Tokens are likewise verified and
 // signed by a bounded set of workers.
 //
 // Handshake buffers count as incomplete-frame memory, and records without data are limited (records.go). Closing a

@@ -60,7 +60,7 @@ type Config struct {
 	// HTTPProxies are the networks of proxies that name the client of each HTTP request in a header. Limits, Trust and TLSOnly do not
 	// apply to their HTTP connections: the HTTP handler must apply them to each request, see Visit.Assign.
 	HTTPProxies []netip.Prefix
-	// Handshake is the time limit for detecting a client's protocol, including any TLS handshake. Default 5 s.
+	// Handshake is the time limit for detecting a client's protocol, including any TLS handshake. Default 10 s.
 	Handshake time.Duration
 	// MaxConns limits the connections that are served at once.
 	MaxConns int
@@ -145,7 +145,7 @@ func New(cfg Config) (*Door, error) {
 		cfg.Memory = 64 << 20
 	}
 	if cfg.Handshake == 0 {
-		cfg.Handshake = 5 * time.Second
+		cfg.Handshake = 10 * time.Second
 	}
 	if cfg.Authority == nil {
 		cfg.Authority = func(*http.Request) []byte { return nil }

@@ -146,9 +146,10 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	if !d.mayShake(visit) {
 		return nil, &refusal{bye: refused(limit.Full)}
 	}
-	// Give up if the server cannot sign the handshake within four fifths of the remaining time. It would cost CPU and still time out.
+	// Give up if the server cannot sign the handshake within two fifths of the remaining time. It would cost CPU, and its client has
+	// by then turned to another gateway. The rest of the time is for the round trip.
 	deadline, _ := ctx.Deadline()
-	signBy, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*4)
+	signBy, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*2)
 	defer cancel()
 	shed := func(s *Stats) *uint64 { return &s.HandshakesShed }
 	end, ok := d.begin(signBy)
@@ -185,7 +186,7 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 // the handshake is over.
 //
 // Door.window limits the unfinished handshakes, so that a burst of clients waits here instead of exhausting Config.Memory.
-// A client that stalls its handshake stops counting against that limit after a fifth of Config.Handshake.
+// A client that stalls its handshake stops counting against that limit after a tenth of Config.Handshake.
 func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
 	select {
 	case d.window <- struct{}{}:
@@ -197,7 +198,7 @@ func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
 		leave()
 		return nil, false
 	}
-	stalled := time.AfterFunc(d.cfg.Handshake/5, leave)
+	stalled := time.AfterFunc(d.cfg.Handshake/10, leave)
 	return func() {
 		stalled.Stop()
 		leave()

@@ -98,7 +98,7 @@ func TestOpenConnectionShowsUnansweredPings(t *testing.T) {
 func TestRefusedLoginIsTheCloseReason(t *testing.T) {
 	for want, then := range map[string]func(*recorded){
 		"peer login_refused UNAVAILABLE":    func(*recorded) {},
-		"gateway login_refused UNAVAILABLE": func(r *recorded) { r.wait(11) },
+		"gateway login_refused UNAVAILABLE": func(r *recorded) { r.wait(21) },
 		"peer login_refused TOKEN_INVALID": func(r *recorded) {
 			r.send(&wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 2, Method: "auth.resume"}}})
 		},

@@ -38,14 +38,14 @@ func TestTheClock(t *testing.T) {
 	t.Run("handshake", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			_, c := start(t)
-			byeAt(t, c, wirepb.Code_HANDSHAKE_TIMEOUT, 5*time.Second)
+			byeAt(t, c, wirepb.Code_HANDSHAKE_TIMEOUT, 10*time.Second)
 		})
 	})
 	t.Run("a partial frame keeps nobody alive", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			_, c := start(t)
 			c.sendRaw([]byte{0, 0, 0})
-			byeAt(t, c, wirepb.Code_HANDSHAKE_TIMEOUT, 5*time.Second)
+			byeAt(t, c, wirepb.Code_HANDSHAKE_TIMEOUT, 10*time.Second)
 		})
 	})
 	t.Run("idle, with pings before it", func(t *testing.T) {

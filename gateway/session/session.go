@@ -328,6 +328,11 @@ func (s *session) byeLocked(code wirepb.Code, detail string, now time.Time) {
 		bye.Reconnect, bye.AfterMs = true, jitter(0, returnsOver(s.hub.sent.Load()))
 	case wirepb.Code_SERVER_FULL, wirepb.Code_TOO_OFTEN:
 		bye.Reconnect, bye.AfterMs = true, jitter(time.Second, 4*time.Second)
+	case wirepb.Code_BAD_FRAME, wirepb.Code_FRAME_TOO_LONG, wirepb.Code_INTERNAL:
+		// A proxy or the link may have damaged the frame. Only a login that is too long will be so again.
+		if code != wirepb.Code_FRAME_TOO_LONG || s.state != greeted {
+			bye.Reconnect, bye.AfterMs = true, jitter(500*time.Millisecond, time.Second)
+		}
 	}
 	s.recordEndLocked(access.OfBye(bye), now)
 	s.endLocked(bye, code == wirepb.Code_TOO_SLOW, now)

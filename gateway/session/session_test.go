@@ -50,7 +50,7 @@ func TestBadInputEndsInABye(t *testing.T) {
 			d := newTestHub(t, nil).listen()
 			c := d.client()
 			go c.conn.Write(test.input)
-			c.bye(test.code, false)
+			c.bye(test.code, name != "old version" && name != "too long later") // the latter would be a login
 			if n := d.hub.Stats().Byes[test.code]; n != 1 {
 				t.Errorf("counted %d", n)
 			}
@@ -279,7 +279,7 @@ func TestNothingLongerThanAFrameIsSent(t *testing.T) {
 	tooLong := event(id, 4, table, 2)
 	tooLong.Payload = long
 	d.hub.Push(tooLong)
-	c.bye(wirepb.Code_INTERNAL, false)
+	c.bye(wirepb.Code_INTERNAL, true)
 }
 
 func TestSupersededByAnotherSession(t *testing.T) {

@@ -106,7 +106,7 @@ func TestSlowUploadEarnsNothingBeforeLogin(t *testing.T) {
 		began := time.Now()
 		time.Sleep(3 * time.Second)
 		c.sendRaw(append([]byte{0, 0, 0x10, 0}, make([]byte, 4000)...))
-		if e := c.any(); e.GetBye().GetCode() != wirepb.Code_HANDSHAKE_TIMEOUT || time.Since(began) > 6*time.Second {
+		if e := c.any(); e.GetBye().GetCode() != wirepb.Code_HANDSHAKE_TIMEOUT || time.Since(began) > 11*time.Second {
 			t.Errorf("got %v after %v", e, time.Since(began))
 		}
 	})

@@ -91,7 +91,7 @@ func TestAStrangerLeavesInTime(t *testing.T) {
 					for {
 						select {
 						case <-time.After(time.Second):
-							if time.Since(began) < 10*time.Second {
+							if time.Since(began) < 20*time.Second {
 								say(d, c)
 							}
 						case <-stop:
@@ -101,7 +101,7 @@ func TestAStrangerLeavesInTime(t *testing.T) {
 				}()
 				c.bye(wirepb.Code_HANDSHAKE_TIMEOUT, true)
 				close(stop)
-				if took := time.Since(began); took < 10*time.Second || took > 11*time.Second {
+				if took := time.Since(began); took < 20*time.Second || took > 21*time.Second {
 					t.Errorf("sent away after %v", took)
 				}
 			})

@@ -86,7 +86,7 @@
 //
 // These are the defaults, which an operator can change:
 //
-//   - Hello must arrive within 5 seconds and a login within 10, not counting the time in which one is
+//   - Hello must arrive within 10 seconds and a login within 20, not counting the time in which one is
 //     in flight. Until the login, a frame has at most 4 KiB.
 //   - A frame must be complete within 10 seconds. After the login, sending 3,000 bytes a second suffices.
 //   - A client may send a burst of 200 messages, then 50 a second. Beyond that the connection closes

@@ -17,10 +17,10 @@ type Limits struct {
 	MaxEarlyFrame int
 	// MaxCalls is how many calls of a client may be unanswered; any more get BUSY. Default 32.
 	MaxCalls int
-	// Handshake is how long a client may take to say Hello. Default 5 s.
+	// Handshake is how long a client may take to say Hello, which takes it a round trip. Default 10 s.
 	Handshake time.Duration
 	// Login is how long a client may take to log in, from its first byte; the time in which a log-in is
-	// in flight does not count. Default 10 s.
+	// in flight does not count. Default 20 s.
 	Login time.Duration
 	// Frame is how long a frame may take from its first byte to its last. Default 10 s.
 	Frame time.Duration
@@ -41,8 +41,8 @@ func (l Limits) WithDefaults() (Limits, error) {
 	setDefault(&l.MaxFrame, 64<<10)
 	setDefault(&l.MaxEarlyFrame, min(4<<10, l.MaxFrame))
 	setDefault(&l.MaxCalls, 32)
-	setDefault(&l.Handshake, 5*time.Second)
-	setDefault(&l.Login, 10*time.Second)
+	setDefault(&l.Handshake, 10*time.Second)
+	setDefault(&l.Login, 20*time.Second)
 	setDefault(&l.Frame, 10*time.Second)
 	setDefault(&l.Heartbeat, 10*time.Second)
 	setDefault(&l.Idle, 30*time.Second)
