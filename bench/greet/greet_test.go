@@ -3,6 +3,7 @@ package greet
 import (
 	"context"
 	"errors"
+	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -33,33 +34,30 @@ func TestNobody(t *testing.T) {
 	}
 }
 
-// If an address accepts connections but never answers, Await tries the next one.
-func TestWhoHangs(t *testing.T) {
-	t.Parallel()
-	listen := func() net.Listener {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { ln.Close() })
-		return ln
-	}
-	hung, alive := listen(), listen()
-	go func() {
-		conn, err := alive.Accept()
-		if err != nil {
-			return
-		}
-		defer conn.Close()
-		if _, err := wire.NewReader(conn, 1<<10, 512).Next(); err != nil {
-			return
-		}
-		if welcome, err := wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: &wirepb.Welcome{}}}); err == nil {
-			conn.Write(welcome)
-		}
-	}()
-	if err := Await(t.Context(), hung.Addr().String()+","+alive.Addr().String()); err != nil {
-		t.Error(err)
+// Silent addresses do not hide a gateway, even one that takes 8 s to answer.
+func TestSilentAddressesAndDistantGateway(t *testing.T) {
+	for addr, want := range map[string]time.Duration{
+		"192.0.2.1:1,192.0.2.1:1,192.0.2.2:1": 18 * time.Second, "192.0.2.2:1": 8 * time.Second, "192.0.2.1:1": 25 * time.Second,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			gateways, err := endpoint.New(addr, endpoint.Config{TCP: func(_ context.Context, to string) (net.Conn, error) {
+				ours, theirs := net.Pipe()
+				go io.Copy(io.Discard, theirs)
+				if to == "192.0.2.2:1" {
+					welcome, _ := wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: &wirepb.Welcome{}}})
+					time.AfterFunc(8*time.Second, func() { theirs.Write(welcome) })
+				}
+				return ours, nil
+			}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			began := time.Now()
+			err = await(t.Context(), addr, func(again func(error) bool) error { return greet(t.Context(), gateways, again) })
+			if (err == nil) != strings.Contains(addr, "192.0.2.2") || time.Since(began) != want {
+				t.Errorf("%s: %v after %v, want %v", addr, err, time.Since(began), want)
+			}
+		})
 	}
 }
 
@@ -69,7 +67,7 @@ func TestDeadlineDoesNotHideTheReason(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 			defer cancel()
-			err := await(ctx, "127.0.0.1:1", func(ctx context.Context) error {
+			err := await(ctx, "127.0.0.1:1", func(func(error) bool) error {
 				if refusals > 0 {
 					refusals--
 					return syscall.ECONNREFUSED
@@ -88,7 +86,7 @@ func TestRefusalDoesNotSuggestStartingACluster(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		err := await(ctx, "127.0.0.1:1", func(context.Context) error { return errRefused })
+		err := await(ctx, "127.0.0.1:1", func(func(error) bool) error { return errRefused })
 		if !errors.Is(err, errRefused) || strings.Contains(err.Error(), "start a cluster") {
 			t.Error(err)
 		}
@@ -103,10 +101,10 @@ func TestAdviceOnTLS(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		failure := greet(t.Context(), gateways)
+		failure := greet(t.Context(), gateways, func(error) bool { return false })
 		ctx, cancel := context.WithTimeout(t.Context(), 0)
 		defer cancel()
-		err = await(ctx, server.URL, func(context.Context) error { return failure })
+		err = await(ctx, server.URL, func(func(error) bool) error { return failure })
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "start a cluster") {
 			t.Errorf("%v, want %s", err, want)
 		}

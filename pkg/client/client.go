@@ -28,7 +28,8 @@ type Client struct {
 	done     chan struct{} // closed by end
 
 	// owned by run and serve
-	rand *rand.Rand
+	rand       *rand.Rand
+	rejections rejections
 
 	mu      sync.Mutex
 	engine  *engine.Engine
@@ -57,7 +58,7 @@ func Dial(ctx context.Context, cfg Config) (*Client, error) {
 	if seed == 0 {
 		seed = rand.Uint64()
 	}
-	gateways, err := endpoint.New(cfg.Addr, endpoint.Config{TCP: cfg.Dial, First: uint32(seed)})
+	gateways, err := endpoint.New(cfg.Addr, endpoint.Config{TCP: cfg.Dial, First: uint32(seed), StepTimeout: cfg.ConnectTimeout})
 	if err != nil {
 		return nil, fmt.Errorf("client: %w", err)
 	}

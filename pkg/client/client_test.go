@@ -327,7 +327,7 @@ func TestSilentGateway(t *testing.T) {
 			go io.Copy(io.Discard, theirs)
 			return ours, nil
 		}})
-		if !errors.Is(err, context.Canceled) || len(dialled) != 2 || dialled[1].Sub(dialled[0]) > greetWithin+time.Second {
+		if !errors.Is(err, context.Canceled) || len(dialled) != 2 || dialled[1].Sub(dialled[0]) > 6*time.Second {
 			t.Errorf("%v, after connections at %v", err, dialled)
 		}
 	})

@@ -43,8 +43,9 @@ type Config struct {
 
 	// Dial opens the connection below tls, ws and wss. Default: TCP.
 	Dial func(ctx context.Context, addr string) (net.Conn, error)
-	// ConnectTimeout bounds one attempt to connect and log in. Default: 20 s, because a
-	// login waits at the gateway while the cluster has no leader.
+	// ConnectTimeout bounds each step of an attempt: the TCP connection, TLS with the WebSocket upgrade, and Hello with the login.
+	// Default: 20 s, because a login waits at the gateway while the cluster has no leader. If a gateway is silent for 5 s before its
+	// Welcome, the next address is tried as well.
 	ConnectTimeout time.Duration
 	// BackoffMin and BackoffMax bound the pause before reconnecting: a random part of a span that
 	// doubles from the one to the other. Defaults: 50 ms and 5 s.

@@ -98,7 +98,7 @@ func (d *departure) run(c *Client, at time.Time) {
 
 // try makes one attempt to migrate. After an error the old connection stays in use.
 func (d *departure) try(c *Client) (err error) {
-	conn, err := c.connect(d.life, d.ctx)
+	conn, err := c.connect(d.life, d.ctx, func(err error) { c.cfg.Logger.Debug("migration to another gateway failed", "err", err) })
 	if err != nil {
 		return err
 	}

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"sync"
 	"time"
 
+	"teahouse/pkg/client/endpoint"
 	"teahouse/pkg/client/engine"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -17,7 +19,7 @@ import (
 // the client ends. serve gets a new goroutine, so that an idle client does not keep the large stack of a dial.
 func (c *Client) run(ctx context.Context, last *lastError, failures int) {
 	for ; ; failures++ {
-		conn, err := c.open(ctx)
+		conn, err := c.open(ctx, last)
 		if err == nil {
 			go c.serve(ctx, last, conn)
 			return
@@ -31,8 +33,11 @@ func (c *Client) run(ctx context.Context, last *lastError, failures int) {
 }
 
 // open makes one attempt to give the session a connection.
-func (c *Client) open(ctx context.Context) (*conn, error) {
-	conn, err := c.connect(ctx, ctx)
+func (c *Client) open(ctx context.Context, last *lastError) (*conn, error) {
+	conn, err := c.connect(ctx, ctx, func(err error) {
+		last.setUnlessEnded(ctx, err)
+		c.cfg.Logger.Info("connection attempt failed", "err", err)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -85,6 +90,9 @@ func (c *Client) backOff(ctx context.Context, err error, loggedIn bool, failures
 	if final != nil {
 		return final
 	}
+	if engine.Rejected(err) {
+		wait = max(wait, c.rejections.pause(time.Now()))
+	}
 	wait += jitter(c.rand, c.cfg, failures)
 	if !loggedIn {
 		c.cfg.Logger.Info("connection attempt failed", "err", err, "again after", wait)
@@ -109,28 +117,33 @@ func (c *Client) comeBack(err error) (wait time.Duration, final error) {
 	return c.engine.ComeBack(err)
 }
 
-// greetWithin is how long a gateway may take to say Welcome, which costs it nothing. One that hangs has a kernel that still takes connections.
-const greetWithin = 5 * time.Second
-
-// connect dials and says Hello, while ctx lasts. The connection is closed at the end of life. Until
-// the login the deadline of the whole attempt applies.
-func (c *Client) connect(life, ctx context.Context) (_ *conn, err error) {
-	setup, cancel := context.WithTimeout(ctx, c.cfg.ConnectTimeout)
-	defer cancel()
-	nc, err := c.gateways.Dial(setup)
+// connect dials and says Hello, while ctx lasts. The connection is closed at the end of life. failed gets the failures after which
+// it goes on.
+func (c *Client) connect(life, ctx context.Context, failed func(error)) (*conn, error) {
+	nc, g, err := endpoint.Connect(ctx, c.gateways, c.greet, func(err error) bool {
+		failed(err)
+		return true
+	})
 	if err != nil {
 		return nil, err
 	}
+	if g.bye != nil {
+		nc.Close()
+		return nil, g.bye
+	}
+	g.conn.stop = context.AfterFunc(life, func() { nc.Close() })
+	return g.conn, nil
+}
+
+// greeting is a gateway's answer to Hello: a welcomed connection, or a Bye.
+type greeting struct {
+	conn *conn
+	bye  *engine.ByeError
+}
+
+// greet says Hello and waits for the answer.
+func (c *Client) greet(nc net.Conn) (greeting, error) {
 	conn := newConn(nc, c.cfg)
-	conn.stop = context.AfterFunc(life, func() { nc.Close() })
-	defer context.AfterFunc(setup, func() { nc.Close() })()
-	defer func() {
-		if err != nil {
-			conn.close()
-		}
-	}()
-	greeting := time.AfterFunc(greetWithin, func() { nc.Close() })
-	defer greeting.Stop()
 	hello := &wirepb.Hello{Version: wire.Version, Client: c.cfg.Program}
 	if c.cfg.ViewDeltas {
 		hello.ViewDeltas = new(true)
@@ -139,16 +152,20 @@ func (c *Client) connect(life, ctx context.Context) (_ *conn, err error) {
 		hello.OpenTables, hello.TableMoves = new(true), new(true)
 	}
 	if err := conn.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: hello}}); err != nil {
-		return nil, err
+		return greeting{}, err
 	}
 	e, err := conn.answer()
+	if bye, ok := errors.AsType[*engine.ByeError](err); ok {
+		return greeting{bye: bye}, nil
+	}
 	if err != nil {
-		return nil, err
+		return greeting{}, err
 	}
-	if conn.welcome = e.GetWelcome(); conn.welcome == nil {
-		return nil, errors.New("client: the gateway did not send Welcome")
+	conn.welcome = e.GetWelcome()
+	if conn.welcome == nil {
+		return greeting{}, errors.New("client: the gateway did not send Welcome")
 	}
-	return conn, nil
+	return greeting{conn: conn}, nil
 }
 
 // login logs in. Nothing else is in flight on the connection yet, so it may simply wait.
@@ -239,6 +256,23 @@ func jitter(r *rand.Rand, cfg Config, failures int) time.Duration {
 		span = cfg.BackoffMax
 	}
 	return time.Duration(r.Int64N(int64(span) + 1))
+}
+
+// rejections counts the recent connections that ended with engine.Rejected. A login does not reset it, because a client or a proxy that
+// is really broken logs in and fails again.
+type rejections struct {
+	count int
+	last  time.Time
+}
+
+// pause counts one more and returns the minimum wait before reconnecting.
+func (r *rejections) pause(now time.Time) time.Duration {
+	if now.Sub(r.last) > 30*time.Second {
+		r.count = 0
+	}
+	r.count++
+	r.last = now
+	return min(125*time.Millisecond<<min(r.count, 10), 5*time.Second)
 }
 
 func (c *Client) sleep(ctx context.Context, d time.Duration) error {

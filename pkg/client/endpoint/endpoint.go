@@ -10,6 +10,7 @@
 package endpoint
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -32,14 +33,17 @@ type Config struct {
 	TCP func(ctx context.Context, addr string) (net.Conn, error)
 	// First is the index of the address to dial first. The others follow in order.
 	First uint32
+	// StepTimeout limits each step of an attempt: the TCP connection, TLS with the WebSocket upgrade, and the greeting. Default: 20 s.
+	StepTimeout time.Duration
 }
 
 // Dialer rotates through its addresses, and through the IP addresses of each host name. It is safe for concurrent use.
 type Dialer struct {
 	// immutable
-	tcp       func(ctx context.Context, addr string) (net.Conn, error)
-	lookup    func(ctx context.Context, host string) ([]string, error)
-	addresses []address
+	tcp         func(ctx context.Context, addr string) (net.Conn, error)
+	lookup      func(ctx context.Context, host string) ([]string, error)
+	addresses   []address
+	stepTimeout time.Duration
 
 	next atomic.Uint32
 }
@@ -56,7 +60,7 @@ var ports = map[string]string{"tcp": "7700", "tls": "7700", "ws": "80", "wss": "
 // New parses a comma-separated list of addresses: host:port, or URLs with the scheme tcp, tls, ws or wss. A site's http or https URL
 // stands for its WebSocket endpoint.
 func New(addrs string, cfg Config) (*Dialer, error) {
-	d := &Dialer{tcp: cfg.TCP, lookup: net.DefaultResolver.LookupHost}
+	d := &Dialer{tcp: cfg.TCP, lookup: net.DefaultResolver.LookupHost, stepTimeout: cmp.Or(cfg.StepTimeout, 20*time.Second)}
 	for text := range strings.SplitSeq(addrs, ",") {
 		a, err := parse(strings.TrimSpace(text))
 		if err != nil {
@@ -119,34 +123,6 @@ func parse(text string) (a address, err error) {
 	}
 	a.URL = u
 	return a, nil
-}
-
-// handshakeWithin bounds the TLS handshake and the WebSocket upgrade together. The kernel of a frozen gateway still accepts connections.
-// The limit is a quarter of the time until ctx's deadline, and at least 5 s.
-func handshakeWithin(ctx context.Context) time.Duration {
-	const least = 5 * time.Second
-	if deadline, ok := ctx.Deadline(); ok {
-		return max(least, time.Until(deadline)/4)
-	}
-	return least
-}
-
-// Dial connects to the next address. ctx limits only the dial, not the connection's lifetime.
-func (d *Dialer) Dial(ctx context.Context) (net.Conn, error) {
-	a := d.addresses[(d.next.Add(1)-1)%uint32(len(d.addresses))]
-	tcp, err := d.reach(ctx, a)
-	if err != nil {
-		return nil, err
-	}
-	defer context.AfterFunc(ctx, func() { tcp.Close() })()
-	tcp.SetDeadline(time.Now().Add(handshakeWithin(ctx)))
-	conn, err := a.open(ctx, tcp)
-	if err != nil {
-		tcp.Close()
-		return nil, errors.Join(fmt.Errorf("%s: %w", a, err), ctx.Err())
-	}
-	tcp.SetDeadline(time.Time{})
-	return conn, nil
 }
 
 // open starts the address's transport on a TCP connection.

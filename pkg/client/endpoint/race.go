@@ -7,8 +7,6 @@ import (
 )
 
 const (
-	// dialTimeout is the timeout for resolving a name and opening the TCP connection.
-	dialTimeout = 4 * time.Second
 	// headStart is the delay before a name's next IP address is tried in parallel, as in RFC 8305. A dead machine sends no refusal.
 	headStart = 300 * time.Millisecond
 	// maxAddresses limits how many IP addresses are tried.
@@ -23,8 +21,6 @@ type dialed struct {
 
 // reach connects to whichever IP address of a name answers first. The least recently used has a head start.
 func (d *Dialer) reach(ctx context.Context, a address) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
-	defer cancel()
 	host, port, err := net.SplitHostPort(a.Host)
 	if err != nil || net.ParseIP(host) != nil {
 		return d.tcp(ctx, a.Host)

@@ -56,23 +56,6 @@ func TestAddressesTakeTurns(t *testing.T) {
 	}
 }
 
-func TestFrozenGatewayCostsOneHandshakeTimeout(t *testing.T) {
-	for _, scheme := range []string{"tls", "ws", "wss"} {
-		synctest.Test(t, func(t *testing.T) {
-			d, reached := named(t, scheme+"://play.test", func() []string { return []string{"a", "b"} })
-			for range 2 {
-				begun := time.Now()
-				if _, err := d.Dial(t.Context()); !errors.Is(err, os.ErrDeadlineExceeded) || time.Since(begun) != 5*time.Second {
-					t.Errorf("%s: %v after %v", scheme, err, time.Since(begun))
-				}
-			}
-			if !slices.Equal(*reached, []string{"a", "b"}) {
-				t.Errorf("%s: reached %v", scheme, *reached)
-			}
-		})
-	}
-}
-
 func TestHandshakeTimeoutEndsWithTheDial(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d, _ := named(t, "play.test:7700", func() []string { return nil })
@@ -94,19 +77,5 @@ func TestRotationForgetsTheOldestAddress(t *testing.T) {
 	}
 	if len(r.used) != maxRemembered || r.used[0] != "1" {
 		t.Errorf("it remembers %v", r.used)
-	}
-}
-
-func TestHandshakeTimeoutGrowsWithTheDeadline(t *testing.T) {
-	for timeout, want := range map[time.Duration]time.Duration{8: 5, 20: 5, 60: 15} {
-		synctest.Test(t, func(t *testing.T) {
-			d, _ := named(t, "wss://play.test", func() []string { return nil })
-			ctx, cancel := context.WithTimeout(t.Context(), timeout*time.Second)
-			defer cancel()
-			begun := time.Now()
-			if _, err := d.Dial(ctx); err == nil || time.Since(begun) != want*time.Second {
-				t.Errorf("with %d s: %v after %v", timeout, err, time.Since(begun))
-			}
-		})
 	}
 }

@@ -16,12 +16,23 @@ func (e *ByeError) Error() string {
 	return fmt.Sprintf("the gateway closed the connection: %v %s", e.Bye.Code, e.Bye.Detail)
 }
 
+// Rejected reports whether err is a Bye for a fault of one connection, such as a frame that a proxy has damaged.
+func Rejected(err error) bool {
+	bye, ok := errors.AsType[*ByeError](err)
+	if !ok {
+		return false
+	}
+	code := bye.Bye.Code
+	return code == wirepb.Code_BAD_FRAME || code == wirepb.Code_FRAME_TOO_LONG || code == wirepb.Code_INTERNAL
+}
+
 // ComeBack decides whether to reconnect after a connection, or an attempt to connect, has failed with err. It returns the minimum
 // wait, or in final the reason to give up. A resume with an expired token is not final: the next attempt uses auth.return.
 func (e *Engine) ComeBack(err error) (wait time.Duration, final error) {
 	var bye *ByeError
 	if errors.As(err, &bye) {
-		if !bye.Bye.Reconnect {
+		curable := e.gen > 0 && Rejected(err) // gateways up to release 0.9.0 call these final
+		if !bye.Bye.Reconnect && !curable {
 			return 0, game.Errorf(bye.Bye.Code, "the gateway ended the session: %s", bye.Bye.Detail)
 		}
 		return time.Duration(bye.Bye.AfterMs) * time.Millisecond, nil

@@ -59,6 +59,11 @@ export class Farewell extends Error {
   constructor(readonly bye: Bye) {
     super(`the gateway said goodbye: ${Code[bye.code] ?? bye.code} ${bye.detail}`);
   }
+
+  /** Whether the cause is a fault of one connection, such as a frame that a proxy has damaged. */
+  get rejected(): boolean {
+    return [Code.BAD_FRAME, Code.FRAME_TOO_LONG, Code.INTERNAL].includes(this.bye.code);
+  }
 }
 
 /** One player's session across all its connections. */
@@ -269,7 +274,8 @@ export class Engine {
   comeBack(err: unknown): { wait: number; final?: unknown } {
     if (err instanceof Farewell) {
       const { code, detail, reconnect, afterMs } = err.bye;
-      return reconnect ? { wait: afterMs } : { wait: 0, final: new Refused(code, `the gateway ended the session: ${detail}`) };
+      const curable = this.gen > 0 && err.rejected; // gateways up to release 0.9.0 call these final
+      return reconnect || curable ? { wait: afterMs } : { wait: 0, final: new Refused(code, `the gateway ended the session: ${detail}`) };
     }
     switch (codeOf(err)) {
       case Code.TOO_OFTEN: // others log in from the same address

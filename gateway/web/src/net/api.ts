@@ -4,6 +4,7 @@
 import { Refused } from "../engine/outcome";
 import { Code } from "../proto/wire";
 import { rejected } from "./origin";
+import { problemOf } from "./problem";
 
 export interface Known {
   id: bigint;
@@ -25,6 +26,8 @@ export interface Mine {
 }
 
 export class Api {
+  private timeouts = 0; // requests in a row
+
   /** base is an origin such as https://teahouse.example. */
   constructor(private readonly base: string) {}
 
@@ -46,8 +49,9 @@ export class Api {
   /** Renews the cookie. Without one it asks for 204 instead of 401, which a browser would log as an error. */
   async resume(): Promise<Known> {
     const reply = await this.ask("auth/resume", { method: "POST", headers: { Accept: "application/json; login=optional" } });
-    if (reply.status === 204) throw new Refused(Code.NOT_LOGGED_IN, "log in first");
-    return playerOf(reply);
+    if (reply.status !== 204) return playerOf(reply);
+    if (hasRequestId(reply)) throw new Refused(Code.NOT_LOGGED_IN, "log in first");
+    return playerOf(await this.ask("auth/resume", { method: "POST" })); // the body of a 401 shows who has sent it
   }
 
   async logout(): Promise<void> {
@@ -61,7 +65,7 @@ export class Api {
 
   /** What stands at a path, as a message of the protocol. */
   async read(path: string): Promise<Uint8Array> {
-    const reply = await this.ask(path, { headers: { Accept: "application/protobuf" } });
+    const reply = await this.ask(path, { headers: { Accept: protobuf } });
     return new Uint8Array(await reply.arrayBuffer());
   }
 
@@ -79,28 +83,47 @@ export class Api {
     return playerOf(await this.ask(`auth/${how}`, post(request)));
   }
 
-  /** Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. */
+  /**
+   * Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. The answer
+   * of a proxy or a captive portal counts as none, whatever it says.
+   */
   private async ask(path: string, request: RequestInit): Promise<Response> {
     const lost = request.method === "POST" && (!path.startsWith("auth/") || path === "auth/recover") ? Code.OUTCOME_UNKNOWN : Code.UNAVAILABLE;
+    const silence = this.timeouts % 2 === 0 ? longestSilence : 3 * longestSilence; // a new connection takes three round trips to answer
     const failed = (cause: unknown): never => {
+      if (cause instanceof DOMException && cause.name === "TimeoutError") this.timeouts++;
       throw new Refused(lost, path, { cause });
     };
-    const r = await download(`${this.base}/api/v1/${path}`, { ...request, credentials: "include", cache: "no-store" }).catch(failed);
-    if (r.ok) return r;
-    const problem = (await r.json().catch(() => ({}))) as { code?: string; detail?: string };
-    const code = Code[problem.code as keyof typeof Code];
-    if (code) throw new Refused(code, problem.detail);
-    if (r.status === 401) throw new Refused(Code.TOKEN_INVALID);
-    if (r.status === 403 && problem.detail) rejected(problem.detail);
+    const r = await download(`${this.base}/api/v1/${path}`, { ...request, credentials: "include", cache: "no-store" }, silence).catch(failed);
+    this.timeouts = 0;
+    if (hasRequestId(r)) withRequestIds.add(this.base);
+    if (r.status === 204 && path === "auth/resume") return r;
+    if (r.ok) {
+      const type = new Headers(request.headers).get("Accept") === protobuf ? protobuf : "application/json";
+      const own = r.headers.get("Content-Type")?.startsWith(type) && (hasRequestId(r) || !withRequestIds.has(this.base));
+      return own ? r : failed(new Error("the answer is not the gateway's"));
+    }
+    const problem = await problemOf(r);
+    const code = Code[problem?.code as keyof typeof Code];
+    if (code) throw new Refused(code, problem?.detail);
+    if (r.status === 403 && problem?.detail) rejected(problem.detail);
     throw new Refused(r.status >= 500 ? lost : Code.UNAVAILABLE, `${path}: ${r.status}`);
   }
 }
+
+const protobuf = "application/protobuf";
+
+/** Whether a response has a gateway's request id, which is 26 characters of base32. A proxy may remove or replace it. */
+const hasRequestId = (r: Response): boolean => /\b[A-Z2-7]{26}\b/.test(r.headers.get("X-Request-Id") ?? "");
+
+/** The origins from which request ids arrive. There, a success without one is somebody else's. */
+const withRequestIds = new Set<string>();
 
 const longestSilence = 15_000; // ms
 const slowLink = 3; // bytes per ms that remain of 32 kbit/s
 
 /** Fetches a whole response, however long that takes while bytes keep arriving. An upload shows no progress, so it gets a slow link's time. */
-async function download(url: string, request: RequestInit): Promise<Response> {
+async function download(url: string, request: RequestInit, firstSilence: number): Promise<Response> {
   const abort = new AbortController();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const expectWithin = (ms: number): void => {
@@ -108,7 +131,7 @@ async function download(url: string, request: RequestInit): Promise<Response> {
     timer = setTimeout(() => abort.abort(new DOMException("the gateway is silent", "TimeoutError")), ms);
   };
   try {
-    expectWithin(longestSilence + new Blob([(request.body as string | undefined) ?? ""]).size / slowLink);
+    expectWithin(firstSilence + new Blob([(request.body as string | undefined) ?? ""]).size / slowLink);
     const r = await fetch(url, { ...request, signal: abort.signal });
     if (r.status === 204 || !r.body) return r;
     const reader = r.body.getReader();
@@ -125,7 +148,8 @@ async function download(url: string, request: RequestInit): Promise<Response> {
 }
 
 async function playerOf(reply: Response): Promise<Known> {
-  const known = (await reply.json()) as { player: string; name: string; guest: boolean };
+  const known = (await reply.json().catch(() => undefined)) as { player: string; name: string; guest: boolean } | null | undefined;
+  if (!known || !/^\d+$/.test(known.player)) throw new Refused(Code.UNAVAILABLE, "the answer is not the gateway's");
   return { ...known, id: BigInt(known.player) };
 }
 

@@ -36,7 +36,7 @@ export interface Owner {
 
 const version = 2;
 const earlyFrame = 16 << 10; // bytes, until Welcome announces the limit
-const greetWithin = 8_000; // a gateway that hangs lets its kernel connect us, and says nothing: the next one may be well
+const greetWithin = 8_000; // from Hello to Welcome, which is one round trip
 const doubtAfter = 3_000; // who has sent something and hears nothing at all for so long asks for a sign of life,
 const answerWithin = 5_000; // and leaves if there is none: a line that is dead says nothing
 const headStart = 2_000; // a Ping that breaks a silence counts as sent so much earlier, so waiting longer for it delays no reconnect
@@ -64,13 +64,14 @@ export class Line {
     open: (ears: Ears) => Socket,
     private readonly owner: Owner,
     program: string,
-    timeout: number, // to connect and log in
+    timeout: number, // to log in; `open` limits the time for which a socket may be opening
     viewDeltas = false,
   ) {
     this.every = this.quiet = this.idle = timeout;
     this.socket = open({
       opened: () => {
         if (this.over) return;
+        this.timer = setTimeout(() => this.end(new Error("the gateway does not answer")), Math.min(greetWithin, timeout));
         this.send({ case: "hello", value: { $typeName: "teahouse.v1.Hello", version, client: program, openTables: true, tableMoves: true, ...(viewDeltas && { viewDeltas }) } });
         owner.opened?.(this);
       },
@@ -78,7 +79,6 @@ export class Line {
       progressed: () => this.hear(),
       closed: (why) => this.end(why),
     });
-    this.timer = setTimeout(() => this.end(new Error("the gateway does not answer")), Math.min(greetWithin, timeout));
   }
 
   /** Sends the call that logs in. */

@@ -339,6 +339,7 @@ class Playing implements Client {
       program: this.options.program ?? "teahouse-web", name: login?.name, password: login?.password, idToken: login?.idToken,
       token: login ? "" : token, cookie: !this.options.socket,
       open: this.options.socket ?? diagnosed(this.options.url, webSocket(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+      site: typeof location === "undefined" ? undefined : this.options.url,
       changed: () => {
         if (this.session) this.changed();
       },

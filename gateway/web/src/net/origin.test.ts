@@ -12,7 +12,7 @@ function gateway(status: number): { shown: string[]; asked: string[] } {
   vi.stubGlobal("location", { origin: "https://a.example:8443" });
   vi.stubGlobal("fetch", (url: string) => {
     asked.push(url);
-    return Promise.resolve(Response.json({ detail: "add --origin" }, { status }));
+    return Promise.resolve(Response.json({ status, detail: "add --origin", request: "A".repeat(26) }, { status }));
   });
   return { shown, asked };
 }

@@ -2,6 +2,7 @@
 // so the page shows the gateway's explanation instead of retrying in silence.
 
 import type { Ears, Socket } from "./line";
+import { problemOf } from "./problem";
 import { monotonic } from "./time";
 
 let listener: ((why: string) => void) | undefined;
@@ -22,7 +23,7 @@ export function diagnosed(url: string, open: (ears: Ears) => Socket): (ears: Ear
   let asked = -Infinity;
   const ask = async (): Promise<void> => {
     const reply = await fetch(`${url}/ws?origin=${encodeURIComponent(location.origin)}`, { cache: "no-store", signal: AbortSignal.timeout(15_000) });
-    const { detail } = (await reply.json()) as { detail?: string };
+    const detail = (await problemOf(reply))?.detail;
     if (reply.status === 403 && detail) rejected(detail);
   };
   return (ears) => {

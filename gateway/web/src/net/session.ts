@@ -6,16 +6,18 @@
 // It has timers and sockets; what to send, and when to come back, the engine decides.
 
 import { create } from "@bufbuild/protobuf";
-import { Engine } from "../engine/engine";
+import { Engine, Farewell } from "../engine/engine";
 import { Undecodable } from "../engine/outcome";
 import { Code, ReplySchema, type LoginReply, type Notice, type Push } from "../proto/wire";
 import { Departure } from "./departure";
-import { Line, type Ears, type Owner, type Socket } from "./line";
+import { Line, type Owner } from "./line";
+import { measuring, overlapping, type Open } from "./opening";
 import { ClockSteps, monotonic, toWall, type Correction } from "./time";
 
 export interface SessionConfig {
   /** Opens a socket. What it throws, or rejects with, says whether to try again. */
-  open: (ears: Ears, failures: number) => Socket;
+  open: Open;
+  site?: string; // in a browser, the origin of the gateway
   program: string; // name and version, for the operator's logs
   viewDeltas?: boolean; // the gateway sends only the changes of large views
   name?: string; // of a new guest
@@ -24,7 +26,7 @@ export interface SessionConfig {
   token?: string; // goes on as a player
   cookie?: boolean; // the address knows who the player is
   maxEvents?: number; // of a table that wait to be received
-  connectTimeout?: number; // of one attempt, in ms
+  connectTimeout?: number; // of a login, in ms
   random?: () => number; // as Math.random
   changed: () => void; // something to show has changed
   told?: (notice: Notice) => void;
@@ -36,6 +38,7 @@ export type Stage = "connecting" | "greeting" | "resuming" | "online" | "ended";
 
 const shortestPause = 50;
 const longestPause = 5000;
+const forgetRejectionsAfter = 30_000;
 const checkClockEvery = 1000;
 const longestDoubt = 1500; // ms for which times wait for a Pong
 
@@ -47,11 +50,14 @@ export class Session {
   failures = 0; // attempts since then
   nextTry = 0; // Date.now() of the next one, 0 = one is under way
   lastEnd: unknown; // why the last connection ended
+  private readonly open: Open;
   private line: Line | undefined;
   private departure: Departure | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private settling = false;
   private faults = 0; // connections in a row that undecodable messages have ended; a login does not reset their backoff
+  private rejections = 0; // likewise, recent connections that a gateway has rejected
+  private lastRejection = -Infinity;
   private times = new WeakMap<Push, () => number>(); // monotonic
   private doubtTimer: ReturnType<typeof setTimeout> | undefined;
   private shownPing = 0;
@@ -60,6 +66,7 @@ export class Session {
 
   constructor(cfg: SessionConfig) {
     this.cfg = { connectTimeout: 20_000, random: Math.random, ...cfg };
+    this.open = cfg.site === undefined ? overlapping(cfg.open) : measuring(cfg.site, cfg.open);
     const device = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
     this.engine = new Engine({ name: cfg.name, password: cfg.password, idToken: cfg.idToken, token: cfg.token, cookie: cfg.cookie, device, maxEvents: cfg.maxEvents ?? 1024 });
     this.connect();
@@ -172,7 +179,7 @@ export class Session {
 
   /** Opens a connection; what comes over it counts once it is the session's. */
   dial(owner: Omit<Owner, "pushed" | "goingAway">): Line {
-    return new Line((ears) => this.cfg.open(ears, this.failures), {
+    return new Line(this.open, {
       ...owner,
       answered: (line, reply) => (line === this.line && this.stage === "online" ? this.do((e) => e.reply(reply)) : owner.answered(line, reply)),
       ended: (line, why) => (line === this.line ? this.lost(line, why) : owner.ended(line, why)),
@@ -234,12 +241,21 @@ export class Session {
       this.stop(final);
       return;
     }
-    const pause = wait + this.pause(this.failures++);
+    const least = why instanceof Farewell && why.rejected ? this.afterRejection() : 0;
+    const pause = Math.max(wait, least) + this.pause(this.failures++);
     this.stage = "connecting";
     this.nextTry = Date.now() + pause;
     this.timer = setTimeout(() => this.connect(), pause);
     this.settle();
     this.cfg.changed();
+  }
+
+  /** Counts one more rejection, and returns the minimum wait before reconnecting. */
+  private afterRejection(): number {
+    if (monotonic() - this.lastRejection > forgetRejectionsAfter) this.rejections = 0;
+    this.lastRejection = monotonic();
+    this.rejections++;
+    return Math.min(125 * 2 ** this.rejections, longestPause);
   }
 
   /** A random part of a span that doubles with each failure. */

@@ -59,11 +59,17 @@ export function webSocket(
     ws.onopen = () => ears.opened();
     ws.onmessage = (e: { data: unknown }) => {
       const legal = e.data instanceof ArrayBuffer && take(new Uint8Array(e.data)); // no gateway sends text
-      if (!legal) ws.close();
+      if (legal) return;
+      end("the gateway sent a message that cannot be decoded");
+      ws.close();
     };
-    let failure: string | undefined; // such as an untrusted certificate; browsers do not tell
-    ws.onclose = (e: { reason?: string }) => ears.closed(new Error(e.reason || failure || "the connection broke"));
-    ws.onerror = (e: { message?: string }) => (failure = e.message); // a close follows
+    const end = (why: string | undefined): void => {
+      if (!ws.onclose) return;
+      ws.onopen = ws.onmessage = ws.onclose = null;
+      ears.closed(new Error(why || "the connection broke"));
+    };
+    ws.onclose = (e: { reason?: string }) => end(e.reason);
+    ws.onerror = (e: { message?: string }) => end(e.message); // some runtimes report no close after a refused upgrade
     return {
       send: (data) => {
         if (ws.readyState === 1) ws.send(data);

@@ -98,7 +98,7 @@ describe("with external login only, and optional features off", () => {
     expect(data).toMatchObject({ issuer: standard, subject: "7", idempotency_key: "order-1", request: 1 });
 
     // After ten minutes, a change needs the credentials again, although the provider still has a session.
-    await page.route("**/me/name", (route) => route.fulfill({ status: 401, json: { code: "LOGIN_WRONG" } }), { times: 1 });
+    await page.route("**/me/name", (route) => route.fulfill({ status: 401, json: { status: 401, code: "LOGIN_WRONG", request: "A".repeat(26) } }), { times: 1 });
     const rename = async () => {
       const form = page.locator("details", { has: page.getByLabel("New name") });
       await form.locator("summary").click();
@@ -133,7 +133,7 @@ describe("with external login only, and optional features off", () => {
     await post(page, "auth/logout", {});
     await page.route("**/auth/authorize", async (route) => {
       const begun = await post(page, "auth/authorize", route.request().postDataJSON());
-      await route.fulfill({ json: { ...begun, url: begun.url.replace(/&max_age=\d+/, "") } });
+      await route.fulfill({ headers: { "X-Request-Id": "A".repeat(26) }, json: { ...begun, url: begun.url.replace(/&max_age=\d+/, "") } });
     });
     await page.reload();
     await button.click();

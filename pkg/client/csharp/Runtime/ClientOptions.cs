@@ -41,8 +41,15 @@ namespace Teahouse
         /// </summary>
         public string? CertificateAuthority { get; set; }
 
-        /// <summary>How long a login keeps trying. Once logged in, the client reconnects without a limit. The default is 30 seconds.</summary>
-        public TimeSpan LoginTimeout { get; set; } = TimeSpan.FromSeconds(30);
+        /// <summary>
+        /// How long a login keeps trying. Once logged in, the client reconnects without a limit. The default is 30 seconds,
+        /// and 60 more if a gateway has begun to answer by then.
+        /// </summary>
+        public TimeSpan LoginTimeout
+        {
+            get => ChosenLoginTimeout ?? TimeSpan.FromSeconds(30);
+            set => ChosenLoginTimeout = value;
+        }
 
         /// <summary>The longest message that the client accepts. The default is 4 MiB, which holds the largest view.</summary>
         public int MaxMessageBytes { get; set; } = 4 << 20;
@@ -51,6 +58,8 @@ namespace Teahouse
         public string Program { get; set; } = "teahouse-csharp";
 
         internal SystemClock? Clock { get; set; }
+
+        internal TimeSpan? ChosenLoginTimeout { get; private set; }
 
         internal ClientOptions Copy() => (ClientOptions)MemberwiseClone();
     }

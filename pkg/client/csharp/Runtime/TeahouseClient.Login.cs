@@ -11,6 +11,7 @@ namespace Teahouse
     public sealed partial class TeahouseClient
     {
         private const string Subprotocol = "teahouse.v1.json";
+        private const double SlowLinkMs = 60_000; // see ClientOptions.LoginTimeout
 
         private Action<TeahouseException?>? loggingIn;
         private bool endExpected; // or reported already
@@ -87,6 +88,7 @@ namespace Teahouse
                 Open = listener => options.Socket != null
                     ? options.Socket(url, Subprotocol, driver.Guard(listener))
                     : new DefaultSocket(url, Subprotocol, driver.Guard(listener), options.MaxMessageBytes, pin, Rotation),
+                Overlap = options.Socket == null,
                 Random = new Random((int)(RandomId() >> 33)).NextDouble,
                 Clock = driver.Clock.Now,
                 Failed = Failed,
@@ -104,11 +106,16 @@ namespace Teahouse
                     || (error?.Code == Code.LoggedOut && !error.Detail.StartsWith("banned", StringComparison.Ordinal)));
                 done(invalid ? null : error, error == null);
             };
-            session.Timers.After(options.LoginTimeout.TotalMilliseconds, () =>
+            void GiveUp()
             {
                 var last = session.LastFailure;
                 if (session.Protocol.Generation > 0) return;
                 session.Stop(last is RefusedException or ProtocolException ? last : new ConnectionException($"no login at {url.Authority}: {last?.Detail ?? "timed out"}", last));
+            }
+            session.Timers.After(options.LoginTimeout.TotalMilliseconds, () =>
+            {
+                if (options.ChosenLoginTimeout == null && session.Line is { Opened: true }) session.Timers.After(SlowLinkMs, GiveUp);
+                else GiveUp();
             });
             return () => Close("the login was canceled");
         }, cancellationToken);

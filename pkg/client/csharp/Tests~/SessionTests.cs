@@ -1,4 +1,5 @@
 using System;
+using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Threading;
@@ -20,6 +21,58 @@ namespace Teahouse.Tests
                 Equal($"{want} teahouse.v1.json", got);
             }
             foreach (string url in new[] { null, "", "localhost:7700", "127.0.0.1:7700", "/ws", "tcp://a:1" }) Throws<ArgumentException>(() => new TeahouseClient(url).Dispose(), url);
+        }
+
+        public static void LeavesDeadGatewaysAndWaitsForDistantOnes()
+        {
+            const double dead = 1e9, refuses = 0;
+            foreach (var (overlap, seconds, want) in new[]
+            {
+                (true, new[] { 32.0 }, 32), (true, new[] { dead, dead, dead, 1 }, 31), (true, new[] { dead, 20 }, 30), (true, new[] { dead, refuses, 1 }, 11),
+                (false, new[] { dead, dead, 1 }, 21), (false, new[] { 32.0 }, 52),
+            })
+            {
+                var sockets = new List<(FakeSocket Socket, double Takes, double Due)>();
+                double now = 0;
+                var session = new Engine.Session(new Engine.Settings
+                {
+                    Overlap = overlap,
+                    Random = () => 0,
+                    Token = "t",
+                    Open = listener =>
+                    {
+                        double takes = seconds[sockets.Count % seconds.Length];
+                        sockets.Add((new FakeSocket(listener), takes, now + takes * 1000));
+                        return sockets.Last().Socket;
+                    },
+                }, now);
+                while (!session.Line.Opened && now < 100_000)
+                {
+                    session.Timers.Now = now += 100;
+                    session.Settle();
+                    foreach (var (socket, takes, _) in sockets.Where(one => !one.Socket.Closed && one.Due <= now).ToList())
+                    {
+                        if (takes == refuses) socket.Listener.OnClose(null);
+                        else socket.Listener.OnOpen();
+                    }
+                }
+                Equal(want, (int)(now / 1000));
+                Equal(1, sockets.Count(one => !one.Socket.Closed));
+            }
+        }
+
+        public static void FinishesALoginThatIsUnderWayAtTheDefaultTimeout()
+        {
+            using var rig = new Rig();
+            var login = rig.Client.LoginAsGuestAsync();
+            for (int i = 0; i < 280; i++) rig.Pass(100);
+            rig.Socket.Listener.OnOpen();
+            rig.Pass(0);
+            rig.Pass(7000);
+            rig.Say(FakeSocket.Welcome);
+            rig.Pass(7000);
+            rig.Reply("auth.guest", "{'player':'7','token':'t'}");
+            Equal(TaskStatus.RanToCompletion, login.Status);
         }
 
         public static void SavesEachTokenAndHidesIt()

@@ -9,7 +9,7 @@ namespace Teahouse.Engine
     internal sealed class Line : ISocketListener
     {
         private const int Version = 2;
-        private const double OpenWithin = 10_000, WelcomeWithin = 5_000, LoginWithin = 20_000;
+        private const double WelcomeWithin = 5_000, LoginWithin = 20_000;
         private const double ProbeAfter = 3_000, AnswerWithin = 5_000; // of silence after a send, and after the Ping that follows
         private const double HeadStart = 2_000; // a Ping that breaks a silence counts as sent so much earlier
         private const double SampleClockEvery = 30_000;
@@ -20,7 +20,7 @@ namespace Teahouse.Engine
         private readonly Timers timers;
         private StringBuilder? parts; // of an incomplete envelope
         private int partsSize; // in bytes
-        private ISocket? socket;
+        private Opening? socket;
         private Timers.Entry? timer;
         private bool welcomed;
         private ulong loginId;
@@ -34,19 +34,12 @@ namespace Teahouse.Engine
         {
             this.session = session;
             timers = session.Timers;
-            Expect(OpenWithin, "the connection timed out");
-            try
-            {
-                socket = session.Settings.Open(this);
-            }
-            catch (Exception cause)
-            {
-                Break(cause);
-            }
+            socket = new Opening(session, this);
         }
 
         public GatewayClock Clock { get; } = new GatewayClock();
         public string Gateway { get; private set; } = "";
+        public bool Opened { get; private set; }
         public bool Closed { get; private set; }
 
         /// <summary>When the gateway will close the connection, if it has said so.</summary>
@@ -57,7 +50,8 @@ namespace Teahouse.Engine
         public void OnOpen()
         {
             if (Closed) return;
-            Expect(WelcomeWithin, "the gateway sent no Welcome");
+            Opened = true;
+            Expect(Math.Max(WelcomeWithin, Math.Min(socket!.Took, Opening.Usually)), "the gateway sent no Welcome");
             Send("hello", JsonValue.Map(("version", Version), ("client", session.Settings.Program), ("openTables", true)));
         }
 
@@ -118,14 +112,7 @@ namespace Teahouse.Engine
         {
             Closed = true;
             timers.Cancel(timer);
-            try
-            {
-                socket?.Dispose();
-            }
-            catch (Exception)
-            {
-                // Some sockets throw if they have closed already. The session must go on regardless.
-            }
+            socket?.Dispose();
             socket = null;
         }
 
@@ -194,7 +181,8 @@ namespace Teahouse.Engine
 
         private void Bye(Code code, string detail, bool reconnect, double afterMs)
         {
-            if (reconnect) End(new ConnectionException(detail, null, code) { AfterMs = afterMs });
+            bool curable = session.Protocol.Generation > 0 && Session.Rejected(code); // gateways up to release 0.9.0 call these final
+            if (reconnect || curable) End(new ConnectionException(detail, null, code) { AfterMs = afterMs });
             else End(new RefusedException(code, detail), final: true);
         }
 

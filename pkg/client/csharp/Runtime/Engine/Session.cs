@@ -7,6 +7,7 @@ namespace Teahouse.Engine
     internal sealed class Settings
     {
         public Func<ISocketListener, ISocket> Open { get; set; } = null!;
+        public bool Overlap { get; set; } // several sockets can be opening at once, which is not so in a browser
         public Func<double> Random { get; set; } = null!; // from 0 to below 1
         public Func<double> Clock { get; set; } = null!; // only for the countdowns that the game reads
         public Action<TeahouseException> Failed { get; set; } = _ => { }; // a connection has ended, and another will follow
@@ -31,6 +32,8 @@ namespace Teahouse.Engine
         private int failures; // since the last login
         private int faults; // recent malformed messages; a login does not reset their backoff, since the next may follow at once
         private double lastFault;
+        private int rejections; // likewise, of recent connections that a gateway has rejected
+        private double lastRejection;
 
         public Session(Settings settings, double now)
         {
@@ -45,6 +48,12 @@ namespace Teahouse.Engine
         public Protocol Protocol { get; }
         public Line? Line { get; private set; }
         public TeahouseException? LastFailure { get; private set; }
+
+        /// <summary>How many sockets have timed out since one opened in the usual time.</summary>
+        public int Timeouts { get; set; }
+
+        /// <summary>Whether a Bye's code names a fault of one connection, such as a frame that a proxy has damaged.</summary>
+        public static bool Rejected(Code code) => code is Code.BadFrame or Code.FrameTooLong or Code.Internal;
 
         /// <summary>Sends the calls that are ready, and fires the timers that are due. Returns false if there was nothing to do.</summary>
         public bool Settle()
@@ -132,6 +141,12 @@ namespace Teahouse.Engine
                 faults = Timers.Now - lastFault > ForgetFaultsAfter ? 0 : faults + 1;
                 lastFault = Timers.Now;
                 failures = Math.Max(failures, faults);
+            }
+            if (why is ConnectionException && Rejected(why.Code))
+            {
+                rejections = Timers.Now - lastRejection > ForgetFaultsAfter ? 1 : rejections + 1;
+                lastRejection = Timers.Now;
+                wait = Math.Max(wait, Math.Min(125 * Math.Pow(2, rejections), LongestPause));
             }
             notBefore = Timers.Now + wait;
             Retry(wait + Pause(failures++));
