@@ -86,7 +86,16 @@ func (g *remote) Validate(s game.Setup) error {
 }
 
 func (g *remote) Deal(s game.Setup) (game.Hand, error) {
-	r, err := g.call(request{Method: "Deal", Setup: &s})
+	return g.open(request{Method: "Deal", Setup: &s})
+}
+
+func (g *remote) Restore(snapshot []byte) (game.Hand, error) {
+	return g.open(request{Method: "Restore", Snapshot: snapshot})
+}
+
+// open returns the hand that a request deals or restores.
+func (g *remote) open(req request) (game.Hand, error) {
+	r, err := g.call(req)
 	if err != nil {
 		return nil, err
 	}
@@ -99,9 +108,6 @@ func (g *remote) Deal(s game.Setup) (game.Hand, error) {
 	}
 	return h, nil
 }
-
-// Restore is not supported, because a snapshot does not tell the number of seats. Replays start from the deal.
-func (g *remote) Restore([]byte) (game.Hand, error) { return nil, errors.ErrUnsupported }
 
 func (g *remote) Follow(seat int, rules, view []byte) (game.Follower, error) {
 	return &follower{g: g, seat: seat, rules: rules, view: slices.Clone(view)}, nil

@@ -64,6 +64,11 @@ func TestRemoteGamePlaysLikeTheLocalOne(t *testing.T) {
 		}
 		for n := range 12 {
 			seat := n % setup.Seats
+			if n%5 == 4 { // as a table does after a failed timeout
+				if got, err = g.Restore(got.Snapshot()); err != nil {
+					t.Fatalf("%s, move %d: %v", g.Name(), n, err)
+				}
+			}
 			if got.Prompt(seat).Serial == 0 {
 				continue
 			}

@@ -4,7 +4,7 @@
 //	games, err := gamepipe.Connect(stdout, stdin)     // in the load generator
 //
 // Requests and responses are JSON values, one at a time. The server keeps no state: a hand travels as its snapshot. The
-// client's games can deal, replay, follow and think, and the hands of typed games keep their optional methods.
+// client's games can deal, restore, replay, follow and think, and the hands of typed games keep their optional methods.
 package gamepipe
 
 import (
@@ -144,6 +144,12 @@ func call(g game.Game, req *request, r *response) (err error) {
 			return err
 		}
 		r.Step.Events, r.Hand = h.Opening(), observe(h, cmp.Or(req.Setup.Seats, g.Seats()))
+	case "Restore":
+		h, err := g.Restore(req.Snapshot)
+		if err != nil {
+			return err
+		}
+		r.Hand = observe(h, seatsOf(h, g.Seats()))
 	case "Lists":
 		h, err := g.Restore(req.Snapshot)
 		if err != nil {
@@ -208,6 +214,21 @@ func step(h game.Hand, req *request) (game.Step, error) {
 		return h.Release()
 	}
 	return game.Step{}, errors.ErrUnsupported
+}
+
+// seatsOf returns for how many seats a restored hand answers, because game.Hand does not tell their number.
+func seatsOf(h game.Hand, most int) int {
+	for seat := range most {
+		err := panics.Try(func() error {
+			h.Prompt(seat)
+			h.View(seat)
+			return nil
+		})
+		if err != nil {
+			return seat
+		}
+	}
+	return most
 }
 
 func observe(h game.Hand, seats int) *observation {
