@@ -210,8 +210,13 @@
         padding-top: var(--s1);
       }
       form > :global(div) {
-        grid-template-columns: repeat(6, 1fr);
-        overflow-x: auto;
+        display: flex;
+        flex-wrap: wrap;
+      }
+      form > :global(div .button) {
+        flex: auto;
+        font-size: 11px;
+        font-weight: 400;
       }
     }
   }

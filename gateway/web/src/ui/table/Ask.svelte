@@ -83,11 +83,6 @@
   header div b {
     font-size: 16px;
   }
-  .asked + div b {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   header div span {
     color: #c6bba6;
     font-size: 14px;
@@ -125,13 +120,11 @@
     --tile: 18px;
   }
   :global(.brief) header div {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    font-size: 13px;
+    line-height: 1.15;
   }
   :global(.brief) .calm header div {
     padding: 4px;
-    white-space: normal;
   }
   :global(.brief) header div b,
   :global(.brief) header div span {

@@ -474,7 +474,7 @@
     --between: 5px;
     --compass: calc(var(--river) * 4.4);
     --small: min(21px, (100cqw - 32px) / 12 - 8px);
-    grid-template: auto minmax(0, 1fr) auto var(--ask) auto / repeat(3, minmax(0, 1fr));
+    grid-template: auto minmax(0, 1fr) auto minmax(var(--ask), auto) auto / repeat(3, minmax(0, 1fr));
     gap: 0 6px;
     padding: 6px 7px calc(8px + env(safe-area-inset-bottom));
   }

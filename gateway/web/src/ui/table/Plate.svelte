@@ -35,7 +35,7 @@
     {#if sitter.dealer}<span class="dealer">{#if speaks() === "zh"}<Glyph name="庄" />{:else}<span class="star" aria-hidden="true"></span>{/if}<span class="hidden">{t("dealer")}</span></span>{/if}
   </span>
   <span class="who">
-    <b>{sitter.name}</b>
+    <b data-may-cut>{sitter.name}</b>
     <span class="score" class:up={sitter.score > 0} class:down={sitter.score < 0}>{score}</span>
   </span>
   {#if sitter.void !== undefined}<VoidBadge suit={sitter.void} label={voidSuit} />{/if}
@@ -181,6 +181,9 @@
     .small .score {
       font-size: 11px;
       line-height: 13px;
+    }
+    .small b {
+      font-weight: 400;
     }
     .small .dealer {
       right: -2px;
