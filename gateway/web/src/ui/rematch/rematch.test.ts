@@ -208,6 +208,13 @@ test.each([[5, [], "waiting Bob"], [6, ["rematch"], "offered Bob"]])("only room 
   expect([p.calls(), p.shows()]).toEqual([calls, shown]);
 });
 
+test("a player that switches to another room withdraws the request, and stays there", async () => {
+  const p = await asking();
+  await p.set({ room: create(RoomSchema, { code: 6, revision: 9n, playRevision: 8n, members: [{ player: bob }, { player: ann }], play: { game: "gomoku", hands: 1 } }) });
+  await p.set({ bound: 0n, table: undefined });
+  expect(p.calls()).toEqual(["room.decline"]);
+});
+
 test("a request survives a reload", async () => {
   const p = page([ann, bob], (await asking()).storage, { bound: 0n, table: undefined });
   expect([p.shows(), p.calls()]).toEqual(["waiting Bob", []]);

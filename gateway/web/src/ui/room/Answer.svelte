@@ -7,6 +7,7 @@
 
   let { client, code, refusal, refuse, done }: { client: Client; code: number; refusal: string; refuse: () => void; done?: () => void } = $props();
 
+  const costs = { round: "inRound", practice: "inPractice", room: "inRoom", queue: "inQueue" } as const;
   const engaged = $derived(engagement($client));
   let busy = $state(false);
   async function join(): Promise<void> {
@@ -18,7 +19,7 @@
   }
 </script>
 
-{#if engaged}<p class="quiet">{t(`engaged.${engaged}`, { code: spoken($client.room?.code ?? 0) })}</p>{/if}
+{#if engaged}<p class="quiet">{t(costs[engaged], { code: spoken($client.room?.code ?? 0) })}</p>{/if}
 <div>
   <button class="button accent" data-does="accept" disabled={busy || engaged === "round"} onclick={join}>{t(engaged === "practice" ? "leavePractice" : "enterRoom")}</button>
   <button class="button" data-does="decline" disabled={busy} onclick={refuse}>{refusal}</button>

@@ -1,6 +1,7 @@
 <!-- Receives friends' invitations, and follows the link to a room. It asks first if the player would give something up. -->
 <script lang="ts">
   import { untrack } from "svelte";
+  import { scrollY } from "svelte/reactivity/window";
   import type { Client, Player } from "../../net/client";
   import { RoomReplySchema, RoomShowRequestSchema } from "../../proto/wire";
   import Dialog from "../Dialog.svelte";
@@ -17,16 +18,17 @@
   let asking = $state(0); // the code of the link that the dialog asks about
   const waiting = (code: number) => invitations.of(player.id).find((invitation) => invitation.code === code);
   const asked = $derived(waiting(asking));
+  const cardsInSight = $derived(invitations.listed && !scrollY.current);
 
   $effect(() =>
     client.listen((told) => {
       if (told.case !== "invited" || !told.value.by) return;
       const { by, room: code } = told.value;
       const invitation = invitations.add(player.id, code, { player: String(by.player), name: by.name });
-      if (invitations.listed && scrollY === 0) return; // its card is in sight
+      if (cardsInSight) return;
       const act = () => (location.hash = address("room", spoken(code)));
       if (engagement(client.state) === "round") toast(`${headline(invitation)} ${t("waitsInLobby")}`, { ms: 10_000 });
-      else toast(headline(invitation), { does: t("enterRoom"), act, holds: () => !!waiting(code), ms: 30_000 });
+      else toast(headline(invitation), { does: t("enterRoom"), act, holds: () => !!waiting(code) && !cardsInSight, ms: 30_000 });
     }),
   );
 
@@ -58,8 +60,9 @@
     const engaged = engagement({ ...client.state, room });
     if (!engaged) return accept(client, code);
     const invitation = invitations.add(player.id, code);
-    if (engaged !== "round") asking = code;
-    else if (!invitations.listed) toast(`${headline(invitation)} ${t("waitsInLobby")}`, { ms: 10_000 });
+    if (invitations.listed) scrollTo(0, 0);
+    else if (engaged !== "round") asking = code;
+    else toast(`${headline(invitation)} ${t("waitsInLobby")}`, { ms: 10_000 });
   }
 </script>
 
