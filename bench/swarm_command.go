@@ -26,10 +26,11 @@ var errBroken = errors.New("the audit is not clean; see the summary above")
 func swarmCommand(p *process.Process) *cobra.Command {
 	var cfg swarm.Config
 	var out outputs
-	var profile, moves, proofs string
+	var profile, moves, proofs, stages, mix string
 	cmd := &cobra.Command{
 		Use: "swarm", Short: "Run a load test with simulated players and audit the result", Args: cobra.NoArgs,
-		Example: "  bench swarm --players 200 --duration 30s\n  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
+		Example: "  bench swarm --players 200 --duration 30s\n  bench swarm --stages 1m:500,5m:500,30s:3000,2m:0 --drop 0.3\n" +
+			"  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			process.SetGatewayMemory() // like a gateway's, a swarm's heap is mostly connections
 			unmeasured := "overlap recovery"
@@ -42,11 +43,14 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			if err := report.CheckMeasurable(out.thresholds, unmeasured); err != nil {
 				return err
 			}
+			if err := shapeLoad(cmd, &cfg, stages, mix); err != nil {
+				return err
+			}
 			run := report.Begin()
 			if !cmd.Flags().Changed("grace") {
 				cfg.Grace = 0 // selects the default limit of the wind-down, which unlike an explicit one can be extended
 			}
-			view := live.New(fmt.Sprintf("%d players for %v", cfg.Players, cfg.Duration))
+			view := live.New(cfg.Title())
 			cfg.Progress, cfg.Logger = watched(view, p, progress(os.Stderr))
 			started := false
 			acknowledged, done, err := ledger(moves)
@@ -82,7 +86,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 				out.keepExisting(cmd.ErrOrStderr())
 			}
 			sum.Run = run
-			sum.StoppedEarly = err == nil && sum.DurationS < (cfg.Duration-time.Second).Seconds()
+			sum.StoppedEarly = err == nil && sum.DurationS < (cfg.Length()-time.Second).Seconds()
 			sum.Warning = strings.Join(sum.Warnings(), "; ")
 			if err := errors.Join(err, sum.Print(cmd.OutOrStdout()), out.write(swarmResult(sum))); err != nil {
 				return err
@@ -102,23 +106,52 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	fromFlag(cmd, &cfg.From)
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in")
+	flags.StringVar(&stages, "stages", "", "`LIST` of DURATION:PLAYERS, such as 1m:500,5m:500,2m:0, instead of --players and --duration; each stage ramps linearly to its players")
 	flags.BoolVar(&cfg.Ranked, "ranked", false, "let the simulated clients appear on the leaderboards, in a --queue other than bench; for test clusters")
 	playFlags(cmd, &cfg.Queue, &cfg.Mode, &cfg.Binary, runningBinary)
+	flags.StringVar(&mix, "mix", "", "`LIST` of QUEUE[/MODE]:WEIGHT, such as bench/xuezhan:3,bench/gomoku:1, instead of --queue and --mode; the weights divide the players")
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; an open-ended mode has its own default")
 	flags.Float64Var(&cfg.Stay, "stay", 5, "mean number of hands after which a player leaves an open table and queues again")
 	flags.Float64Var(&cfg.Vanish, "vanish", 0.1, "share of those departures in which the player disconnects for up to 30s and keeps the chair")
+	flags.Float64Var(&cfg.Drop, "drop", 0, "share of the players, from 0 to 1, who lose their connection without a goodbye and resume, as phones do")
+	flags.DurationVar(&cfg.DropEvery, "drop-every", 30*time.Second, "mean time between two drops of such a player")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Float64Var(&cfg.Rate, "rate", 0, "total moves per second, instead of --pace (open loop; latency counts from the scheduled time)")
 	flags.Float64Var(&cfg.SpawnRate, "spawn-rate", 0, "logins per second, after which all players start to play at once; 0 = unlimited")
 	flags.Float64Var(&cfg.ArrivalRate, "arrival-rate", 0, "players per second who log in and start to play on arrival, instead of --spawn-rate")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for think times")
-	flags.DurationVar(&cfg.Grace, "grace", time.Minute, "time allowed to finish the open rounds; unless it is set, time in which the swarm holds moves back or a timed phase runs is added, up to 30m")
+	flags.DurationVar(&cfg.Grace, "grace", time.Minute, "time allowed to finish the open rounds, at the same move rate; unless it is set, time in which players think or a timed phase runs is added, up to 30m")
 	flags.StringVar(&moves, "moves", "", "write acknowledged moves to this file, for bench logs")
 	flags.StringVar(&proofs, "proofs", "", "write each seat's fairness proofs to this file, for bench fair")
 	out.jsonFlag(cmd)
 	flags.StringVar(&profile, "profile", "", "write a CPU profile of the load generator to this file")
 	outputFlags(cmd, &out)
 	return cmd
+}
+
+// shapeLoad parses --stages and --mix into cfg. They replace the defaults of other flags, but not values that the user has given.
+func shapeLoad(cmd *cobra.Command, cfg *swarm.Config, stages, mix string) (err error) {
+	given := cmd.Flags().Changed
+	if given("stages") {
+		if cfg.Stages, err = swarm.ParseStages(stages); err != nil {
+			return fmt.Errorf("--stages: %w", err)
+		}
+		if !given("players") && !given("duration") {
+			cfg.Players, cfg.Duration = 0, 0
+		}
+	}
+	if given("mix") {
+		if cfg.Mix, err = swarm.ParseMix(mix); err != nil {
+			return fmt.Errorf("--mix: %w", err)
+		}
+		if !given("queue") {
+			cfg.Queue = ""
+		}
+	}
+	if given("drop-every") && (cfg.Drop == 0 || cfg.DropEvery == 0) {
+		return errors.New("--drop-every needs a duration above 0, and --drop with the share of the players who drop")
+	}
+	return nil
 }
 
 // fromFlag adds --from, which chooses the clients' source addresses.
@@ -188,6 +221,6 @@ func progress(out *os.File) func(swarm.Progress) {
 			phase = "ramp-up"
 		}
 		fmt.Fprintf(out, "%s%10s  %d players  %d tables  %5.0f moves/s  %d hands  longest gap %.0f ms  longest wait %.0f ms  %d out  %d disconnects%s",
-			before, phase, p.Players, p.Tables(), p.MovesPerS, p.Hands, p.GapMS, p.OutageMS, p.Out, p.Disconnects, after)
+			before, phase, p.Players, p.Tables, p.MovesPerS, p.Hands, p.GapMS, p.OutageMS, p.Out, p.Disconnects, after)
 	}
 }

@@ -160,7 +160,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	timeline := new(report.Recorder)
 	s, err := swarm.New(swarm.Config{
 		Timeline: timeline, Progress: cfg.Progress, Queue: cfg.Play.Queue, Mode: cfg.Play.Mode, Binary: cfg.Play.Binary,
-		State: c.File, Addr: front.addr, Players: cfg.Players, Pace: cfg.Pace, Seed: cfg.Seed, Duration: last + Calm, UntilStop: true, Logger: cfg.Logger,
+		State: c.File, Addr: front.addr, Players: cfg.Players, Pace: cfg.Pace, Hurry: true, Seed: cfg.Seed, Duration: last + Calm, UntilStop: true, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return r, err

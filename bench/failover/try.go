@@ -30,7 +30,7 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 		return Try{}, err
 	}
 	s, err := swarm.New(swarm.Config{
-		State: f.cfg.State, Addr: f.cfg.Addr, Players: f.cfg.Players, Hands: f.cfg.Hands, Pace: f.cfg.Pace,
+		State: f.cfg.State, Addr: f.cfg.Addr, Players: f.cfg.Players, Hands: f.cfg.Hands, Pace: f.cfg.Pace, Hurry: true,
 		Seed: f.cfg.Seed + number, Duration: longPlay, Acknowledged: f.cfg.Acknowledged, Logger: f.cfg.Logger,
 		Timeline: &f.timeline, Progress: f.cfg.Progress, Queue: f.cfg.Play.Queue, Mode: f.cfg.Play.Mode, Binary: f.cfg.Play.Binary,
 	})

@@ -22,7 +22,7 @@ var update = flag.Bool("update", false, "write the expected screens")
 // second returns a run's progress after n of 40 seconds; a node dies at 10 and is back at 16.
 func second(n int) swarm.Progress {
 	p := swarm.Progress{
-		Players: 200, Seats: 196, MovesPerS: 240 + float64(n%7)*9, Hands: 3 * n, OutageMS: 218, Left: time.Duration(40-n) * time.Second, Playing: true,
+		Players: 200, Tables: 49, MovesPerS: 240 + float64(n%7)*9, Hands: 3 * n, OutageMS: 218, Left: time.Duration(40-n) * time.Second, Playing: true,
 		Last: report.Point{P50: 6.2, P99: 30 + float64(n%5)*11, OutageMS: 20, NodesCPU: 0.41, GatewayCPU: 0.09, SwarmCPU: 0.14, NodesMB: 370, GatewayMB: 65, SwarmMB: 90},
 	}
 	switch n {

@@ -68,7 +68,7 @@ func (m *model) render() string {
 	if p.Out > 0 {
 		out = fmt.Sprintf(", %d CUT OFF NOW", p.Out)
 	}
-	add(fmt.Sprintf("players     %d at %d tables, %d connections lost%s", p.Players, p.Tables(), p.Disconnects, out))
+	add(fmt.Sprintf("players     %d at %d tables, %d connections lost%s", p.Players, p.Tables, p.Disconnects, out))
 	what, how, _ := strings.Cut(m.called().Done, " ")
 	add(fmt.Sprintf("%-11s %d %s", what, p.Hands, how))
 	add(fmt.Sprintf("CPU cores   nodes %.2f  gateways %.2f  players %.2f", last.NodesCPU, last.GatewayCPU, last.SwarmCPU))

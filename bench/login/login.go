@@ -166,7 +166,7 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 	moved := make(chan struct{})
 	first := sync.OnceFunc(func() { close(moved) })
 	s, err := swarm.New(swarm.Config{
-		State: c.File, Players: cfg.Players, Pace: cfg.Pace, Duration: cfg.Duration + 2*patience, Logger: cfg.Logger,
+		State: c.File, Players: cfg.Players, Pace: cfg.Pace, Hurry: true, Duration: cfg.Duration + 2*patience, Logger: cfg.Logger,
 		Answered: func(d time.Duration, cut bool) {
 			first()
 			if !cut && loaded.overlaps(time.Now().Add(-d)) {

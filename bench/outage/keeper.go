@@ -227,6 +227,12 @@ func (k *Keeper) Lost(now time.Time) {
 	k.calls, k.pings, k.back = nil, nil, time.Time{}
 }
 
+// Left records that the player has closed the connection on purpose, and so waits for nothing.
+func (k *Keeper) Left() {
+	k.calls, k.pings, k.doubt = nil, nil, nil
+	k.down, k.back, k.said = time.Time{}, time.Time{}, time.Time{}
+}
+
 // Late records that the player has only now received an event that another seat received at since.
 func (k *Keeper) Late(since, now time.Time) { k.add(Span{since, now, Unheard}) }
 

@@ -130,7 +130,7 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 		return err
 	}
 	s, err := swarm.New(swarm.Config{
-		State: home.File, Players: cfg.Players, Queue: cfg.Queue, Duration: cfg.Duration, Pace: 200 * time.Millisecond, Seed: uint64(number),
+		State: home.File, Players: cfg.Players, Queue: cfg.Queue, Duration: cfg.Duration, Pace: 200 * time.Millisecond, Hurry: true, Seed: uint64(number),
 		Grace: 5 * time.Minute, // timing padding also applies while hands are played out
 	})
 	if err != nil {

@@ -87,7 +87,7 @@ func (b *Bench) observe(ctx context.Context) (end func()) {
 				continue
 			}
 			p := swarm.Progress{
-				Players: len(b.players), Seats: next.Tables * seats, Hands: next.Tables, OutageMS: float64(longest.Microseconds()) / 1000, Out: next.Out,
+				Players: len(b.players), Tables: next.Tables, Hands: next.Tables, OutageMS: float64(longest.Microseconds()) / 1000, Out: next.Out,
 				Left: max(0, b.cfg.Duration-now.Sub(began)), Playing: true, Over: now.Sub(began) > b.cfg.Duration+tail,
 			}
 			b.meter.mu.Lock()

@@ -69,6 +69,7 @@ func resample(points []Point, from, to float64) (r Point, ok bool) {
 		r.GatewayCPU += share * p.GatewayCPU
 		r.NodesCPU += share * p.NodesCPU
 		r.Players, r.Tables, r.Out, r.SwarmMB = p.Players, p.Tables, max(r.Out, p.Out), max(r.SwarmMB, p.SwarmMB)
+		r.Stage, r.Wanted, r.Waiting = p.Stage, p.Wanted, p.Waiting
 		r.takeWorst(p)
 		if p.At <= to { // a count belongs to the step in which its point ends
 			r.Disconnects += p.Disconnects
@@ -86,6 +87,9 @@ func (p *Point) add(o Point) {
 	p.SwarmMB = round(p.SwarmMB + o.SwarmMB)
 	p.Players += o.Players
 	p.Tables += o.Tables
+	p.Wanted += o.Wanted
+	p.Waiting += o.Waiting
+	p.Stage = max(p.Stage, o.Stage)
 	p.Out += o.Out
 	p.Disconnects += o.Disconnects
 	p.Terms, p.GatewayCPU, p.NodesCPU = max(p.Terms, o.Terms), round(max(p.GatewayCPU, o.GatewayCPU)), round(max(p.NodesCPU, o.NodesCPU))

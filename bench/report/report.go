@@ -63,6 +63,12 @@ type Summary struct {
 	Open *OpenLoop `json:"open_loop"`
 	// Phases separates ramp-up, steady play and wind-down; nil in the results of release 0.3.0 and earlier.
 	Phases *Phases `json:"phases,omitempty"`
+	// Stages divides steady play, if it had stages. Players is then the number of accounts, which is the peak.
+	Stages []Stage `json:"stages,omitempty"`
+	// Queues has each queue's part, if there were several.
+	Queues []Queue `json:"queues,omitempty"`
+	// Drops is nil unless some players were to drop their connections.
+	Drops *Drops `json:"drops,omitempty"`
 	// RoundsVoided counts the rounds that the cluster aborted. Each is among HandsUnfinished.
 	RoundsVoided int `json:"rounds_voided,omitempty"`
 	// HandWaitMS is how long connected players waited for each hand at open tables, from joining the queue or from their last hand.

@@ -42,6 +42,9 @@ type Point struct {
 	SwarmLagMS  float64 `json:"swarm_lag_ms"` // the load generator's longest lag; see Phase.LagMS
 	// ClusterMS is OutageMS without the load generator's own lag at the end of each wait; 0 = not measured.
 	ClusterMS float64 `json:"cluster_wait_ms"`
+	Stage     int     `json:"stage"` // from 1; 0 = the run has no stages
+	Wanted    int     `json:"players_wanted"`
+	Waiting   int     `json:"players_waiting"` // for a table
 }
 
 // Mark is an event on the timeline.
@@ -73,6 +76,9 @@ type Step struct {
 	Out         int
 	Players     int
 	Tables      int
+	Stage       int
+	Wanted      int
+	Waiting     int
 	Cores       CPU // CPU cores in use
 	Memory      CPU // memory in use by role, in MB
 }
@@ -172,6 +178,7 @@ func (s *Step) join(next Step) {
 	s.Moves, s.Hands, s.Disconnects, s.Terms = s.Moves+next.Moves, s.Hands+next.Hands, s.Disconnects+next.Disconnects, s.Terms+next.Terms
 	s.Lag, s.Cluster = max(s.Lag, next.Lag), max(s.Cluster, next.Cluster)
 	s.Outage, s.Out, s.Players, s.Tables = max(s.Outage, next.Outage), max(s.Out, next.Out), next.Players, next.Tables
+	s.Stage, s.Wanted, s.Waiting = next.Stage, next.Wanted, next.Waiting
 }
 
 // Mark records an event.
@@ -239,6 +246,7 @@ func (r *Recorder) point(s Step) Point {
 		Disconnects: s.Disconnects, Terms: s.Terms, SwarmLagMS: float64(s.Lag.Microseconds()) / 1000, ClusterMS: float64(s.Cluster.Microseconds()) / 1000,
 		GatewayCPU: round(s.Cores.Gateway), NodesCPU: round(s.Cores.Nodes), SwarmCPU: round(s.Cores.Swarm),
 		GatewayMB: round(s.Memory.Gateway), NodesMB: round(s.Memory.Nodes), SwarmMB: round(s.Memory.Swarm),
+		Stage: s.Stage, Wanted: s.Wanted, Waiting: s.Waiting,
 	}
 	if seconds := s.Length.Seconds(); seconds > 0 {
 		p.MovesPerS, p.HandsPerS = round(float64(s.Moves)/seconds), round(float64(s.Hands)/seconds)

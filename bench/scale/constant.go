@@ -40,7 +40,7 @@ func (s *Scale) measureSize(ctx context.Context, nodes int) (step Step, sum repo
 		return step, sum, err
 	}
 	s.swarm, err = swarm.New(swarm.Config{
-		State: s.cfg.State, Players: nodes * s.cfg.PlayersPerNode, Pace: s.cfg.Pace, Seed: s.cfg.Seed, UntilStop: true, Logger: s.cfg.Logger,
+		State: s.cfg.State, Players: nodes * s.cfg.PlayersPerNode, Pace: s.cfg.Pace, Hurry: true, Seed: s.cfg.Seed, UntilStop: true, Logger: s.cfg.Logger,
 		Queue: s.cfg.Play.Queue, Mode: s.cfg.Play.Mode, Binary: s.cfg.Play.Binary,
 	})
 	if err != nil {

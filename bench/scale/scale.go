@@ -134,7 +134,7 @@ func New(cfg Config) (*Scale, error) {
 		rand: rand.New(rand.NewPCG(cfg.Seed, 0)), stop: make(chan struct{}),
 	}
 	s.swarm, err = swarm.New(swarm.Config{
-		State: cfg.State, Players: cfg.Players, Pace: cfg.Pace, Seed: cfg.Seed, Duration: longPlay, Logger: cfg.Logger,
+		State: cfg.State, Players: cfg.Players, Pace: cfg.Pace, Hurry: true, Seed: cfg.Seed, Duration: longPlay, Logger: cfg.Logger,
 		Queue: cfg.Play.Queue, Mode: cfg.Play.Mode, Binary: cfg.Play.Binary,
 	})
 	return s, err

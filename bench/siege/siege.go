@@ -128,7 +128,7 @@ func players(cfg Config, lasts time.Duration) (*swarm.Swarm, error) {
 	}
 	return swarm.New(swarm.Config{
 		State: cfg.State, Addr: cfg.Addr, Status: cfg.Status, StatusToken: cfg.StatusToken,
-		From: from, Players: cfg.Players, Duration: lasts, Pace: 100 * time.Millisecond, Logger: cfg.Logger,
+		From: from, Players: cfg.Players, Duration: lasts, Pace: 100 * time.Millisecond, Hurry: true, Logger: cfg.Logger,
 	})
 }
 

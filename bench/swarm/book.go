@@ -31,10 +31,11 @@ const (
 // book holds what the seats sent and received until it is audited: at the end of the run, after auditAfter, or, for the oldest
 // tables, as soon as the book exceeds its size limit.
 type book struct {
-	ledger records
-	bound  int                         // size limit of the book, in bytes
-	games  func(name string) game.Game // returns a game's rules for the replay; see audit.Table.Games
-	lost   func(audit.LostTurn)        // see Config.LostTurn
+	ledger  records
+	bound   int                               // size limit of the book, in bytes
+	games   func(name string) game.Game       // returns a game's rules for the replay; see audit.Table.Games
+	lost    func(audit.LostTurn)              // see Config.LostTurn
+	audited func(game.PlayerID, audit.Result) // gets each table's result and one of its players, under mu; may be nil
 
 	mu          sync.Mutex
 	cond        sync.Cond // on mu: queue, size or finishing has changed
@@ -43,6 +44,7 @@ type book struct {
 	size        int        // bytes in open and queue
 	ending      bool
 	result      audit.Result
+	spared      spared
 	unreachable int       // prompts that timed out while the player was cut off, including those beyond maxUnreachable
 	failure     error     // error of the latest audit attempt; nil = it succeeded
 	progress    time.Time // time of the latest successful audit, or of the call of finish
@@ -65,6 +67,7 @@ type chapter struct {
 	companions int // seats to expect; 0 = unknown
 	queued     time.Time
 	attempts   int
+	ending     ending
 	stays      bool     // each seat records one player's visit (a "stay") to an open table
 	releases   []func() // called after the audit, to release the hand records cached for these stays (see shelf)
 }
@@ -140,9 +143,10 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 	_, unscored := b.ledger.(asked)
 	var r audit.Result
 	var err error
-	if c.stays {
+	switch {
+	case c.stays:
 		r, err = b.auditStays(ctx, c)
-	} else {
+	case c.ending != resigned:
 		r, err = audit.Check(audit.Table{ID: c.id, Seats: c.seats, Fetch: fetch, Unscored: unscored, Games: b.games})
 	}
 	b.mu.Lock()
@@ -161,6 +165,13 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 		b.skipped++
 		b.err = cmp.Or(b.err, err)
 	}
+	switch c.ending {
+	case inPlay:
+		b.spared.excuse(&r)
+	case resigned:
+		b.spared.resigned++
+		delete(b.samples, c.id)
+	}
 	if s, ok := b.samples[c.id]; ok && err == nil && !s.Matches(hands[s.Hand].Archive) {
 		r.EventsWrong++
 		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand returned an archive that differs from the database", c.id, s.Hand))
@@ -177,6 +188,9 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 	b.unreachable += len(r.Unreachable)
 	r.Unreachable = r.Unreachable[:min(len(r.Unreachable), maxUnreachable-len(b.result.Unreachable))]
 	b.result.Add(r)
+	if b.audited != nil {
+		b.audited(c.seats[0].Player, r)
+	}
 	b.size -= c.size
 	return err == nil
 }
@@ -187,10 +201,12 @@ func (b *book) enqueueLocked(c *chapter) {
 }
 
 // left takes a seat whose player has left. companions is the number of the swarm's players at the table; 0 = unknown.
-func (b *book) left(id game.TableID, s *audit.Seat, companions int) {
+func (b *book) left(id game.TableID, s *audit.Seat, companions int, how ending) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.addLocked(b.chapterLocked(id), s, companions)
+	c := b.chapterLocked(id)
+	c.ending = max(c.ending, how)
+	b.addLocked(c, s, companions)
 }
 
 // stayed adds a player's finished stay at an open table to that table's audit batch. It also hands overdue batches to the auditors,

@@ -52,7 +52,7 @@ func TestBookSkipsRecordsOfCutTables(t *testing.T) {
 	for table, event := range [][]byte{nil, ended} {
 		seat := &audit.Seat{Player: 1, Cut: time.Unix(1, 0)}
 		seat.Stream.Event(1, event, time.Time{})
-		b.left(game.TableID(table), seat, 1)
+		b.left(game.TableID(table), seat, 1, playedOut)
 	}
 	b.finish()
 	b.start(t.Context(), 1).Wait()
@@ -67,10 +67,10 @@ func TestBookWaitsForTheEnd(t *testing.T) {
 	done := b.start(t.Context(), 2)
 	for table := range game.TableID(3) {
 		for range 4 {
-			b.left(table+1, played(10), 4)
+			b.left(table+1, played(10), 4, playedOut)
 		}
 	}
-	b.left(9, played(10), 4) // the others never left
+	b.left(9, played(10), 4, playedOut) // the others never left
 	db.mu.Lock()
 	if len(db.asked) > 0 {
 		t.Error("audited while it played")
@@ -92,10 +92,10 @@ func TestBookWaitsForTheEnd(t *testing.T) {
 func TestBookIsBounded(t *testing.T) {
 	db := &nothing{some: make(chan game.TableID)}
 	b := newBook(db, 2000)
-	b.left(1, played(1000), 1)
-	b.left(2, played(1000), 1)
-	b.left(3, played(1000), 1)
-	b.left(4, played(2000), 1)
+	b.left(1, played(1000), 1, playedOut)
+	b.left(2, played(1000), 1, playedOut)
+	b.left(3, played(1000), 1, playedOut)
+	b.left(4, played(2000), 1, playedOut)
 	if !b.full() {
 		t.Error("twice the bound, and players may go on")
 	}
@@ -129,7 +129,7 @@ func TestBookKeepsTheError(t *testing.T) {
 			db := &nothing{err: broken}
 			b := newBook(db, 1<<20)
 			for id := range game.TableID(tables) {
-				b.left(id, played(1), 1)
+				b.left(id, played(1), 1, playedOut)
 			}
 			b.finish()
 			b.start(t.Context(), 2).Wait()
@@ -154,7 +154,7 @@ func TestBookOvernight(t *testing.T) {
 			if db.err = nil; minute/5 == 20 {
 				db.err = errors.New("down")
 			}
-			b.left(minute, played(1), 1)
+			b.left(minute, played(1), 1, playedOut)
 			time.Sleep(time.Minute)
 			synctest.Wait()
 			most = max(most, len(b.queue))
@@ -172,7 +172,7 @@ func TestSampleIsCompared(t *testing.T) {
 	for given, want := range map[string]int{"": 1, "something": 2} {
 		b := newBook(&nothing{}, 1<<20)
 		b.sample(1, 1, 1, []byte(given))
-		b.left(1, played(1), 1)
+		b.left(1, played(1), 1, playedOut)
 		b.finish()
 		b.start(t.Context(), 1).Wait()
 		// The single event from played is not a valid message, so it counts as wrong too.

@@ -23,9 +23,6 @@ const (
 	maxAbsence    = 30 * time.Second // longest absence of a player that vanishes
 )
 
-// churns reports whether the swarm plays at open tables.
-func (s *Swarm) churns() bool { return s.mode.GetOpenSeats() }
-
 // departure is a player's plan to leave an open table.
 type departure uint8
 
@@ -49,7 +46,7 @@ func (s *sitting) leaves(e client.Event) bool {
 	case e.Event.GetPrompt() != nil:
 		return s.departure == atPrompt
 	case e.Event.GetHandEnded() == nil || s.table.Seat() == game.Public:
-	case s.departure != staying:
+	case s.departure != staying, s.s.crew.crowded(s.lane):
 		return true
 	case s.rand.Float64()*s.s.cfg.Stay < 1:
 		s.departure = []departure{atPrompt, atOnce}[s.rand.IntN(2)]
@@ -64,16 +61,12 @@ func (s *sitting) vanishes() bool {
 
 // vanish closes the player's client while it holds a chair. After a while, or when queueing ends, the player logs in again and leaves.
 func (p *player) vanish(ctx, queueing context.Context) error {
-	p.earlier = p.clientStats()
-	p.closing.Store(true)
-	p.client.Close()
-	p.closing.Store(false)
+	token := p.hangUp()
 	p.sitting.rise()
 	p.sitting, p.readySince = nil, time.Time{}
 	p.s.meter.vanished.Add(1)
 	retry.Sleep(queueing, time.Duration(p.rand.Int64N(int64(maxAbsence))))
-	if err := p.connect(ctx, p.client.Token()); err != nil {
-		p.client = nil // its statistics are in p.earlier
+	if err := p.connect(ctx, token); err != nil {
 		return err
 	}
 	id := p.client.Table()
@@ -118,7 +111,7 @@ func (s *sitting) timeWait(e client.Event) {
 
 // beginWait notes that the player is ready for a hand at an open table. A wait continues across tables and tickets.
 func (p *player) beginWait() {
-	if p.s.churns() && p.readySince.IsZero() && !p.s.over() {
+	if p.lane.churns() && p.readySince.IsZero() && !p.s.over() {
 		p.readySince = time.Now()
 	}
 }
@@ -141,7 +134,7 @@ func (s *seat) listenNoLonger() {
 // holdRecords keeps the records of the stay's hands for its audit, starting at its first event.
 func (s *sitting) holdRecords(e client.Event) {
 	l, hasDatabase := s.s.book.ledger.(*ledger)
-	if hasDatabase && s.s.churns() && s.release == nil {
+	if hasDatabase && s.lane.churns() && s.release == nil {
 		s.release = l.shelf.hold(s.table.ID(), e.View.GetHand())
 	}
 }

@@ -19,13 +19,16 @@ const (
 	legs
 )
 
-// comeback times the stages (legs) of a seated player's reconnection. A leg may be repeated. The zero value is idle.
+// comeback times the stages (legs) of a reconnection, if the player is seated or has dropped the connection on purpose.
+// A leg may be repeated. The zero value is idle.
 type comeback struct {
 	mu    sync.Mutex
 	since time.Time // start of the current leg; zero = not reconnecting
 	leg   leg
 	call  uint64 // id of the call whose reply ends the current leg
 	spent [legs]time.Duration
+
+	seated, dropped bool
 }
 
 func (c *comeback) enterLocked(next leg, now time.Time) {
@@ -36,10 +39,19 @@ func (c *comeback) enterLocked(next leg, now time.Time) {
 }
 
 // lost starts timing a reconnection, or returns the current one to the connecting leg.
-func (c *comeback) lost(now time.Time) {
+func (c *comeback) lost(now time.Time, seated, dropped bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.enterLocked(connecting, now)
+	c.seated, c.dropped = c.seated || seated, c.dropped || dropped
+	if c.seated || c.dropped {
+		c.enterLocked(connecting, now)
+	}
+}
+
+func (c *comeback) underWay() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return !c.since.IsZero()
 }
 
 func (c *comeback) sent(e *wirepb.Envelope, now time.Time) {
@@ -69,6 +81,7 @@ func (c *comeback) received(e *wirepb.Envelope, now time.Time) (back bool) {
 		return answered && wire.Definite(reply.Code)
 	case c.leg == resuming && answered && reply.Code == wirepb.Code_OK:
 		c.enterLocked(attaching, now)
+		return !c.seated
 	case answered || e.GetBye() != nil:
 		c.enterLocked(connecting, now)
 	}
@@ -82,7 +95,14 @@ func (c *comeback) end(m *meter, now time.Time) {
 	if c.since.IsZero() {
 		return
 	}
+	loggedIn := c.leg == attaching
 	c.enterLocked(connecting, now)
-	m.returned(c.spent)
+	if c.seated {
+		m.returned(c.spent)
+	}
+	if c.dropped {
+		m.redialed(c.spent[connecting]+c.spent[resuming]+c.spent[attaching], loggedIn)
+	}
+	c.seated, c.dropped = false, false
 	c.since, c.spent = time.Time{}, [legs]time.Duration{}
 }

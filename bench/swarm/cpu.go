@@ -134,6 +134,13 @@ func (m *cpuMeter) now() (cores, memory report.CPU) {
 	return m.cores, m.held
 }
 
+// total returns the CPU seconds at the last sample, and its time. Only differences between two results have a meaning.
+func (m *cpuMeter) total() (used report.CPU, at time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return report.CPU{Gateway: m.used[0], Nodes: m.used[1], Swarm: m.used[2]}, m.at
+}
+
 // perMove returns the CPU time per move, in microseconds.
 func (m *cpuMeter) perMove(moves int) (c report.CPU) {
 	if moves == 0 {

@@ -20,12 +20,13 @@ const (
 // lagMeter measures the delay that the load generator adds to its own figures. It writes a byte to a pipe at fixed times. Like a
 // player, the reader must wait for the process to run, for the network poller and for the scheduler. The zero value has no samples.
 type lagMeter struct {
-	mu     sync.Mutex
-	phase  report.Latency
-	step   time.Duration   // longest lag since the last call of recent
-	stalls []report.Period // in order and disjoint
-	reads  []report.Period // for each read of the probe pipe, in order: from when its oldest byte was due until the read
-	next   time.Time       // when the probe pipe's next byte is due; zero = none has been read
+	mu       sync.Mutex
+	phase    report.Latency
+	interval report.Latency  // since the last Swarm.Measure
+	step     time.Duration   // longest lag since the last call of recent
+	stalls   []report.Period // in order and disjoint
+	reads    []report.Period // for each read of the probe pipe, in order: from when its oldest byte was due until the read
+	next     time.Time       // when the probe pipe's next byte is due; zero = none has been read
 }
 
 // start probes until stop is called.
@@ -76,6 +77,7 @@ func (m *lagMeter) record(due, read time.Time) {
 	defer m.mu.Unlock()
 	lag := read.Sub(due)
 	m.phase.Record(lag)
+	m.interval.Record(lag)
 	m.step = max(m.step, lag)
 	m.next = due.Add(probeEvery)
 	if n := len(m.reads); n == 0 || m.reads[n-1].To.Before(read) {
@@ -113,6 +115,15 @@ func (m *lagMeter) endPhase() report.Millis {
 	defer m.mu.Unlock()
 	lag := m.phase.Millis()
 	m.phase = report.Latency{}
+	return lag
+}
+
+// endInterval returns the lag since its last call.
+func (m *lagMeter) endInterval() report.Millis {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	lag := m.interval.Millis()
+	m.interval = report.Latency{}
 	return lag
 }
 

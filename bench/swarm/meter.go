@@ -17,8 +17,7 @@ import (
 // meter collects what the players measure.
 type meter struct {
 	players     atomic.Int64
-	tables      atomic.Int64 // seats taken
-	hands       atomic.Int64 // finished hands, counted by our players in seat 0
+	dropped     atomic.Int64 // connections dropped on purpose
 	disconnects atomic.Int64
 	earlierGap  atomic.Int64 // the longest gap before the last Swarm.Lap
 	diverted    atomic.Int64
@@ -38,16 +37,19 @@ type meter struct {
 
 	stripes [8]stripe // sharded by player, to reduce lock contention
 
-	mu     sync.Mutex
-	step   *report.Latency // move latencies since the timeline's last point; nil = none
-	waits  report.Latency
-	deals  report.Latency             // waits for a hand at open tables
-	kept   map[string]map[int64]int64 // latency histograms by JSON path, for report.Summary.Histograms
-	due    report.Latency             // move latencies from the scheduled time
-	errors map[string]int
-	losses map[string]int // lost connections, by cause
+	mu       sync.Mutex
+	step     *report.Latency // move latencies since the timeline's last point; nil = none
+	interval tally           // since the last Swarm.Measure
+	waits    report.Latency
+	deals    report.Latency             // waits for a hand at open tables
+	kept     map[string]map[int64]int64 // latency histograms by JSON path, for report.Summary.Histograms
+	due      report.Latency             // move latencies from the scheduled time
+	errors   map[string]int
+	losses   map[string]int // lost connections, by cause
 
 	unseated report.Unseated
+	resumed  int // dropped connections whose players came back
+	resumes  report.Latency
 	returns  int
 	legs     [legs]report.Latency // time spent in each stage of the seated players' reconnections
 }
@@ -72,12 +74,56 @@ func (m *meter) move(player int, code wirepb.Code, took time.Duration) {
 		m.step = report.Coarse()
 	}
 	m.step.Record(took)
+	m.interval.moves++
+	m.interval.took.Record(took)
 	m.mu.Unlock()
 	s := &m.stripes[player%len(m.stripes)]
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.acked++
 	m.recordLocked(s, took)
+}
+
+// moveIn adds an acknowledged move to its lane's figures, unless steady play has ended.
+func (m *meter) moveIn(l *lane, took time.Duration) {
+	if m.over.Load() != nil {
+		return
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	l.measured.moves++
+	l.measured.took.Record(took)
+}
+
+// endInterval returns the measurements since its last call.
+func (m *meter) endInterval() *tally {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	t := m.interval
+	m.interval = tally{}
+	return &t
+}
+
+func (m *meter) loggedIn(took time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.interval.logins.Record(took)
+}
+
+// redialed records the time since a connection was dropped on purpose, and whether its player is back.
+func (m *meter) redialed(took time.Duration, back bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.resumes.Record(took)
+	if back {
+		m.resumed++
+	}
+}
+
+func (m *meter) drops() *report.Drops {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return &report.Drops{Count: int(m.dropped.Load()), Resumed: m.resumed, ResumeMS: m.keepLocked("drops.resume_ms", &m.resumes)}
 }
 
 // abandoned records the wait for a move that was never answered.
@@ -174,19 +220,19 @@ func (m *meter) noticed(n *wirepb.Notice) {
 	}
 }
 
-func (m *meter) seated(by int) { m.tables.Add(int64(by)) }
-
-func (m *meter) matched(wait time.Duration) {
+func (m *meter) matched(l *lane, wait time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.waits.Record(wait)
+	m.interval.waits.Record(wait)
+	l.measured.waits.Record(wait)
 }
 
 // unmatched records a wait for a table that the end of play has cut short.
-func (m *meter) unmatched(wait time.Duration) {
+func (m *meter) unmatched(l *lane, wait time.Duration) {
+	m.matched(l, wait)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.waits.Record(wait)
 	m.unseated.Add(wait)
 }
 
@@ -268,6 +314,9 @@ func (m *meter) count(code string) {
 		m.errors = make(map[string]int)
 	}
 	m.errors[code]++
+	if code != wirepb.Code_PROMPT_GONE.String() {
+		m.interval.refused++
+	}
 }
 
 // latencies returns the move latencies of steady play and of the wind-down.

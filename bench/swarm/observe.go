@@ -1,7 +1,6 @@
 package swarm
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -18,8 +17,7 @@ import (
 // Progress is the current status of a run.
 type Progress struct {
 	Players     int
-	Seats       int     // seats that the players occupy
-	TableSize   int     // seats per table; 0 means 4
+	Tables      int     // the number of full tables that the taken seats amount to
 	MovesPerS   float64 // since the previous Progress
 	Hands       int
 	GapMS       float64 // longest wait for a move's reply since the last Swarm.Lap or ForgetGap
@@ -32,9 +30,6 @@ type Progress struct {
 	Last        report.Point  // the last step; zero before the play
 	Marks       []report.Mark // what has happened since the last Progress
 }
-
-// Tables is the number of full tables that the taken seats amount to.
-func (p Progress) Tables() int { return p.Seats / cmp.Or(p.TableSize, 4) }
 
 // step is how often the timeline gets a point.
 const step = 500 * time.Millisecond
@@ -133,11 +128,14 @@ func (o *observer) run(ctx context.Context) {
 // step adds a point to the timeline.
 func (o *observer) step(now time.Time) {
 	s := o.s
-	moves, hands, lost := s.meter.acked(), int(s.meter.hands.Load()), int(s.meter.disconnects.Load())
+	moves, hands, lost := s.meter.acked(), s.handsSeen(), int(s.meter.disconnects.Load())
 	next := report.Step{
 		End: now, Length: now.Sub(o.at), Took: s.meter.since(), Moves: moves - o.moves, Hands: hands - o.hands, Disconnects: lost - o.lost,
-		Terms: o.terms.take(), Players: int(s.meter.players.Load()), Tables: Progress{Seats: int(s.meter.tables.Load()), TableSize: int(s.tableSize.Load())}.Tables(),
+		Terms: o.terms.take(), Players: int(s.meter.players.Load()),
+		Stage: int(s.stage.Load()), Wanted: s.crew.size(), Waiting: s.waiting(now),
 	}
+	_, next.Tables = s.seats()
+	s.pacer.note(next.Moves, next.Length)
 	next.Outage, next.Cluster, next.Out = s.recent(now)
 	next.Lag = s.lag.recent()
 	next.Cores, next.Memory = s.cpu.now()
@@ -152,11 +150,12 @@ func (o *observer) report(now time.Time) {
 		return
 	}
 	p := Progress{
-		Players: int(s.meter.players.Load()), Seats: int(s.meter.tables.Load()), Hands: int(s.meter.hands.Load()),
+		Players: int(s.meter.players.Load()), Hands: s.handsSeen(),
 		MovesPerS: float64(acked-o.before) / now.Sub(o.said).Seconds(),
 		GapMS:     float64(s.meter.gap.Load()) / 1e6, Disconnects: int(s.meter.disconnects.Load()),
-		TableSize: int(s.tableSize.Load()), Left: s.cfg.Duration, Playing: closed(s.playing), Over: s.over(),
+		Left: s.cfg.Duration, Playing: closed(s.playing), Over: s.over(),
 	}
+	_, p.Tables = s.seats()
 	longest, out := s.standing(now)
 	p.OutageMS, p.Out = float64(longest.Microseconds())/1000, out
 	if p.Playing {

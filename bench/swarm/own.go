@@ -11,7 +11,6 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/bench/audit"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gamepipe"
@@ -27,11 +26,16 @@ const binaryTimeout = 10 * time.Second
 
 var errNoGame = errors.New("it has no game")
 
-// findGame gets the rules of a third-party game from the cluster's binary, which runs until stop is called. Without a
+// findGames gets the rules of third-party games from the cluster's binary, which runs until stop is called. Without a
 // binary the swarm plays on, and the summary names the checks that it could not make.
-func (s *Swarm) findGame(ctx context.Context) (stop func(), err error) {
-	name := s.mode.GetGame()
-	if s.builtIn(name) != nil {
+func (s *Swarm) findGames(ctx context.Context) (stop func(), err error) {
+	var names []string
+	for _, l := range s.lanes {
+		if name := l.mode.GetGame(); s.builtIn(name) == nil {
+			names = append(names, name)
+		}
+	}
+	if names == nil {
 		return func() {}, nil
 	}
 	binary := s.cfg.Binary
@@ -53,9 +57,9 @@ func (s *Swarm) findGame(ctx context.Context) (stop func(), err error) {
 	}
 	slow := time.AfterFunc(binaryTimeout, cancel)
 	defer slow.Stop()
-	g, err := gameOf(cmd, name)
+	own, err := gamesOf(cmd, names)
 	if err == nil {
-		s.own.Store(&g)
+		s.own = own
 		return stop, nil
 	}
 	stop()
@@ -68,7 +72,8 @@ func (s *Swarm) findGame(ctx context.Context) (stop func(), err error) {
 	return func() {}, nil
 }
 
-func gameOf(cmd *exec.Cmd, name string) (game.Game, error) {
+// gamesOf returns those of the named games that a binary has. It fails if it has none.
+func gamesOf(cmd *exec.Cmd, names []string) (map[string]game.Game, error) {
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()
 	if err := cmp.Or(inErr, outErr); err != nil {
@@ -81,17 +86,22 @@ func gameOf(cmd *exec.Cmd, name string) (game.Game, error) {
 	if err != nil {
 		return nil, err
 	}
-	at := slices.IndexFunc(games, func(g game.Game) bool { return g.Name() == name })
-	if at < 0 {
-		return nil, fmt.Errorf("%w %q", errNoGame, name)
+	found := make(map[string]game.Game)
+	for _, g := range games {
+		if slices.Contains(names, g.Name()) {
+			found[g.Name()] = g
+		}
 	}
-	return games[at], nil
+	if len(found) == 0 {
+		return nil, fmt.Errorf("%w %q", errNoGame, names[0])
+	}
+	return found, nil
 }
 
 // games returns the rules of a game, or nil.
 func (s *Swarm) games(name string) game.Game {
-	if g := s.own.Load(); g != nil && (*g).Name() == name {
-		return *g
+	if closed(s.begun) && s.own[name] != nil {
+		return s.own[name]
 	}
 	return s.builtIn(name)
 }
@@ -107,19 +117,19 @@ func listedMove(r *rand.Rand, prompt []byte) []byte {
 	return p.Moves[r.IntN(len(p.Moves))]
 }
 
-// ownNotAudited names the audit checks that cannot be made because the game is not a built-in one.
-func (s *Swarm) ownNotAudited(r audit.Result) (not []string) {
-	name := s.mode.GetGame()
+// ownNotAudited names the audit checks that cannot be made because a lane's game is not a built-in one.
+func (s *Swarm) ownNotAudited(l *lane) (not []string) {
+	name, r := l.mode.GetGame(), l.audited
 	if s.builtIn(name) != nil {
 		return nil
 	}
 	not = append(not, fmt.Sprintf("that %s shows no seat hidden information (only the game's own tests can)", name))
 	if r.Scripted {
 		not = append(not, fmt.Sprintf("that the recorded positions follow the rules of %s (the audit does not run its script)", name))
-	} else if s.own.Load() == nil && r.WithheldTables == 0 { // no binary can replay a withheld record
+	} else if s.own[name] == nil && r.WithheldTables == 0 { // no binary can replay a withheld record
 		not = append(not, fmt.Sprintf("that events and views equal a replay of each hand (needs --binary FILE with the game %s)", name))
 	}
-	if s.autoPlayed.Load() {
+	if l.autoPlayed.Load() {
 		not = append(not, "moves and timeouts of seats left to auto-play (needs prompts that list their moves, or --binary FILE with a bot)")
 	}
 	return not

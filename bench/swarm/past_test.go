@@ -70,6 +70,7 @@ func TestAttachWithEventsInFlight(t *testing.T) {
 	} {
 		s := new(Swarm)
 		p, table := newPlayer(s, 0), game.MakeTableID(1, 2)
+		p.lane = new(lane)
 		seat := p.sit(table).seat
 		push := func(number uint64) {
 			p.received(&wirepb.Envelope{Body: &wirepb.Envelope_Push{Push: &wirepb.Push{Kind: wirepb.Push_EVENT, Table: uint64(table), Number: number}}})
@@ -96,6 +97,7 @@ func TestBrokenOff(t *testing.T) {
 	table := game.MakeTableID(1, 2)
 	s := &Swarm{book: newBook(nil, 1), cfg: Config{Acknowledged: func(game.TableID, game.PlayerID, audit.Move) {}}}
 	p := newPlayer(s, 0)
+	p.lane = new(lane)
 	taken := &seat{table: table, heard: s.hearing.at(table)}
 	p.seat.Store(taken)
 	p.cut = &sitting{player: p, seat: taken}

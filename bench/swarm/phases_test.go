@@ -40,7 +40,7 @@ func TestWindDownBacksOff(t *testing.T) {
 		"open loop":       {Config{Rate: steady}, 3500, 35 * time.Second},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			c.cfg.Players = tables
+			c.cfg.Players, c.cfg.Hurry = tables, true
 			s := unconnected(t, c.cfg)
 			s.Stop()
 			var mu sync.Mutex
@@ -145,8 +145,8 @@ func TestMissedArrivalRateWarns(t *testing.T) {
 func TestOpenTablesCountHandsWithoutADatabase(t *testing.T) {
 	for open, want := range map[bool]int{true: 8, false: 0} {
 		s := unconnected(t, Config{Players: 4})
-		s.mode, s.book = &wirepb.ModeInfo{OpenSeats: open}, newBook(asked{s}, 1)
-		s.meter.hands.Store(8)
+		s.lanes[0].mode, s.book = &wirepb.ModeInfo{OpenSeats: open}, newBook(asked{s}, 1)
+		s.lanes[0].handsSeen.Store(8)
 		var sum report.Summary
 		if s.judge(&sum); sum.HandsFinished != want {
 			t.Errorf("open seats %v: %d hands, want %d", open, sum.HandsFinished, want)

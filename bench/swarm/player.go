@@ -23,24 +23,30 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+// program names the swarm's clients to the gateway.
+const program = "teahouse-bench"
+
 // player is a simulated client that logs in as a guest.
 type player struct {
 	s      *Swarm
 	index  int
 	rand   *rand.Rand // owned by run
-	client *client.Client
+	lane   *lane
+	phone  *phone         // nil = the player drops no connection
+	client *client.Client // nil while the player is logged out
 	id     game.PlayerID
 
 	newest  atomic.Pointer[client.Client] // the current client, for the auditors; closed while the player has vanished
 	gateway atomic.Pointer[string]        // name of the gateway that it is connected to
-	absent  atomic.Bool                   // the ramp-up ended before its login
+	absent  atomic.Bool                   // the player has never logged in
 	lost    atomic.Bool                   // the player has lost a connection at least once
-	closing atomic.Bool                   // the player is disconnecting on purpose; see vanish
+	closing atomic.Bool                   // the player is disconnecting on purpose; see hangUp
 	seat    atomic.Pointer[seat]          // records the pushes of the current table; nil = at no table
 	moving  atomic.Uint64                 // table of the unanswered move, or 0
 	movedAt atomic.Int64                  // when that move was sent, in nanoseconds since Swarm.made
 
 	phaseEnd atomic.Int64 // end of the timed phase at the player's table, in nanoseconds since Swarm.made; a past time = none
+	account  account
 	past     past
 	watch    watch
 	comeback comeback
@@ -61,10 +67,20 @@ type seat struct {
 	heard   *heard // nil at an open table, whose players do not receive the same events
 	mahjong bool   // immutable
 
-	mu     sync.Mutex
-	tiles  tiles
-	attach uint64 // id of the last table.attach
+	shed atomic.Bool // the player must give up the round; see Swarm.Shed
+
+	mu      sync.Mutex
+	heardAt time.Time // time of the latest push
+	tiles   tiles
+	attach  uint64 // id of the last table.attach
 	audit.Seat
+}
+
+// id returns the seat's table, or 0 once the player has left it.
+func (s *seat) id() game.TableID {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.table
 }
 
 // note records a push. It returns false if the push is for another table.
@@ -80,6 +96,7 @@ func (s *seat) note(p *wirepb.Push, now time.Time) bool {
 	case p.Kind == wirepb.Push_SNAPSHOT:
 		s.Stream.Snapshot(p.Number, p.Payload)
 	}
+	s.heardAt = now
 	return true
 }
 
@@ -105,7 +122,7 @@ func (p *player) gatewayName() string {
 }
 
 // dialer returns the dial function for one player.
-func (s *Swarm) dialer() func(context.Context, string) (net.Conn, error) {
+func (s *Swarm) dialer() dialFunc {
 	if s.cfg.Dial != nil {
 		return s.cfg.Dial
 	}
@@ -117,11 +134,11 @@ func (s *Swarm) dialer() func(context.Context, string) (net.Conn, error) {
 }
 
 // viewed returns the named game if players keep its whole view, or else nil.
-func (s *Swarm) viewed(name string) game.Game {
-	if name == tablegame.Name && !s.churns() {
+func (p *player) viewed(name string) game.Game {
+	if name == tablegame.Name && !p.lane.churns() {
 		return nil // seat.tiles tracks the player's tiles instead
 	}
-	return s.games(name)
+	return p.s.games(name)
 }
 
 // consume reports whether it has handled a push without waking the player, as it does for most mahjong events. player.received
@@ -136,16 +153,6 @@ func (p *player) consume(at int, push *wirepb.Push) bool {
 	return s.tiles.follow(at, push) && p.s.cfg.Proof == nil
 }
 
-func (p *player) login(ctx context.Context) error {
-	if err := p.connect(ctx, ""); err != nil {
-		return err
-	}
-	p.id = p.client.Player()
-	p.s.ours.add(p)
-	p.s.meter.players.Add(1)
-	return nil
-}
-
 // connect gives the player a new client. Without a token it logs in as a new guest.
 func (p *player) connect(ctx context.Context, token string) error {
 	name := game.LoadTestName(p.s.run, p.index+1)
@@ -154,27 +161,21 @@ func (p *player) connect(ctx context.Context, token string) error {
 	}
 	c, err := client.Dial(ctx, client.Config{
 		ViewDeltas: true, OpenTables: true, Token: token,
-		Addr: p.s.addr, Name: name, Program: "teahouse-bench", Games: p.s.viewed, Logger: p.s.cfg.Logger, Dial: p.s.dialer(),
+		Addr: p.s.addr, Name: name, Program: program, Games: p.viewed, Logger: p.s.cfg.Logger, Dial: p.phone.wrap(p.s.dialer()),
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed, Consume: p.consume, Receivable: p.parking.wake,
+			Resumed: p.phone.online, Departed: p.phone.online,
 			MoveAnswered: func(_ game.TableID, _ uint64, code wirepb.Code, took time.Duration) {
 				p.s.meter.move(p.index, code, took)
+				if code == wirepb.Code_OK && len(p.s.lanes) > 1 && closed(p.s.playing) {
+					p.s.meter.moveIn(p.lane, took)
+				}
 				p.s.pacer.observe(took)
 				if f := p.s.cfg.Answered; f != nil {
 					f(took, p.lost.Load())
 				}
 			},
-			Disconnected: func(why error) {
-				if p.closing.Load() {
-					return
-				}
-				p.lost.Store(true)
-				p.s.meter.lost(why)
-				p.watch.do(func(k *outage.Keeper) { k.Lost(time.Now()) })
-				if p.seat.Load() != nil {
-					p.comeback.lost(time.Now())
-				}
-			},
+			Disconnected: p.disconnected,
 		},
 	})
 	if err != nil {
@@ -182,7 +183,24 @@ func (p *player) connect(ctx context.Context, token string) error {
 	}
 	p.client = c
 	p.newest.Store(c)
+	p.phone.online()
 	return nil
+}
+
+func (p *player) disconnected(why error) {
+	dropped := p.phone.offline()
+	if p.closing.Load() || p.s.deaf.Load() {
+		return
+	}
+	p.lost.Store(true)
+	if dropped {
+		p.s.meter.dropped.Add(1)
+	} else {
+		p.s.meter.lost(why)
+	}
+	now := time.Now()
+	p.watch.do(func(k *outage.Keeper) { k.Lost(now) })
+	p.comeback.lost(now, p.seat.Load() != nil, dropped)
 }
 
 // received sees every message, before the client acts on it.
@@ -258,10 +276,14 @@ func closed(c <-chan struct{}) bool {
 	}
 }
 
-// run plays rounds until steady play ends, and finishes the last one unless ctx ends first. It stops waiting in the queue when
-// queueing ends. It returns false if the player has parked (released its goroutine until the next event), and is then called again.
+// run plays rounds until steady play ends or the player is surplus, and finishes the last one unless ctx ends first. It stops waiting
+// in the queue when queueing ends. It returns false if the player has parked (released its goroutine until the next event), and is
+// then called again.
 func (p *player) run(ctx, queueing context.Context) (ended bool) {
 	for {
+		if p.sitting == nil && !p.s.over() && p.s.crew.dismiss(p) {
+			return true
+		}
 		err := p.round(ctx, queueing)
 		switch {
 		case err == errParked:
@@ -322,13 +344,15 @@ func (p *player) backOff() time.Duration {
 	return least + time.Duration(p.rand.Int64N(int64(least)))
 }
 
-// queue waits for a table; it returns 0 if the play was over first.
+// queue waits for a table; it returns 0 if the play was over first, or the player was recalled.
 func (p *player) queue(ctx, queueing context.Context) (game.TableID, error) {
 	if p.s.over() {
 		return 0, nil
 	}
 	p.seating.begin()
-	ticket, err := p.client.Join(ctx, &wirepb.JoinRequest{Queue: p.s.cfg.Queue, Mode: p.s.cfg.Mode, Hands: p.s.cfg.Hands})
+	queueing, done := p.s.crew.inLine(queueing, p.lane)
+	defer done()
+	ticket, err := p.client.Join(ctx, &wirepb.JoinRequest{Queue: p.lane.queue.GetName(), Mode: p.lane.mode.GetName(), Hands: p.lane.hands})
 	if err != nil {
 		if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_AT_TABLE {
 			p.s.meter.failed(err)
@@ -355,9 +379,9 @@ func (p *player) queue(ctx, queueing context.Context) (game.TableID, error) {
 
 // sit starts to record what a table pushes.
 func (p *player) sit(id game.TableID) *sitting {
-	seat := &seat{table: id, Seat: audit.Seat{Player: p.id, Out: p.out}}
-	if !p.s.churns() {
-		seat.heard, seat.mahjong = p.s.hearing.at(id), p.s.mode.GetGame() == tablegame.Name
+	seat := &seat{table: id, heardAt: time.Now(), Seat: audit.Seat{Player: p.id, Out: p.out}}
+	if !p.lane.churns() {
+		seat.heard, seat.mahjong = p.s.hearing.at(id), p.lane.mode.GetGame() == tablegame.Name
 	}
 	p.seat.Store(seat)
 	p.sitting = &sitting{player: p, seat: seat}
@@ -381,6 +405,7 @@ func (p *player) stand(ctx context.Context, err error) error {
 	s.seat.mu.Lock()
 	defer s.seat.mu.Unlock()
 	s.seat.Cut = time.Now() // the player answers no prompt from now on
+	s.ending = max(s.ending, s.interruptedLocked(s.seat.Cut))
 	p.cut = s
 	return err
 }
@@ -407,12 +432,12 @@ func (s *sitting) rise() {
 		}
 	}
 	record := new(seat.Seat) // a copy, so that the audit does not keep the rest of the seat in memory
-	if p.s.churns() {
+	if p.lane.churns() {
 		p.s.book.stayed(id, record, s.release)
 		return
 	}
 	p.s.hearing.left(id, p.id)
-	p.s.book.left(id, record, s.companions)
+	p.s.book.left(id, record, s.companions, s.ending)
 }
 
 // think waits for a think time, or for the move's turn in an open loop, which it returns as due. The wind-down may end the wait

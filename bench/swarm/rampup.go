@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -23,11 +24,18 @@ const (
 
 var errStopped = errors.New("stopped before the run started")
 
-// checkOpenFiles fails if this process cannot open a connection for each player.
-func checkOpenFiles(players int) error {
+// MostPlayers returns the number of players for which this process can open connections.
+func MostPlayers() int {
 	var limit syscall.Rlimit
-	if need := uint64(players) + spareFiles; syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit) == nil && uint64(limit.Cur) < need {
-		return fmt.Errorf("%d players need at least %d open files, but the limit is %d: raise ulimit -n", players, need, limit.Cur)
+	if syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit) != nil {
+		return math.MaxInt32
+	}
+	return int(min(limit.Cur, math.MaxInt32)) - spareFiles
+}
+
+func checkOpenFiles(players int) error {
+	if most := MostPlayers(); players > most {
+		return fmt.Errorf("%d players need at least %d open files, but the limit is %d: raise ulimit -n", players, players+spareFiles, most+spareFiles)
 	}
 	return nil
 }
@@ -42,7 +50,7 @@ func (s *Swarm) gather(ctx context.Context, prepare func(*player) error) (report
 }
 
 // arrive lets each player start to play after its login. If the ramp-up ends early, the logged-in players finish their rounds.
-func (s *Swarm) arrive(ctx context.Context, prepare func(*player) error, crew *crew) (report.RampUp, error) {
+func (s *Swarm) arrive(ctx context.Context, prepare func(*player) error) (report.RampUp, error) {
 	var once sync.Once
 	var unprepared error
 	r, err := s.rampUp(ctx, func(p *player, ctx context.Context) error {
@@ -51,7 +59,7 @@ func (s *Swarm) arrive(ctx context.Context, prepare func(*player) error, crew *c
 		}
 		once.Do(func() { unprepared = prepare(p) })
 		if unprepared == nil {
-			crew.start(p)
+			s.crew.start(p)
 		}
 		return unprepared
 	})
@@ -59,9 +67,6 @@ func (s *Swarm) arrive(ctx context.Context, prepare func(*player) error, crew *c
 		return r, cmp.Or(unprepared, err)
 	}
 	s.Stop()
-	for _, p := range s.players {
-		p.absent.Store(p.client == nil)
-	}
 	if errors.Is(err, errStopped) {
 		return r, nil
 	}
@@ -83,8 +88,51 @@ func (s *Swarm) endArrivals(now time.Time, seconds float64) report.Phase {
 	return play
 }
 
-// rampUp calls login for every player, at the spawn or arrival rate. It may take any time, as long as logins keep succeeding.
+// rampUp raises the number of players to Config.Players, at the spawn or arrival rate.
 func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context) error) (report.RampUp, error) {
+	began, rate := time.Now(), cmp.Or(s.cfg.ArrivalRate, s.cfg.SpawnRate)
+	var behind time.Duration
+	next := func(ctx context.Context) *player {
+		n := s.crew.size() + 1
+		if n > s.cfg.Players {
+			return nil
+		}
+		if rate > 0 {
+			due := began.Add(time.Duration(float64(n) / rate * float64(time.Second)))
+			retry.Sleep(ctx, time.Until(due))
+			behind = max(behind, time.Since(due))
+		}
+		s.Resize(n)
+		return s.missing(ctx)
+	}
+	logins, err := s.admit(ctx, next, login)
+	r := report.RampUp{DurationS: time.Since(began).Seconds(), Logins: logins, RateLimited: int(s.meter.limited.Load()), BehindS: behind.Seconds()}
+	r.LoginMS = s.meter.keep("phases.ramp_up.login_latency_ms", &s.meter.endInterval().logins)
+	if err != nil {
+		return r, fmt.Errorf("%d of %d players logged in; %w", logins, s.cfg.Players, err)
+	}
+	return r, nil
+}
+
+// replenish logs in the players that Resize asks for, until steady play ends. If a login fails, it ends steady play.
+func (s *Swarm) replenish(ctx context.Context) error {
+	_, err := s.admit(ctx, s.missing, func(p *player, ctx context.Context) error {
+		if err := p.login(ctx); err != nil {
+			return err
+		}
+		s.crew.start(p)
+		return nil
+	})
+	if errors.Is(err, errStopped) || ctx.Err() != nil {
+		return nil
+	}
+	s.Stop()
+	return fmt.Errorf("%d of %d players logged in; %w", s.meter.players.Load(), s.crew.size(), err)
+}
+
+// admit calls login for each player that next returns, until that is nil, a login fails, or steady play ends. It returns the number
+// of logins. They may take any time, as long as some keep succeeding.
+func (s *Swarm) admit(ctx context.Context, next func(context.Context) *player, login func(*player, context.Context) error) (int, error) {
 	ctx, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
 	go func() {
@@ -95,25 +143,15 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 		}
 	}()
 	var (
-		began  = time.Now()
 		free   = make(chan struct{}, maxLogins)
-		behind time.Duration
 		logins sync.WaitGroup
 		done   atomic.Int64
-		mu     sync.Mutex
-		took   report.Latency // guarded by mu
 	)
-	for i, p := range s.players {
-		var due time.Time
-		if rate := cmp.Or(s.cfg.ArrivalRate, s.cfg.SpawnRate); rate > 0 {
-			due = began.Add(time.Duration(float64(i+1) / rate * float64(time.Second)))
-			retry.Sleep(ctx, time.Until(due))
-		}
-		if free <- struct{}{}; ctx.Err() != nil {
+	for {
+		free <- struct{}{}
+		p := next(ctx)
+		if p == nil {
 			break
-		}
-		if !due.IsZero() {
-			behind = max(behind, time.Since(due))
 		}
 		logins.Go(func() {
 			defer func() { <-free }()
@@ -121,9 +159,7 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 			ctx, cancel := whileGrowing(ctx, &done, s.cfg.LoginTimeout)
 			defer cancel()
 			err := login(p, ctx)
-			mu.Lock()
-			took.Record(time.Since(start)) // failed and cancelled logins count too
-			mu.Unlock()
+			s.meter.loggedIn(time.Since(start)) // failed and cancelled logins count too
 			if err != nil {
 				if ctx.Err() != nil {
 					err = fmt.Errorf("no login succeeded for %v: %w", s.cfg.LoginTimeout, lastAttempt(err))
@@ -135,12 +171,7 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 		})
 	}
 	logins.Wait()
-	r := report.RampUp{DurationS: time.Since(began).Seconds(), Logins: int(done.Load()), RateLimited: int(s.meter.limited.Load()), BehindS: behind.Seconds()}
-	r.LoginMS = s.meter.keep("phases.ramp_up.login_latency_ms", &took)
-	if ctx.Err() != nil {
-		return r, fmt.Errorf("%d of %d players logged in; %w", r.Logins, len(s.players), context.Cause(ctx))
-	}
-	return r, nil
+	return int(done.Load()), context.Cause(ctx)
 }
 
 // whileGrowing returns a context that ends once count has not changed for the timeout.

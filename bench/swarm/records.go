@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -74,7 +75,14 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 	if r.Anonymous > 0 {
 		not = append(not, fmt.Sprintf("the identities of bystanders in %d events, whose records had to be downloaded (needs a longer --archive-after)", r.Anonymous))
 	}
-	return append(not, s.ownNotAudited(r)...)
+	for _, l := range s.lanes {
+		for _, what := range s.ownNotAudited(l) {
+			if !slices.Contains(not, what) {
+				not = append(not, what)
+			}
+		}
+	}
+	return not
 }
 
 // asked downloads archives with archive.hand.
@@ -85,14 +93,15 @@ const askTimeout = 20 * time.Second
 
 func (a asked) take(ctx context.Context, table game.TableID, player game.PlayerID) (map[uint32]audit.Hand, error) {
 	hands := make(map[uint32]audit.Hand)
-	for hand := uint32(1); hand <= a.s.cfg.Hands; hand++ {
+	l := a.s.ours.get(player).lane
+	for hand := uint32(1); hand <= l.hands; hand++ {
 		archive, err := a.s.download(ctx, player, table, hand)
 		switch {
 		case err == nil:
 			hands[hand] = audit.Hand{Archive: archive}
 		case !absent(err):
 			return nil, fmt.Errorf("archive of table %v hand %d: %w", table, hand, err)
-		case a.s.mode.GetOpenEnded(): // the round has ended before this hand
+		case l.mode.GetOpenEnded(): // the round has ended before this hand
 			return hands, nil
 		}
 	}
@@ -123,5 +132,9 @@ func (s *Swarm) downloadOwn(ctx context.Context, player game.PlayerID, table gam
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	return p.newest.Load().Archive(ctx, table, hand)
+	c, err := p.downloader(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return c.Archive(ctx, table, hand)
 }

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"sync/atomic"
 	"time"
 
 	"teahouse/pkg/game"
@@ -8,21 +9,30 @@ import (
 
 // seating times a player's wait for a table. A wait continues across refused joins and ended tickets.
 type seating struct {
-	since time.Time    // time of the first join attempt; zero = the player is not waiting
-	last  game.TableID // the player's latest table
+	since atomic.Pointer[time.Time] // time of the first join attempt; nil = the player is not waiting
+	last  game.TableID              // the player's latest table
 }
 
 // begin starts timing a wait for a table, unless the player is already waiting.
-func (s *seating) begin() {
-	if s.since.IsZero() {
-		s.since = time.Now()
+func (s *seating) begin() { s.since.CompareAndSwap(nil, new(time.Now())) }
+
+func (s *seating) end() { s.since.Store(nil) }
+
+// waited returns the length of the wait at a given time, and whether the player was waiting then. Any goroutine may call it.
+func (s *seating) waited(at time.Time) (_ time.Duration, waiting bool) {
+	since := s.since.Load()
+	if since == nil || since.After(at) {
+		return 0, false
 	}
+	return at.Sub(*since), true
 }
 
 // found ends the wait, because the player has been given a table.
 func (p *player) found(id game.TableID) game.TableID {
-	p.s.meter.matched(time.Since(p.seating.since))
-	p.seating = seating{last: id}
+	waited, _ := p.seating.waited(time.Now())
+	p.s.meter.matched(p.lane, waited)
+	p.seating.end()
+	p.seating.last = id
 	return id
 }
 
@@ -38,12 +48,11 @@ func (p *player) boundTo(id game.TableID) game.TableID {
 // countOpenWaits records the waits for a table or a hand that were open at the end of play, and the unfinished reconnects. Call it
 // after the players have stopped.
 func (s *Swarm) countOpenWaits(ended time.Time) {
-	open := func(since time.Time) bool { return !since.IsZero() && since.Before(ended) }
 	for _, p := range s.players {
-		if open(p.seating.since) {
-			s.meter.unmatched(ended.Sub(p.seating.since))
+		if waited, _ := p.seating.waited(ended); waited > 0 {
+			s.meter.unmatched(p.lane, waited)
 		}
-		if open(p.readySince) {
+		if !p.readySince.IsZero() && p.readySince.Before(ended) {
 			s.meter.dealt(ended.Sub(p.readySince))
 		}
 		p.comeback.end(&s.meter, time.Now())

@@ -100,7 +100,7 @@ func TestAuditWaitsForAnOpenTableToClose(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
 			b := newBook(closing{began.Add(open)}, 1<<20)
-			b.left(1, played(1), 1)
+			b.left(1, played(1), 1, playedOut)
 			b.finish()
 			b.start(t.Context(), 2).Wait()
 			if b.skipped != skipped || errors.Is(b.err, errTableRuns) != (skipped > 0) || time.Since(began) > closeWait+time.Minute {

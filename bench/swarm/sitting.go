@@ -23,6 +23,8 @@ type sitting struct {
 	witness    *proof.Witness // nil = Config.Proof is not set
 	turns      turns
 	departure  departure
+	ending     ending
+	thinking   bool   // the end of the wind-down has interrupted a think time
 	release    func() // releases the hand records kept for the stay's audit; nil = none are kept
 }
 
@@ -41,8 +43,8 @@ func (s *sitting) attach(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	s.s.meter.seated(1)
-	if s.s.churns() {
+	s.lane.seated.Add(1)
+	if s.lane.churns() {
 		return nil
 	}
 	s.probing = s.sampled()
@@ -69,14 +71,14 @@ func (s *sitting) proceed(ctx context.Context) error {
 		}
 	}
 	s.phaseEnd.Store(0)
-	s.s.meter.seated(-1)
+	s.lane.seated.Add(-1)
 	if s.witness != nil {
 		s.testify()
 	}
 	if err == nil {
 		err = s.table.Leave(ctx)
 	}
-	if err == nil && !s.s.churns() {
+	if err == nil && !s.lane.churns() {
 		s.past.left(s.table.ID())
 	}
 	return err
@@ -85,8 +87,16 @@ func (s *sitting) proceed(ctx context.Context) error {
 // next returns the next event, or parks the player. At an open table it returns errLeaving once the play is over.
 func (s *sitting) next(ctx context.Context) (client.Event, error) {
 	for {
-		if s.s.churns() && s.s.over() {
+		shed := s.seat.shed.Load()
+		if s.lane.churns() && (shed || s.s.over()) {
 			return client.Event{}, errLeaving
+		}
+		if shed && s.ending != resigned {
+			s.ending, s.probing = resigned, false
+			_, err := s.table.Resign(ctx)
+			if err != nil && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_OK { // a refusal means that the round is ending anyway
+				return client.Event{}, err
+			}
 		}
 		if e, ok, err := s.table.Poll(); ok || err != nil {
 			return e, err
@@ -119,17 +129,17 @@ func (s *sitting) play(ctx context.Context) error {
 				s.opened(b.Opened)
 			case *wirepb.TableEvent_HandEnded:
 				if s.table.Seat() == 0 {
-					s.s.meter.hands.Add(1)
+					s.lane.handsSeen.Add(1)
 				}
 			case *wirepb.TableEvent_Released:
 				released = true
 			}
 		}
-		if released && s.s.churns() {
+		if released && s.lane.churns() {
 			return errLeaving
 		}
 		s.timeWait(e)
-		if s.s.churns() && s.leaves(e) {
+		if s.lane.churns() && s.leaves(e) {
 			return errLeaving
 		}
 		open := s.turns.next(e)
@@ -162,8 +172,8 @@ func (s *sitting) opened(o *wirepb.Opened) {
 // answer waits for a think time, then answers a prompt. It aims to send the move within half of the prompt's time limit,
 // counted from asked, when the prompt was issued.
 func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, asked time.Time) error {
-	s.seating.since = time.Time{} // a prompt proves that the player is seated, so any wait for a table is over
-	if s.seat.AutoPlay {
+	s.seating.end() // a prompt proves that the player is seated, so any wait for a table is over
+	if s.seat.AutoPlay || s.ending == resigned {
 		return nil
 	}
 	limit := s.turns.limit(p, time.Now())
@@ -174,7 +184,11 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	}
 	due := s.think(ctx, limit)
 	if ctx.Err() != nil {
+		s.thinking = true
 		return ctx.Err() // an abandoned move would make the client attach again
+	}
+	if s.seat.shed.Load() {
+		return nil
 	}
 	move, err := s.decide(p.Game)
 	if err != nil {
@@ -185,7 +199,7 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	}
 	if move == nil {
 		s.seat.AutoPlay = true
-		s.s.autoPlayed.Store(true)
+		s.lane.autoPlayed.Store(true)
 		if _, err = s.table.AutoPlay(ctx, true); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_OK {
 			return err
 		}

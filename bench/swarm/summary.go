@@ -10,15 +10,23 @@ import (
 
 // summary collects the measurements of all phases. The clients are still connected.
 func (s *Swarm) summary(phases *report.Phases) report.Summary {
-	sum := report.Summary{Players: phases.RampUp.Logins, DurationS: phases.Steady.DurationS, Phases: phases, Elections: s.elections, Timeline: s.cfg.Timeline.Timeline()}
+	sum := report.Summary{Stages: s.stages, DurationS: phases.Steady.DurationS, Phases: phases, Elections: s.elections, Timeline: s.cfg.Timeline.Timeline()}
 	sum.GeneratorShort = phases.RampUp.Play.Starved() || phases.Steady.Starved()
 	if s.rate != nil {
 		sum.Open = s.meter.open(s.cfg.Rate)
 	}
 	sum.Outages = s.keptOutages("", time.Now(), (*outage.Keeper).Ever)
+	sum.Queues = s.queues(sum.DurationS)
+	if s.cfg.Drop > 0 {
+		sum.Drops = s.meter.drops()
+		sum.Disconnects, sum.Resumes = -sum.Drops.Count, -sum.Drops.Resumed
+	}
 	s.meter.into(&sum)
 	sum.LongestOutageMS = sum.Outages.LongestMS
 	for _, p := range s.players {
+		if !p.absent.Load() {
+			sum.Players++
+		}
 		stats := p.clientStats()
 		sum.Disconnects += int(stats.Disconnects)
 		sum.Resumes += int(stats.Resumes)
@@ -36,13 +44,23 @@ func (s *Swarm) judge(sum *report.Summary) {
 	s.book.mu.Lock()
 	defer s.book.mu.Unlock()
 	r := s.book.result
-	sum.Audit, sum.NotAudited = r.Audit, s.notAudited(r)
-	sum.HandsFinished, sum.HandsUnfinished, sum.RoundsVoided = r.HandsFinished, r.HandsUnfinished, r.RoundsVoided
+	sum.Audit, sum.NotAudited = r.Audit, append(s.notAudited(r), s.book.spared.notAudited()...)
+	sum.HandsFinished, sum.HandsUnfinished, sum.RoundsVoided = r.HandsFinished, r.HandsUnfinished+s.book.spared.hands, r.RoundsVoided
 	sum.HandsShared = r.HandsShared
-	if l, hasDatabase := s.book.ledger.(*ledger); hasDatabase {
-		sum.Cluster = l.cluster
-	} else if s.churns() { // no hand was audited, so count those that the players saw end
-		sum.HandsFinished = int(s.meter.hands.Load())
+	db, hasDatabase := s.book.ledger.(*ledger)
+	if hasDatabase {
+		sum.Cluster = db.cluster
+	}
+	for i, l := range s.lanes {
+		unaudited := 0
+		if l.churns() && !hasDatabase { // no hand was audited, so count those that the players saw end
+			unaudited = int(l.handsSeen.Load())
+		}
+		sum.HandsFinished += unaudited
+		if sum.Queues != nil {
+			q := &sum.Queues[i]
+			q.Audit, q.HandsFinished, q.HandsShared = l.audited.Audit, l.audited.HandsFinished+unaudited, l.audited.HandsShared
+		}
 	}
 	sum.Unreachable, sum.PromptsUnreachable = r.Unreachable, s.book.unreachable
 	sum.PromptsAutoPlayed = r.AutoPlayed

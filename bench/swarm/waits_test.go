@@ -74,6 +74,8 @@ func (m methods) serve(conn net.Conn) {
 			l.out <- &wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: welcome}}
 		case e.GetPing() != nil:
 			l.out <- &wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: e.GetPing().Nonce, TimeMs: uint64(time.Now().UnixMilli())}}}
+		case m[call.GetMethod()] != nil:
+			m[call.Method](l, call)
 		case call.GetMethod() == "auth.guest":
 			l.reply(call, wirepb.Code_OK, &wirepb.LoginReply{Player: 1, Token: "t", Epoch: 1})
 		case call.GetMethod() == "queue.list":
@@ -81,8 +83,6 @@ func (m methods) serve(conn net.Conn) {
 			l.reply(call, wirepb.Code_OK, &wirepb.ListReply{Queues: []*wirepb.QueueInfo{queue}})
 		case strings.HasPrefix(call.GetMethod(), "archive."):
 			l.reply(call, wirepb.Code_NOT_FOUND, nil)
-		case m[call.GetMethod()] != nil:
-			m[call.Method](l, call)
 		}
 	}
 }
@@ -188,7 +188,7 @@ func TestReturnAfterARejection(t *testing.T) {
 	at := func(second int64) time.Time { return time.Unix(1000+second, 0) }
 	resume := &wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 3, Method: wirepb.MethodAuthResume}}}
 	var c comeback
-	c.lost(at(0))
+	c.lost(at(0), true, false)
 	c.sent(resume, at(1))
 	c.received(&wirepb.Envelope{Body: &wirepb.Envelope_Bye{Bye: &wirepb.Bye{Code: wirepb.Code_SERVER_FULL}}}, at(11))
 	c.sent(resume, at(15))
@@ -206,7 +206,7 @@ func TestReturnAfterARejection(t *testing.T) {
 
 func TestOnlyAnAnsweredAttachEndsAReturn(t *testing.T) {
 	var c comeback
-	c.lost(time.Now())
+	c.lost(time.Now(), true, false)
 	for i, step := range []struct {
 		method string
 		code   wirepb.Code

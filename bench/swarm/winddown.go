@@ -2,7 +2,9 @@ package swarm
 
 import (
 	"context"
+	"math"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -17,7 +19,7 @@ const (
 	maxWindDown  = 30 * time.Minute // time limit if Config.Grace is 0
 )
 
-// throttle finds the move rate of the wind-down, in the manner of congestion control: it starts at the rate of steady play,
+// throttle finds the move rate of a wind-down with Config.Hurry, in the manner of congestion control: it starts at the rate of steady play,
 // grows while latency stays normal, and halves when it does not.
 type throttle struct {
 	floor, rate float64 // moves a second
@@ -37,7 +39,7 @@ func (t *throttle) adjust(moves, slow int64, limiting bool) {
 	}
 }
 
-// pacer lets players cut their think time short during the wind-down.
+// pacer keeps the move rate up during the wind-down: as tables finish, it lets the remaining players cut their think time short.
 type pacer struct {
 	permits  chan struct{} // one for each move that may be made now
 	thinking atomic.Int64  // number of players that are thinking now
@@ -45,6 +47,30 @@ type pacer struct {
 
 	slowAbove      atomic.Int64 // latency above which a move counts as slow, in nanoseconds
 	answered, slow atomic.Int64 // moves since the last adjustment
+
+	mu             sync.Mutex
+	moves, seconds float64 // decaying sums over steady play; see note
+}
+
+// memory is the time constant of the recent move rate.
+const memory = 3 * time.Second
+
+// note adds a step of steady play to the recent move rate.
+func (p *pacer) note(moves int, length time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	kept := math.Exp(-length.Seconds() / memory.Seconds())
+	p.moves, p.seconds = p.moves*kept+float64(moves), p.seconds*kept+length.Seconds()
+}
+
+// atMostRecent limits a move rate to the recent one, which is lower if players have left.
+func (p *pacer) atMostRecent(rate float64) float64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.seconds == 0 {
+		return rate
+	}
+	return min(rate, p.moves/p.seconds)
 }
 
 // wait sleeps for the think time d, unless a permit to move early arrives first. It reports whether all of d has passed.
@@ -88,7 +114,11 @@ func (s *Swarm) windDown(ctx context.Context, rate float64, p90 time.Duration) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	p, t := &s.pacer, throttle{floor: rate, rate: rate}
+	p, debt := &s.pacer, adjustEvery // debt is for how long moves beyond the rate are made up for
+	if !s.cfg.Hurry {
+		rate, debt = p.atMostRecent(rate), memory
+	}
+	t := throttle{floor: rate, rate: rate}
 	p.slowAbove.Store(int64(p90 + slack))
 	p.unpaced.Store(0)
 	p.answered.Store(0)
@@ -102,14 +132,17 @@ func (s *Swarm) windDown(ctx context.Context, rate float64, p90 time.Duration) {
 		case <-ctx.Done():
 			return
 		case <-release.C:
-			credit = max(credit+t.rate*releaseEvery.Seconds()-float64(p.unpaced.Swap(0)), -t.rate*adjustEvery.Seconds())
+			credit = max(credit+t.rate*releaseEvery.Seconds()-float64(p.unpaced.Swap(0)), -t.rate*debt.Seconds())
 			if n := int(credit); n > 0 {
 				p.release(n)
 				credit -= float64(n)
 			}
 		case <-adjust.C:
-			overdue, limiting := s.overdue(p90+slack), p.thinking.Load() > 0
-			t.adjust(p.answered.Swap(0)+overdue, p.slow.Swap(0)+overdue, limiting)
+			limiting := p.thinking.Load() > 0
+			if s.cfg.Hurry {
+				overdue := s.overdue(p90 + slack)
+				t.adjust(p.answered.Swap(0)+overdue, p.slow.Swap(0)+overdue, limiting)
+			}
 			now := time.Now()
 			saturated := s.overdue(felt) > 0
 			excused := !saturated && (limiting || s.inPhase())

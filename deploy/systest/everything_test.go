@@ -56,7 +56,7 @@ func startLeisurely(t *testing.T, state string) *crowd {
 // startSwarm starts a crowd that plays until it is audited.
 func startSwarm(t *testing.T, cfg swarm.Config) *crowd {
 	t.Helper()
-	cfg.Duration, cfg.Logger = time.Hour, warnings(t)
+	cfg.Duration, cfg.Logger, cfg.Hurry = time.Hour, warnings(t), true
 	s, err := swarm.New(cfg)
 	if err != nil {
 		t.Fatal(err)

@@ -21,7 +21,7 @@ func TestOutageIsSeen(t *testing.T) {
 	c := start(t, cluster.Config{Nodes: 3, State: state})
 	const away = 3 * time.Second
 	for range 8 {
-		s, err := swarm.New(swarm.Config{State: state, Players: 8, Pace: time.Second, Duration: time.Hour})
+		s, err := swarm.New(swarm.Config{State: state, Players: 8, Pace: time.Second, Hurry: true, Duration: time.Hour})
 		if err != nil {
 			t.Fatal(err)
 		}

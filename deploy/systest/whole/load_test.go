@@ -98,7 +98,7 @@ func (e ending) Call(ctx context.Context, r *script.Request) (*script.Reply, err
 // arrive starts a swarm. The result ends it, and demands a clean audit without a lost turn.
 func (l *loaded) arrive(players int, perSecond float64) (end func()) {
 	s, err := swarm.New(swarm.Config{
-		Addr: l.front.addr, Dial: l.front.dialer(&l.front.moves), DB: l.database(), Players: players, ArrivalRate: perSecond, Pace: l.pace,
+		Addr: l.front.addr, Dial: l.front.dialer(&l.front.moves), DB: l.database(), Players: players, ArrivalRate: perSecond, Pace: l.pace, Hurry: true,
 		Duration: time.Hour, Seed: l.rand.Uint64(), Logger: l.logger(chaos.Clients),
 		Answered: func(took time.Duration, _ bool) {
 			l.mu.Lock()

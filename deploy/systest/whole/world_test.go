@@ -400,7 +400,7 @@ func (w *world) rest() (now operator.Nodes) {
 func (w *world) play(faults func()) report.Summary {
 	w.t.Helper()
 	s, err := swarm.New(swarm.Config{
-		Addr: w.front.addr, Dial: w.front.dialer(&w.front.moves), DB: w.database(), Players: w.players, Pace: w.pace, Duration: time.Hour, Seed: w.rand.Uint64(),
+		Addr: w.front.addr, Dial: w.front.dialer(&w.front.moves), DB: w.database(), Players: w.players, Pace: w.pace, Hurry: true, Duration: time.Hour, Seed: w.rand.Uint64(),
 		Acknowledged: w.rounds.note, LostTurn: w.turns.note, Logger: w.logger(chaos.Clients),
 	})
 	w.must(err)
