@@ -317,8 +317,19 @@
       display: none;
     }
   }
-  /* With the panel open, a phone has room for one seat: the one under review. */
   @media (max-width: 599px) {
+    /* The title has the first row, between the two icons. */
+    header {
+      flex-wrap: wrap;
+    }
+    h1 {
+      flex: 1 0 calc(100% - 2 * var(--hit) - 8px);
+    }
+    header :is(.button, .together) {
+      order: 1;
+      margin: 0 0 var(--s1) var(--s1);
+    }
+    /* With the panel open, a phone has room for one seat: the one under review. */
     .panel :global([data-seat]:not(.seen)) {
       display: none;
     }

@@ -463,6 +463,9 @@
   .portrait {
     --least: 568px;
   }
+  :global(body:has([data-chat])) .portrait {
+    --least: 620px;
+  }
   .portrait .felt {
     --hand: min((100cqw - 14px) / 7 - 3px, 6.1dvh, 60px);
     --hand-gap: 3px;
