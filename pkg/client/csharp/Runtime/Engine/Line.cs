@@ -112,7 +112,7 @@ namespace Teahouse.Engine
         {
             Closed = true;
             timers.Cancel(timer);
-            socket?.Dispose();
+            socket?.Close();
             socket = null;
         }
 

@@ -8,7 +8,7 @@ namespace Teahouse.Engine
     /// A socket that is the first to open of several. A silent gateway may be dead or only far away, so an overdue attempt goes on
     /// beside the next one. Where attempts cannot overlap, every third in a row that times out gets the long limit instead.
     /// </summary>
-    internal sealed class Opening : ISocket
+    internal sealed class Opening
     {
         public const double Usually = 10_000;
         private const double AtMost = 40_000; // five round trips of the slowest link on which the heartbeat works
@@ -33,7 +33,7 @@ namespace Teahouse.Engine
 
         public void Send(string message) => (winner ?? newest)?.Socket?.Send(message);
 
-        public void Dispose()
+        public void Close()
         {
             DropPending();
             if (winner != null) Drop(winner);
