@@ -319,6 +319,8 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     }
     .hero:has(> :global(.fan)) .says {
       max-width: calc(100% - 165px);
+      -webkit-line-clamp: 12;
+      line-clamp: 12;
     }
     .cards {
       grid-template-columns: repeat(auto-fit, minmax(104px, 1fr));

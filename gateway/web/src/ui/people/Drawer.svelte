@@ -325,6 +325,9 @@
   aside form > :global(div) {
     grid-column: 1 / -1;
   }
+  input {
+    text-overflow: ellipsis;
+  }
   blockquote {
     margin: 0 0 var(--s3);
     padding-left: var(--s3);

@@ -105,6 +105,13 @@
     padding: 0 max(8px, env(safe-area-inset-right)) 0 max(8px, env(safe-area-inset-left));
     background: var(--bg-2);
     color: var(--text);
+    container-type: inline-size;
+  }
+  /* The title needs the room of the switches' labels. */
+  @container (max-width: 880px) {
+    .tools .tool > span:not(.hidden) {
+      display: none;
+    }
   }
   .what {
     display: flex;

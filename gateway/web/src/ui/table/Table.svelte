@@ -103,6 +103,10 @@
   .game > :global(div) {
     position: relative; /* in a low window the header floats */
     flex: none;
-    min-width: min(568px, 100vw);
+  }
+  @media (max-height: 499px) {
+    .game > :global(div) {
+      min-width: min(660px, 100vw);
+    }
   }
 </style>
