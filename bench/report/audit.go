@@ -159,6 +159,9 @@ func (s *Summary) MarkUnaudited() {
 	if s.Error != "" {
 		s.Audit.Skipped = AllChecks
 	}
+	for i := range s.Queues {
+		s.Queues[i].Audit.Skipped |= s.Audit.Skipped
+	}
 }
 
 // MarshalJSON writes null for a role that was not measured.

@@ -18,7 +18,24 @@ type Interval struct {
 	Refused       int     `json:"refused"` // rejected calls, other than PROMPT_GONE
 	LagMS         Millis  `json:"generator_lag_ms,omitzero"`
 	Cores         CPU     `json:"cores"` // mean CPU cores in use; 0 = not measured
+
+	InLine float64 `json:"players_in_line"` // as in Turnout: the mean of the interval, or of its last 30 s
+	Spare  int     `json:"players_spare"`   // as in Turnout
+	Effort Effort  `json:"generator_effort,omitzero"`
 }
+
+// Unplayed returns an error if the wanted players did not play.
+func (i Interval) Unplayed() error {
+	return Turnout{Asked: i.Wanted, InLine: i.InLine, Spare: i.Spare}.Shortfall()
+}
+
+// GeneratorShare is as for a Phase.
+func (i Interval) GeneratorShare() float64 {
+	return Phase{MoveLatencyMS: i.MoveLatencyMS, LagMS: i.LagMS, Effort: i.Effort}.GeneratorShare()
+}
+
+// Starved is as for a Phase.
+func (i Interval) Starved() bool { return i.GeneratorShare() >= shortShare }
 
 // Stage is the result of a stage, which ramps the wanted players linearly between two numbers.
 type Stage struct {

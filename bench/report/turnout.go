@@ -10,7 +10,7 @@ import (
 const lineShare = 0.05
 
 // Turnout says whether the requested players played. A player is kept waiting if the cluster has put its ticket in line for
-// capacity, or has not seated it for a few seconds.
+// capacity or has not seated it for a few seconds although it has opponents, and while its login is pending.
 type Turnout struct {
 	Asked       int     `json:"asked"`
 	Absent      int     `json:"absent"`       // never logged in, or stopped for good after an error
@@ -32,7 +32,7 @@ func (t Turnout) Shortfall() error {
 		why = append(why, fmt.Sprintf("%d were never seated", t.NeverSeated))
 	}
 	if line := max(t.InLine, float64(t.InLineAtEnd)); line > float64(t.Spare)+lineShare*float64(t.Asked) {
-		why = append(why, fmt.Sprintf("%.0f were waiting in line for a table", line))
+		why = append(why, fmt.Sprintf("%.0f were waiting in line", line))
 	}
 	if why == nil {
 		return nil

@@ -36,6 +36,8 @@ func (s *sitting) interruptedLocked(now time.Time) ending {
 	switch {
 	case s.s.cfg.Hurry || waited >= stuckAfter:
 		return stuck
+	case s.seat.AutoPlay && s.lane.mode.GetNoBots(): // nobody can move for the seat, so only timeouts advance the round
+		return inPlay
 	case s.thinking || s.turns.phaseEnd.After(now) || now.Sub(s.seat.heardAt) < silentAfter:
 		return inPlay
 	}

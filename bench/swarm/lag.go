@@ -36,10 +36,10 @@ func (m *lagMeter) start() (stop func(), err error) {
 		return nil, err
 	}
 	began, stopped := time.Now(), make(chan struct{})
+	tick := time.NewTicker(probeEvery) // right after began, because any offset would count as lag
 	var probe sync.WaitGroup
 	probe.Go(func() {
 		defer out.Close()
-		tick := time.NewTicker(probeEvery)
 		defer tick.Stop()
 		for written := 0; ; {
 			select {

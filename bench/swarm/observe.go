@@ -119,6 +119,9 @@ func (o *observer) run(ctx context.Context) {
 		if !o.s.over() {
 			o.step(now)
 		}
+		if closed(o.s.playing) && !o.s.over() {
+			o.s.turnout.add(o.s.line(now))
+		}
 		if now.Sub(o.said) >= time.Second-step/2 {
 			o.report(now)
 		}

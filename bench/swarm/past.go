@@ -37,6 +37,9 @@ func (p *player) notice(push *wirepb.Push) {
 		p.s.book.stray("player %d: invalid hint: %v", p.id, err)
 		return
 	}
+	if progress := n.GetProgress(); progress != nil {
+		p.seating.progress.Store(progress)
+	}
 	if m := n.GetMatched(); m != nil && p.past.holds(game.TableID(m.Table)) {
 		p.s.book.stray("player %d was called to table %v after leaving it", p.id, game.TableID(m.Table))
 	}

@@ -295,6 +295,7 @@ func (p *player) run(ctx, queueing context.Context) (ended bool) {
 		default:
 			p.s.meter.failed(err)
 			if p.client == nil || closed(p.client.Done()) { // the client has stopped for good, for example because it was superseded
+				p.s.turnout.quit.Add(1)
 				return true
 			}
 			retry.Sleep(ctx, p.backOff())
@@ -312,7 +313,9 @@ func (p *player) round(ctx, queueing context.Context) error {
 			p.s.warnBacklog.Do(func() {
 				p.s.cfg.Logger.Warn("the audit is behind; players pause between rounds, which lowers the load")
 			})
+			p.s.turnout.paused.Add(1)
 			retry.Sleep(ctx, retryPause)
+			p.s.turnout.paused.Add(-1)
 			return nil
 		}
 		p.beginWait()

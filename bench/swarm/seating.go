@@ -5,18 +5,41 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
 )
+
+// keptWaiting is the wait for a table from which a player counts as in line, even if the cluster has not said so.
+const keptWaiting = 2 * time.Second
 
 // seating times a player's wait for a table. A wait continues across refused joins and ended tickets.
 type seating struct {
 	since atomic.Pointer[time.Time] // time of the first join attempt; nil = the player is not waiting
 	last  game.TableID              // the player's latest table
+	first time.Duration             // time that the player has waited for its first table
+
+	progress atomic.Pointer[wirepb.Progress] // the latest notice about this wait; nil = none
 }
 
 // begin starts timing a wait for a table, unless the player is already waiting.
 func (s *seating) begin() { s.since.CompareAndSwap(nil, new(time.Now())) }
 
-func (s *seating) end() { s.since.Store(nil) }
+func (s *seating) end() { s.endAt(time.Now()) }
+
+func (s *seating) endAt(at time.Time) {
+	if s.last == 0 {
+		waited, _ := s.waited(at)
+		s.first += waited
+	}
+	s.since.Store(nil)
+	s.progress.Store(nil)
+}
+
+// kept reports whether the player is kept waiting for a table, other than by a lack of opponents. Any goroutine may call it.
+func (s *seating) kept(now time.Time) bool {
+	waited, waiting := s.waited(now)
+	told := s.progress.Load()
+	return waiting && (told.GetFull() || waited >= keptWaiting && told.GetPeople() >= told.GetSeats())
+}
 
 // waited returns the length of the wait at a given time, and whether the player was waiting then. Any goroutine may call it.
 func (s *seating) waited(at time.Time) (_ time.Duration, waiting bool) {
@@ -52,6 +75,7 @@ func (s *Swarm) countOpenWaits(ended time.Time) {
 		if waited, _ := p.seating.waited(ended); waited > 0 {
 			s.meter.unmatched(p.lane, waited)
 		}
+		p.seating.endAt(ended)
 		if !p.readySince.IsZero() && p.readySince.Before(ended) {
 			s.meter.dealt(ended.Sub(p.readySince))
 		}

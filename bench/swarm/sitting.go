@@ -172,11 +172,14 @@ func (s *sitting) opened(o *wirepb.Opened) {
 // answer waits for a think time, then answers a prompt. It aims to send the move within half of the prompt's time limit,
 // counted from asked, when the prompt was issued.
 func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, asked time.Time) error {
-	s.seating.end() // a prompt proves that the player is seated, so any wait for a table is over
+	if s.seating.since.Load() != nil { // a prompt proves that the player is seated, so the wait for a table is over
+		s.seating.end()
+	}
 	if s.seat.AutoPlay || s.ending == resigned {
 		return nil
 	}
-	limit := s.turns.limit(p, time.Now())
+	began := time.Now()
+	limit := s.turns.limit(p, began)
 	var latest time.Time // deadline for sending the move; zero = none
 	if limit > 0 {
 		latest = asked.Add(limit / 2)
@@ -190,6 +193,7 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	if s.seat.shed.Load() {
 		return nil
 	}
+	thought := time.Since(s.s.made)
 	move, err := s.decide(p.Game)
 	if err != nil {
 		return err
@@ -211,6 +215,9 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	sent.Number, err = s.table.Move(ctx, number, move)
 	sent.Answered = time.Since(s.s.made)
 	s.moving.Store(0)
+	if !s.s.over() {
+		s.s.effort.add(sent.Sent-thought, sent.Answered-began.Sub(s.s.made))
+	}
 	refused := game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_OK
 	if err != nil && !refused {
 		s.s.meter.abandoned(s.index, sent.Answered-sent.Sent)

@@ -11,7 +11,6 @@ import (
 // summary collects the measurements of all phases. The clients are still connected.
 func (s *Swarm) summary(phases *report.Phases) report.Summary {
 	sum := report.Summary{Stages: s.stages, DurationS: phases.Steady.DurationS, Phases: phases, Elections: s.elections, Timeline: s.cfg.Timeline.Timeline()}
-	sum.GeneratorShort = phases.RampUp.Play.Starved() || phases.Steady.Starved()
 	if s.rate != nil {
 		sum.Open = s.meter.open(s.cfg.Rate)
 	}
@@ -35,6 +34,8 @@ func (s *Swarm) summary(phases *report.Phases) report.Summary {
 	sum.Diverted = int(s.meter.diverted.Load())
 	sum.Disconnects -= sum.Diverted
 	sum.CPUPerMove = s.cpu.perMove(s.meter.inPlay())
+	s.countTurnout(&sum)
+	s.judgeGenerator(&sum)
 	sum.Warning = strings.Join(sum.Warnings(), "; ")
 	return sum
 }

@@ -63,6 +63,8 @@ type Swarm struct {
 	}
 	endOnce     sync.Once
 	meter       meter
+	turnout     turnoutMeter
+	effort      effortMeter
 	pacer       pacer
 	warnBacklog sync.Once
 	book        *book
@@ -128,6 +130,7 @@ func (s *Swarm) Run(ctx context.Context) (sum report.Summary, err error) {
 		if err != nil {
 			sum.Error = err.Error()
 		}
+		sum.MarkUnaudited()
 	}()
 	if s.cfg.Dial == nil {
 		if err := checkOpenFiles(len(s.players)); err != nil {
@@ -235,6 +238,7 @@ func (s *Swarm) play(ctx, graced context.Context, phases *report.Phases) (loginE
 	stopDropping()
 	s.meter.freeze()
 	ended := time.Now()
+	s.turnout.end(s.line(ended))
 	if s.rate != nil {
 		s.meter.missed(s.rate.Missing(ended), s.cfg.Rate)
 	}

@@ -1,0 +1,79 @@
+package swarm
+
+import (
+	"math"
+	"strings"
+	"testing"
+	"time"
+
+	"teahouse/bench/report"
+	"teahouse/pkg/wire/wirepb"
+)
+
+func TestTimeToBeSeated(t *testing.T) {
+	queued := func(l line, c *wirepb.Call) { l.reply(c, wirepb.Code_OK, &wirepb.JoinReply{Ticket: 1}) }
+	after := func(wait time.Duration, progress *wirepb.Progress) func(line, *wirepb.Call) {
+		return func(l line, c *wirepb.Call) {
+			notify := func(n *wirepb.Notice) { l.push(&wirepb.Push{Kind: wirepb.Push_NOTICE, Payload: payloadOf(n)}) }
+			queued(l, c)
+			progress.Ticket = 1
+			notify(&wirepb.Notice{Body: &wirepb.Notice_Progress{Progress: progress}})
+			time.Sleep(wait)
+			notify(&wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: 1, Table: 7}}})
+		}
+	}
+	for name, c := range map[string]struct {
+		join          func(line, *wirepb.Call)
+		seconds, line float64
+		why           string
+	}{
+		"at once":              {line.seat, 0, 0, ""},
+		"a wait for opponents": {after(5200*time.Millisecond, &wirepb.Progress{People: 2, Seats: 8}), 5.2, 0, ""},
+		"in line":              {after(5200*time.Millisecond, &wirepb.Progress{Full: true}), 5.2, 5.0 / 30, "waiting in line"},
+		"a slow coordinator":   {after(8200*time.Millisecond, &wirepb.Progress{People: 8, Seats: 8}), 8.2, 6.5 / 30, "waiting in line"},
+		"never":                {queued, 60, 1, "1 were never seated"},
+	} {
+		sum := playAgainst(t, methods{"queue.join": c.join, "queue.cancel": refuse(wirepb.Code_OK), "table.attach": line.prompt}, 0)
+		if !near(sum.Turnout.SeatedMS.Max, c.seconds) || math.Abs(sum.Turnout.InLine-c.line) > 0.02 {
+			t.Errorf("%s: %#v", name, sum.Turnout)
+		}
+		if (sum.Unplayed() == nil) != (c.why == "") || !strings.Contains(sum.Warning, c.why) {
+			t.Errorf("%s: %v; the warning is %q", name, sum.Unplayed(), sum.Warning)
+		}
+		if sum.Audit.Skipped&report.CheckMoves == 0 {
+			t.Errorf("%s: no hand was finished, but the moves count as audited", name)
+		}
+	}
+}
+
+func TestLineAtAPeakOfALongRun(t *testing.T) {
+	var m turnoutMeter
+	for i := range 100 * lineSamples {
+		m.add(map[bool]int{true: 248}[i/lineSamples == 50])
+	}
+	m.end(0)
+	if m.worst != 248 {
+		t.Errorf("the worst line is %v", m.worst)
+	}
+}
+
+func TestGeneratorIsJudgedByItsWorstStage(t *testing.T) {
+	took := report.Millis{P50: 12, P90: 22, P99: 35}
+	for lag, short := range map[float64]bool{1: false, 10: true} {
+		sum := report.Summary{Phases: &report.Phases{Steady: report.Phase{MoveLatencyMS: took}}}
+		sum.Stages = []report.Stage{{Interval: report.Interval{MoveLatencyMS: took, LagMS: report.Millis{P50: lag}}}}
+		new(Swarm).judgeGenerator(&sum)
+		if sum.GeneratorShort != short {
+			t.Errorf("a lag of %v ms gives a share of %.2f", lag, sum.GeneratorShare)
+		}
+	}
+}
+
+func TestSlowChoiceOfMovesIsTheGeneratorsShare(t *testing.T) {
+	s, sum := new(Swarm), report.Summary{Phases: new(report.Phases)}
+	s.effort.add(9*time.Millisecond, 10*time.Millisecond)
+	s.judgeGenerator(&sum)
+	if !sum.GeneratorShort || sum.GeneratorShare != 0.9 {
+		t.Errorf("a share of %v", sum.GeneratorShare)
+	}
+}
