@@ -56,7 +56,7 @@ func most(tickets []Ticket, with Ticket, seats int, window uint64) int {
 
 func TestCompanyOfWhoPlaysAlone(t *testing.T) {
 	got := Companies(at(0, 0, 0), 0, Settings{Seats: 4, Window: 100, Alone: true})
-	if want := []Company{{1, 1}, {2, 1}, {3, 1}}; !slices.Equal(got, want) {
+	if want := []Company{{Ticket: 1, People: 1}, {Ticket: 2, People: 1}, {Ticket: 3, People: 1}}; !slices.Equal(got, want) {
 		t.Errorf("%v, want %v", got, want)
 	}
 }
@@ -89,7 +89,7 @@ func BenchmarkCompanies(b *testing.B) {
 func TestCompanyOfTheWindow(t *testing.T) {
 	tickets := []Ticket{{ID: 1}, {ID: 2, JoinedMs: 5000}, {ID: 3, Rating: 100, JoinedMs: 5000}}
 	got := Companies(tickets, 5000, Settings{Seats: 4, Window: 50, WidenPerSecond: 10, MaxWindow: 1000})
-	if want := []Company{{1, 3}, {2, 2}, {3, 1}}; !slices.Equal(got, want) {
+	if want := []Company{{Ticket: 1, People: 3}, {Ticket: 2, People: 2}, {Ticket: 3, People: 1}}; !slices.Equal(got, want) {
 		t.Errorf("%v, want %v", got, want)
 	}
 }

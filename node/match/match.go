@@ -12,6 +12,9 @@
 //
 // A ticket may be of several people who want to sit together. They do, or wait together.
 //
+// Younger tickets could keep starting tables among themselves before enough of them are there for an old ticket, such as
+// a large party. So an old ticket reserves those that it needs, each for at most ReserveMs.
+//
 // The package keeps no queue, knows no players, and imports nothing local. The
 // coordinator calls it; anybody may.
 package match
@@ -43,6 +46,9 @@ type Settings struct {
 	MinSeats     int
 	StartAfterMs uint32
 
+	// ReserveMs is for how long after joining a ticket may be kept for an older one that lacks company; 0 = not at all.
+	ReserveMs uint32
+
 	// Teams is the team of each seat, from 1; all 0 = the game has none. A table is made only of parties that Divide can keep together.
 	Teams [16]uint8
 }
@@ -63,8 +69,15 @@ type Table struct {
 type Plan struct {
 	Tables []Table
 	// NextMs is the earliest moment at which the passing of time alone makes another table of the
-	// remaining tickets; 0 = never.
+	// remaining tickets, or may do so while some are reserved; 0 = never.
 	NextMs uint64
+}
+
+// wakeAt lowers NextMs to a time, unless that is 0.
+func (p *Plan) wakeAt(ms uint64) {
+	if ms > 0 && (p.NextMs == 0 || ms < p.NextMs) {
+		p.NextMs = ms
+	}
 }
 
 // Run matches the waiting tickets of one queue as of nowMs. Their order in the slice does not
@@ -73,51 +86,54 @@ func Run(waiting []Ticket, nowMs uint64, s Settings) Plan {
 	if s.Seats < 1 || len(waiting) == 0 {
 		return Plan{}
 	}
-	p := newPool(waiting)
-	p.settings = s
+	p := newPool(waiting, s)
 	var plan Plan
 	if s.Alone {
 		for _, t := range p.tickets {
 			if t.people() <= s.Seats {
-				own := group{picks: []pick{{size: t.people()}}, people: t.people()}
-				plan.Tables = append(plan.Tables, Table{Tickets: []uint64{t.ID}, Bots: s.botsFor(own)})
+				plan.Tables = append(plan.Tables, Table{Tickets: []uint64{t.ID}, Bots: s.smallestFor(t) - t.people()})
 			}
 		}
 		return plan
 	}
 	for i, t := range p.tickets {
-		if p.seated[i] {
+		if p.taken[i] {
 			continue
 		}
-		if g, ok := p.choose(i, s.Seats); ok && g.spread <= s.window(t, nowMs) {
+		g, ok := p.fullTable(i, nowMs)
+		reserves := s.reserves(t, nowMs)
+		if !ok && reserves {
+			g, ok = p.smallTable(i, nowMs)
+		}
+		if ok {
 			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g)})
+		} else if reserves {
+			plan.wakeAt(s.due(p, i, t)) // while its company is still in the pool
+			p.reserve(i, nowMs)
 		}
 	}
-	for i, t := range p.tickets {
-		if !s.ranged() || nowMs < t.JoinedMs+uint64(s.StartAfterMs) {
-			break // the remaining tickets are newer
-		}
-		if p.seated[i] || t.people() > s.Seats {
+	for i := range p.tickets {
+		if p.taken[i] {
 			continue
 		}
-		if g := p.company(i, s.Seats, s.window(t, nowMs)); g.people >= s.MinSeats && s.fits(g.picks, g.people) {
+		if g, ok := p.smallTable(i, nowMs); ok {
 			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g)})
 		}
 	}
 	// Bots come last, so that they never take a seat that a person would have had.
 	for i, t := range p.tickets {
-		if !p.seated[i] && s.botsDue(t, nowMs) && t.people() <= s.Seats {
+		if !p.taken[i] && s.botsDue(t, nowMs) && t.people() <= s.Seats {
 			g := p.company(i, s.Seats, s.window(t, nowMs))
 			plan.Tables = append(plan.Tables, Table{Tickets: p.seat(g), Bots: s.botsFor(g)})
 		}
 	}
 	for i, t := range p.tickets {
-		if p.seated[i] || t.people() > s.Seats {
-			continue
+		if !p.taken[i] && t.people() <= s.Seats {
+			plan.wakeAt(s.due(p, i, t))
 		}
-		if due := s.due(p, i, t); due > 0 && (plan.NextMs == 0 || due < plan.NextMs) {
-			plan.NextMs = due
-		}
+	}
+	for _, t := range p.reserved {
+		plan.wakeAt(s.releasedAt(t))
 	}
 	return plan
 }

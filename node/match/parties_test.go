@@ -184,7 +184,7 @@ func TestNarrowest(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		tickets := partiesGen(9).Draw(t, "tickets")
 		const people = 4
-		p := newPool(tickets)
+		p := newPool(tickets, Settings{})
 		for i, tk := range p.tickets {
 			if tk.people() > people {
 				continue

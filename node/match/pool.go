@@ -9,9 +9,10 @@ import (
 type pool struct {
 	settings Settings
 	tickets  []Ticket // oldest first
-	seated   []bool   // by index in tickets
-	class    []int    // index in the shelf of its size, by index in tickets
-	shelves  []shelf  // shelves[n-1] has the tickets of n people
+	taken    []bool   // seated or reserved, by index in tickets
+	reserved []Ticket
+	class    []int   // index in the shelf of its size, by index in tickets
+	shelves  []shelf // shelves[n-1] has the tickets of n people
 }
 
 // shelf holds the tickets of one size, by rating, ascending.
@@ -34,7 +35,7 @@ type group struct {
 	spread uint64
 }
 
-func newPool(waiting []Ticket) *pool {
+func newPool(waiting []Ticket, settings Settings) *pool {
 	tickets := slices.Clone(waiting)
 	slices.SortFunc(tickets, func(a, b Ticket) int {
 		return cmp.Or(cmp.Compare(a.JoinedMs, b.JoinedMs), cmp.Compare(a.ID, b.ID))
@@ -48,7 +49,7 @@ func newPool(waiting []Ticket) *pool {
 	slices.SortStableFunc(byRating, func(a, b int) int {
 		return cmp.Or(cmp.Compare(tickets[a].people(), tickets[b].people()), cmp.Compare(tickets[a].Rating, tickets[b].Rating))
 	})
-	p := &pool{tickets: tickets, seated: make([]bool, len(tickets)), class: make([]int, len(tickets)), shelves: make([]shelf, largest)}
+	p := &pool{settings: settings, tickets: tickets, taken: make([]bool, len(tickets)), class: make([]int, len(tickets)), shelves: make([]shelf, largest)}
 	for from, i := 0, 0; i < len(byRating); i++ {
 		t := byRating[i]
 		one := &p.shelves[tickets[t].people()-1]
@@ -131,6 +132,22 @@ func (p *pool) company(ticket, people int, window uint64) group {
 	return g
 }
 
+// fullTable finds a table without an empty seat within a ticket's window.
+func (p *pool) fullTable(ticket int, nowMs uint64) (group, bool) {
+	g, ok := p.choose(ticket, p.settings.Seats)
+	return g, ok && g.spread <= p.settings.window(p.tickets[ticket], nowMs)
+}
+
+// smallTable finds the largest table without bots that a ticket may start in a queue with a seat range.
+func (p *pool) smallTable(ticket int, nowMs uint64) (group, bool) {
+	t, s := p.tickets[ticket], p.settings
+	if !s.ranged() || nowMs < t.JoinedMs+uint64(s.StartAfterMs) || t.people() > s.Seats {
+		return group{}, false
+	}
+	g := p.company(ticket, s.Seats, s.window(t, nowMs))
+	return g, g.people >= s.MinSeats && s.fits(g.picks, g.people)
+}
+
 // neighbours lists the classes of the n tickets that follow class c in one direction, once per
 // ticket; fewer if there are not enough.
 func (s shelf) neighbours(c, n int, step func(class) int) []pick {
@@ -154,11 +171,17 @@ func (p *pool) seat(g group) []uint64 {
 
 // take seats the oldest ticket of a class.
 func (p *pool) take(one pick) uint64 {
+	waiting := p.shelves[one.size-1][one.class].waiting
+	p.remove(one, waiting[0], waiting[1:])
+	return p.tickets[waiting[0]].ID
+}
+
+// remove takes a ticket out of its class, in which the others are left.
+func (p *pool) remove(one pick, ticket int, others []int) {
 	s := p.shelves[one.size-1]
 	this := &s[one.class]
-	i := this.waiting[0]
-	this.waiting = this.waiting[1:]
-	p.seated[i] = true
+	this.waiting = others
+	p.taken[ticket] = true
 	if len(this.waiting) == 0 {
 		if this.prev >= 0 {
 			s[this.prev].next = this.next
@@ -167,5 +190,4 @@ func (p *pool) take(one pick) uint64 {
 			s[this.next].prev = this.prev
 		}
 	}
-	return p.tickets[i].ID
 }

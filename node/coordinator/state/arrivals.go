@@ -5,12 +5,14 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/node/match"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
@@ -49,7 +51,27 @@ func (s *State) planArrivals(key queueconfig.Key, now uint64) (plan []tables.Arr
 	if !s.tables.HasVacancy(key) || s.live.Queue(key) == nil {
 		return nil, 0
 	}
-	return s.tables.PlanArrivals(s.search(key, now), s.pairable(key))
+	waiting, released := s.unreserved(key, now)
+	plan, next = s.tables.PlanArrivals(s.search(key, now), waiting)
+	return plan, env.Earlier(next, released)
+}
+
+// unreserved returns the tickets that may join open tables, and when the first of the others is released; 0 = never. Single players
+// take each chair as it becomes free, so a party that needs a new table would never find company without its reservations.
+func (s *State) unreserved(key queueconfig.Key, now uint64) (free []*tickets.Ticket, released uint64) {
+	waiting := s.pairable(key)
+	if !slices.ContainsFunc(waiting, func(t *tickets.Ticket) bool { return len(t.Players) > 1 }) {
+		return waiting, 0
+	}
+	reserved := match.Reserved(tickets.Present(waiting), now, s.config.Matcher(key.ModeKey))
+	for _, t := range waiting {
+		if until, ok := reserved[t.ID]; ok {
+			released = env.Earlier(released, until)
+		} else {
+			free = append(free, t)
+		}
+	}
+	return free, released
 }
 
 // search describes the open tables that take the tickets with a key at a log time.

@@ -187,6 +187,34 @@ func TestPartyArrivesTogether(t *testing.T) {
 	c.at(3, table)
 }
 
+func TestOldPartyKeepsItsCompanyFromFreeChairs(t *testing.T) {
+	c := newCasino(t, 7)
+	queues := cashQueue("{}")
+	queues[0].Modes[0].Seats, queues[0].Modes[0].MinSeats = 5, 4
+	c.one(setQueues(queues))
+	table, _ := c.starts(0, 1, 2, 3)
+	c.ask(4, create(party("cash", "")), wirepb.Code_OK)
+	c.ask(5, enter(c.room(4).Code()), wirepb.Code_OK)
+	c.ask(5, ready(c.room(4).PlayRevision()), wirepb.Code_OK)
+	c.ask(4, start, wirepb.Code_OK)
+	c.do(queueconfig.DefaultStartAfterMs, matchWith(1))
+	c.joins(6, "cash", wirepb.Code_OK)
+	if due, next := c.MatchDue(c.now); due || next != c.now+30_000 {
+		t.Fatalf("a single player gets the free chair: now %t, or in %d ms", due, next-c.now)
+	}
+	o := c.Overview(nil, time.Time{}, 0)
+	o.Count()
+	if told := o.Progress(c.players.Get(c.all[4].Player).Ticket, time.Time{}); told.GetPeople() != 3 || told.GetMinSeats() != 4 || told.GetStartsInMs() != 0 {
+		t.Errorf("the party is told %v", told)
+	}
+	if told := o.Progress(c.players.Get(c.all[6].Player).Ticket, time.Time{}); told.GetStartsInMs() != queueconfig.DefaultStartAfterMs {
+		t.Errorf("its company is told %v", told)
+	}
+	c.do(30_000, matchWith(1))
+	c.confirm(c.item())
+	c.at(6, table)
+}
+
 func TestLateMessagesOfAnOpenTable(t *testing.T) {
 	t.Run("a departure overtakes its confirmation, and is repeated after a return", func(t *testing.T) {
 		c := newCasino(t, 3)

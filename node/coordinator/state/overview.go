@@ -54,6 +54,8 @@ type waiter struct {
 	kind             int      // index in Overview.kinds
 	people           int      // the most players that could share a table now, including this ticket's
 	seats            int      // of its table
+	minSeats         int      // as in match.Company
+	startsMs         uint64   // as in match.Company
 	place            int      // among the tickets that wait for the same headroom, from 1; 0 = there is room
 	unsettled        bool     // as in wirepb.Progress
 }
@@ -158,7 +160,8 @@ func (o *Overview) Count() {
 	for i := range o.kinds {
 		k := &o.kinds[i]
 		for _, c := range match.Companies(o.tickets[i], o.nowMs, k.settings) {
-			o.waiter(c.Ticket).people = c.People
+			w := o.waiter(c.Ticket)
+			w.people, w.minSeats, w.startsMs = c.People, c.MinSeats, c.StartsMs
 			k.people = max(k.people, c.People)
 		}
 	}

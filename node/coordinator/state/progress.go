@@ -90,8 +90,11 @@ func (o *Overview) progress(s *waiter, now time.Time) *wirepb.Progress {
 	if bots := uint64(k.settings.BotsAfterMs); bots > 0 || k.settings.Alone {
 		m.BotsInMs = uint32(max(1, bots-min(bots, waited)))
 	}
-	if start := uint64(k.settings.StartAfterMs); start > 0 {
-		m.MinSeats, m.StartsInMs = uint32(k.settings.MinSeats), uint32(max(1, start-min(start, waited)))
+	m.MinSeats = uint32(s.minSeats)
+	if nowMs := s.joinedMs + waited; s.startsMs > nowMs {
+		m.StartsInMs = uint32(s.startsMs - nowMs)
+	} else if s.minSeats > 0 && s.people >= s.minSeats {
+		m.StartsInMs = 1
 	}
 	// A ticket that has waited longer than is typical gets the time until bots come, or no estimate.
 	m.WaitMs = m.BotsInMs

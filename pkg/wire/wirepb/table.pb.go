@@ -1705,8 +1705,8 @@ type Progress struct {
 	Seats      uint32                 `protobuf:"varint,4,opt,name=seats,proto3" json:"seats,omitempty"`                               // seats at the table
 	BotsInMs   uint32                 `protobuf:"varint,5,opt,name=bots_in_ms,json=botsInMs,proto3" json:"bots_in_ms,omitempty"`       // time until bots fill the table; 0 = never
 	WaitMs     uint32                 `protobuf:"varint,6,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`               // estimated remaining wait; 0 = unknown
-	MinSeats   uint32                 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`         // players with which a smaller table may start; 0 = only full tables start
-	StartsInMs uint32                 `protobuf:"varint,8,opt,name=starts_in_ms,json=startsInMs,proto3" json:"starts_in_ms,omitempty"` // with min_seats: time until a smaller table may start, at least 1
+	MinSeats   uint32                 `protobuf:"varint,7,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`         // players with which a smaller table may start for this ticket; 0 = only full tables start
+	StartsInMs uint32                 `protobuf:"varint,8,opt,name=starts_in_ms,json=startsInMs,proto3" json:"starts_in_ms,omitempty"` // with min_seats: time until a smaller table may start; 0 = as soon as enough players have come
 	// The servers have no capacity for another table of this game. The ticket keeps its place, and bots_in_ms, wait_ms and min_seats are 0.
 	// The ticket of a room's own table gets a Progress only with full or unsettled.
 	Full  bool   `protobuf:"varint,9,opt,name=full,proto3" json:"full,omitempty"`

@@ -220,6 +220,9 @@ func (c *Config) DefaultRating() int64 {
 	return 1000
 }
 
+// reserveMs is the longest that a live ticket waits as the company of an older one.
+const reserveMs = 30_000
+
 // Matcher returns the matcher's settings for a mode. Those of a mode that is no longer offered pair no ticket.
 func (c *Config) Matcher(key ModeKey) match.Settings {
 	q, m := c.Queue(key.Queue), c.Mode(key)
@@ -236,6 +239,9 @@ func (c *Config) Matcher(key ModeKey) match.Settings {
 	if settings.Window == 0 && !widens && !q.GetZeroWindow() && c.env.Allows(versions.Policies) { // the configuration omits the window
 		settings.MaxWindow, settings.WidenPerSecond = cmp.Or(settings.MaxWindow, defaultMaxWindow), cmp.Or(settings.WidenPerSecond, defaultWiden)
 		settings.Window = min(defaultWindow, settings.MaxWindow)
+	}
+	if c.env.Allows(versions.Reservations) && !q.GetTimers().GetCorrespondence() {
+		settings.ReserveMs = reserveMs
 	}
 	for seat, team := range Teams(c.Declaration(m.GetGame()), uint32(settings.Seats)) {
 		settings.Teams[seat] = uint8(team)
