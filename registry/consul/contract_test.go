@@ -80,6 +80,12 @@ func testOmitted(t *testing.T, addr string) {
 
 	must(agent.EnableServiceMaintenance("omitted.n1", ""))
 	await("maintenance", 0)
+	_, err = reg.Register(t.Context(), registry.Instance{ID: "n1", Name: "n1", Role: registry.RoleNode}) // as after the agent's restart
+	must(err)
+	status, _, err := agent.AgentHealthServiceByID("omitted.n1")
+	if err != nil || status != api.HealthMaint && status != api.HealthCritical {
+		t.Errorf("registered again, the service is %s: %v", status, err)
+	}
 	must(agent.DisableServiceMaintenance("omitted.n1"))
 	await("", 1)
 	logged, err := os.ReadFile(log.Name())

@@ -17,6 +17,9 @@ const (
 	// deniedPause keeps a token without the permission from filling the agent's log. It does not apply once the address has been
 	// published: a denial during a token rotation must not let the check expire.
 	deniedPause = time.Minute
+	// keepUnready is how long Consul keeps the entry of a gateway that calls itself unready, as a drained one does. Removing the
+	// entry would also remove the operator's checks.
+	keepUnready = 72 * time.Hour
 )
 
 // Publish lists a gateway's client address as the service "<cluster>-clients", for Consul's DNS and templates, until ctx ends. Its
@@ -56,6 +59,7 @@ type endpoint struct {
 	published  bool // the service has been registered at least once
 	registered bool
 	token      string // ACL token of the last registration; a new token causes a new registration
+	status     string // of the last registration
 }
 
 // update sets the check, and registers the service first if the agent lacks it.
@@ -67,11 +71,11 @@ func (e *endpoint) update(ctx context.Context, unready string) error {
 	if unready != "" {
 		status = api.HealthCritical
 	}
-	if token := r.transport.token(); !e.registered || token != e.token {
+	if token := r.transport.token(); !e.registered || token != e.token || status != e.status {
 		if err := e.register(ctx, status); err != nil {
 			return err
 		}
-		e.token, e.published = token, true
+		e.token, e.status, e.published = token, status, true
 	}
 	err := r.client.Agent().UpdateTTLOpts(checkID(e.id), unready, status, new(api.QueryOptions).WithContext(ctx))
 	e.registered = err == nil
@@ -84,13 +88,17 @@ func (e *endpoint) register(ctx context.Context, status string) error {
 	if err != nil {
 		return err
 	}
+	keep := r.cfg.DeregisterAfter
+	if status == api.HealthCritical {
+		keep = keepUnready
+	}
 	return r.client.Agent().ServiceRegisterOpts(&api.AgentServiceRegistration{
 		ID: e.id, Name: r.service(endpointRole), Address: host, Port: int(e.listen.Port()), Meta: map[string]string{"gateway": e.gateway},
 		Check: &api.AgentServiceCheck{
 			CheckID: checkID(e.id), Name: "readiness", Status: status,
-			TTL: r.cfg.TTL.String(), DeregisterCriticalServiceAfter: r.cfg.DeregisterAfter.String(),
+			TTL: r.cfg.TTL.String(), DeregisterCriticalServiceAfter: keep.String(),
 		},
-	}, api.ServiceRegisterOpts{ReplaceExistingChecks: true}.WithContext(ctx))
+	}, api.ServiceRegisterOpts{}.WithContext(ctx)) // keeps the operator's checks, such as that of `consul maint`
 }
 
 // host returns the address to publish. For a gateway that listens on all addresses, it is the one from which the gateway reaches

@@ -127,9 +127,12 @@ func TestPublish(t *testing.T) {
 	unready.Store("drained")
 	a.lists(service, "127.0.0.1:7700 critical")
 
+	a.must(a.root.Agent().EnableServiceMaintenance(service+".gateway-1", ""))
 	stop() // stop without withdrawing the entry, as in a hot restart
 	unready.Store("")
 	stop = publish("127.0.0.2:443")
+	a.lists(service, "127.0.0.2:443 maintenance")
+	a.must(a.root.Agent().DisableServiceMaintenance(service + ".gateway-1"))
 	a.lists(service, "127.0.0.2:443 passing")
 	withdraw := stop() // the updates stop, as if the gateway had hung, so the check expires
 	a.lists(service, "127.0.0.2:443 critical")

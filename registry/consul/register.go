@@ -111,7 +111,7 @@ func (g *registration) announce(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, g.registry.cfg.Timeout)
 	defer cancel()
 	g.token = g.registry.transport.token()
-	opts := api.ServiceRegisterOpts{ReplaceExistingChecks: true}.WithContext(ctx)
+	opts := api.ServiceRegisterOpts{}.WithContext(ctx) // keeps the operator's checks, such as that of `consul maint`
 	return g.note(g.registry.client.Agent().ServiceRegisterOpts(g.service, opts))
 }
 
