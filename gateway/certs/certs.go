@@ -5,8 +5,9 @@
 //	go keeper.Follow(ctx, logger, nil) // reloads files that change
 //	conn := tls.Server(conn, keeper.TLS())
 //
-// If new files cannot be used, the error appears in the log and in Status, and the old ones stay in use. Symbolic links are
-// followed, because certbot and Kubernetes deliver files that way. A key file that they lead to must be closed to other users.
+// If new files cannot be used, or clients would reject their chain, the error appears in the log and in Status, and the old
+// ones stay in use. Symbolic links are followed, because certbot and Kubernetes deliver files that way. A key file that they
+// lead to must be closed to other users.
 //
 // With Config.ACME, certificates are obtained from a CA and renewed in time. The CA validates a domain through the client
 // port; see Keeper.Reached and Keeper.Answer. A client that asks for any other name triggers no order.
@@ -30,6 +31,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -39,9 +41,10 @@ import (
 )
 
 const (
-	maxFile   = 1 << 20 // bytes
-	lookEvery = 2 * time.Second
-	warnEvery = 24 * time.Hour
+	maxFile    = 1 << 20 // bytes
+	lookEvery  = 2 * time.Second
+	checkEvery = time.Minute
+	warnEvery  = 24 * time.Hour
 )
 
 // Pair names the PEM files of a certificate chain and of its private key.
@@ -78,6 +81,8 @@ type Keeper struct {
 	tickets [][32]byte
 	clients *x509.CertPool
 	warned  time.Time // when the last expiry warning was logged
+	flaws   []string  // why clients reject pairs in use
+	checked time.Time // when flaws was last set
 }
 
 // source is a group of files that are loaded together.
@@ -99,12 +104,16 @@ func Load(cfg Config) (*Keeper, error) {
 	}
 	k := &Keeper{cfg: cfg, pairs: make([]tls.Certificate, len(cfg.Pairs))}
 	for i, p := range cfg.Pairs {
-		k.add(func() (err error) {
+		k.add(func() error {
 			cert, err := readPair(p)
-			if err == nil {
-				k.pairs[i] = cert
+			if err != nil {
+				return err
 			}
-			return err
+			if err := checkRenewal(k.pairs[i], cert, time.Now()); err != nil {
+				return fmt.Errorf("%s: %w", p.Cert, err)
+			}
+			k.pairs[i] = cert
+			return nil
 		}, p.Cert, p.Key)
 	}
 	if cfg.Tickets != "" {
@@ -267,12 +276,29 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 	if changed {
 		k.now.Store(k.build())
 	}
+	if changed || now.Sub(k.checked) >= checkEvery {
+		k.checkPairs(log, now)
+	}
 	for _, c := range k.inForce() {
 		leaf := c.cert.Leaf
 		if leaf.NotAfter.Sub(now) < leaf.NotAfter.Sub(leaf.NotBefore)/10 && now.Sub(k.warned) >= warnEvery {
 			k.warned = now
 			log.Warn("TLS certificate expires soon; renew it before clients reject it", "file", c.file, "until", leaf.NotAfter)
 		}
+	}
+}
+
+// checkPairs sets flaws. A pair has one if no better one was ever loaded, or if an intermediate has expired. The caller holds mu.
+func (k *Keeper) checkPairs(log *slog.Logger, now time.Time) {
+	known := k.flaws
+	k.flaws, k.checked = nil, now
+	for i, c := range k.pairs {
+		if err := flaw(c, now); err != nil {
+			k.flaws = append(k.flaws, fmt.Sprintf("clients reject %s: %v", k.cfg.Pairs[i].Cert, err))
+		}
+	}
+	if len(k.flaws) > len(known) {
+		log.Error("clients reject a TLS certificate in use; replace its file", "error", strings.Join(k.flaws, "; "))
 	}
 }
 
@@ -288,7 +314,7 @@ func (k *Keeper) inForce() (all []made) {
 type Status struct {
 	Certificates []Certificate `json:"certificates"`
 	TicketKeys   int           `json:"ticket_keys"`       // 0 = the keys are private to this process
-	Faults       []string      `json:"faults"`            // why new files were rejected, or domains have no new certificate
+	Faults       []string      `json:"faults"`            // why new files were rejected, clients reject a chain, or domains have no new certificate
 	Missing      []string      `json:"missing,omitempty"` // the domains without any certificate
 }
 
@@ -318,6 +344,7 @@ func (k *Keeper) Status() Status {
 			return slices.ContainsFunc(k.inForce(), func(m made) bool { return m.cert.Leaf.VerifyHostname(domain) == nil })
 		})
 	}
+	s.Faults = append(s.Faults, k.flaws...)
 	for _, from := range k.from {
 		if from.fault != "" {
 			s.Faults = append(s.Faults, from.fault)

@@ -93,7 +93,7 @@ func observeTLS(c *health.Conditions, s certs.Status) {
 		c.Add(health.PublicCertificateMissing, "", "has no TLS certificate for %s%s", strings.Join(s.Missing, ", "), why)
 	}
 	if faults != "" {
-		c.Add(health.CertificateNotLoaded, "", "cannot get a new TLS certificate or load its files: %s", faults)
+		c.Add(health.CertificateNotLoaded, "", "cannot get, load or use a TLS certificate: %s", faults)
 	}
 }
 
