@@ -17,6 +17,7 @@ import (
 	"teahouse/gateway/httpapi"
 	"teahouse/gateway/internal/acmeshare"
 	"teahouse/gateway/internal/admission"
+	"teahouse/gateway/internal/cors"
 	"teahouse/gateway/internal/fleet"
 	"teahouse/gateway/session"
 	"teahouse/gateway/upstream"
@@ -139,6 +140,10 @@ func (a *assembly) makeSessions(context.Context) (err error) {
 
 func (a *assembly) makeHTTPAPI(context.Context) (err error) {
 	e, cfg := a.Edge, &a.cfg
+	cfg.Origins, err = cors.Parse(cfg.Origins)
+	if err != nil {
+		return err
+	}
 	build, _, _ := strings.Cut(process.Version(), "\n")
 	e.api, err = httpapi.New(httpapi.Config{
 		Upstream: a.gated, Logins: e.hub, Verifier: a.verifier, Origins: cfg.Origins,
@@ -172,7 +177,7 @@ func (a *assembly) makeFrontDoor(context.Context) error {
 		HTTP:  func(c net.Conn, from *front.Visit) { e.api.Serve(c, from) },
 		TLS:   secured, TLSOnly: cfg.TLSOnly, Authority: cfg.TLS.Answer, Proxies: cfg.Proxies, HTTPProxies: cfg.TrustedProxies, Handshake: cfg.Limits.Handshake,
 		Availability: e.conditions, RoomElsewhere: func() bool { return e.others.Room() > 0 },
-		Limits: cfg.Addresses, Trust: cfg.Trust, Memory: cfg.MaxUnread, Logger: cfg.Logger,
+		Origins: cfg.Origins, Limits: cfg.Addresses, Trust: cfg.Trust, Memory: cfg.MaxUnread, Logger: cfg.Logger,
 	})
 	return err
 }

@@ -194,3 +194,40 @@ func TestGatewayThatAwaitsItsFirstCertificateHasNoExpiry(t *testing.T) {
 		t.Error(until)
 	}
 }
+
+func TestPagesCanReadEveryRefusal(t *testing.T) {
+	const page = "https://play.example"
+	oneEach := limit.Limits{Conns: 1}
+	for name, c := range map[string]struct {
+		cfg    Config
+		status int
+	}{
+		"slots":          {Config{MaxConns: 1, Trust: thisHost}, 503},
+		"memory":         {Config{MaxUnread: 1 << 20, Trust: thisHost}, 503},
+		"address":        {Config{Addresses: oneEach}, 429},
+		"behind a proxy": {Config{Addresses: oneEach, TrustedProxies: thisHost}, 429},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.cfg.Origins = []string{"https://Play.Example:443/"}
+			e, _, _ := startReady(t, c.cfg)
+			client := e.door.Readmit(front.Pass{Home: thisHost[0].Addr()})
+			defer client.Leave()
+			client.Hold(c.cfg.MaxUnread)
+			ask := func(method, origin string) *http.Response {
+				conn := must(net.Dial("tcp", e.Addr()))
+				defer conn.Close()
+				fmt.Fprintf(conn, "%s /api/v1/auth/guest HTTP/1.1\r\nHost: x\r\nOrigin: %s\r\n\r\n", method, origin)
+				return must(http.ReadResponse(bufio.NewReader(conn), nil))
+			}
+			if r := ask("OPTIONS", page); r.StatusCode != 204 || r.Header.Get("Access-Control-Allow-Origin") != page || r.Header.Get("Access-Control-Allow-Headers") == "" {
+				t.Errorf("the preflight gets %d, %v", r.StatusCode, r.Header)
+			}
+			if r := ask("POST", page); r.StatusCode != c.status || r.Header.Get("Access-Control-Allow-Origin") != page || r.Header.Get("Retry-After") == "" {
+				t.Errorf("the request gets %d, %v", r.StatusCode, r.Header)
+			}
+			if r := ask("OPTIONS", "https://other.example"); r.StatusCode != c.status || r.Header.Get("Access-Control-Allow-Origin") != "" {
+				t.Errorf("another origin gets %d, %v", r.StatusCode, r.Header)
+			}
+		})
+	}
+}

@@ -16,6 +16,7 @@ import (
 
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/internal/cors"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/retry"
 )
@@ -60,6 +61,8 @@ type Config struct {
 	// HTTPProxies are the networks of proxies that name the client of each HTTP request in a header. Limits, Trust and TLSOnly do not
 	// apply to their HTTP connections: the HTTP handler must apply them to each request, see Visit.Assign.
 	HTTPProxies []netip.Prefix
+	// Origins are those whose pages may read the refusals of their HTTP requests.
+	Origins cors.Origins
 	// Handshake is the time limit for detecting a client's protocol, including any TLS handshake. Default 10 s.
 	Handshake time.Duration
 	// MaxConns limits the connections that are served at once.

@@ -1,6 +1,7 @@
 package front
 
 import (
+	"io"
 	"net"
 	"time"
 
@@ -58,13 +59,13 @@ func (v *Visit) Check(check availability.Check) (status int, body string) {
 }
 
 // AnswerCheck reads the start of a request on an HTTP connection that is about to be refused. If it is a health check, AnswerCheck
-// responds, closes the connection and returns true.
-func (v *Visit) AnswerCheck(conn net.Conn) bool {
+// responds, closes the connection and returns true. It copies what it reads to read.
+func (v *Visit) AnswerCheck(conn net.Conn, read io.Writer) bool {
 	if v.door.cfg.Availability == nil {
 		return false
 	}
 	conn.SetDeadline(time.Now().Add(refusalTimeout))
-	check, method, ok := availability.ReadRequest(conn)
+	check, method, ok := availability.ReadRequest(io.TeeReader(conn, read))
 	if !ok {
 		return false
 	}

@@ -1,8 +1,10 @@
 package front
 
 import (
+	"bytes"
 	"container/list"
 	"context"
+	"io"
 	"net"
 	"sync"
 	"time"
@@ -109,15 +111,28 @@ func (d *Door) drop(p *pendingRefusal) {
 func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, why limit.Refusal) {
 	d.refuse(ctx, raw, visit, d.limitCause(why), func(ctx context.Context) {
 		speaks, conn, _ := d.detectWithin(ctx, conn, visit, refusalTimeout)
-		if speaks == isHTTP && visit.AnswerCheck(conn) {
-			return
-		}
 		bye := refused(why)
 		if why == limit.Full && d.cfg.RoomElsewhere() {
 			bye = later(wirepb.Code_SERVER_FULL, "try another gateway", retryElsewhere)
 		}
-		sendBye(conn, speaks, bye)
+		if speaks == isHTTP {
+			d.dismissHTTP(conn, visit, bye)
+		} else {
+			sendBye(conn, speaks, bye)
+		}
 	})
+}
+
+// dismissHTTP answers a health check, or else sends the Bye so that a page on an allowed origin can read it.
+func (d *Door) dismissHTTP(conn net.Conn, visit *Visit, bye *wirepb.Bye) {
+	var start bytes.Buffer
+	conn.SetDeadline(time.Now().Add(refusalTimeout))
+	if visit.AnswerCheck(conn, &start) {
+		return
+	}
+	refusal := d.cfg.Origins.Adapt(io.MultiReader(&start, conn), encodeBye(isHTTP, bye))
+	conn.SetDeadline(time.Now().Add(refusalTimeout))
+	finish(conn, refusal)
 }
 
 // retryElsewhere is the shortest wait for a refused client whose next attempt may reach a gateway with room, as on a shared port.

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/access"
+	"teahouse/gateway/internal/cors"
 	"teahouse/pkg/game"
 	"teahouse/pkg/panics"
 	"teahouse/pkg/wire"
@@ -35,7 +37,8 @@ type ask struct {
 	https bool
 	host  string // the Host that the client sent to the proxy; empty = not reported
 
-	broken bool // the response was cut short, and must not look complete
+	preflight bool // the request is the CORS preflight of an allowed origin
+	broken    bool // the response was cut short, and must not look complete
 }
 
 // route holds the handlers of one path by HTTP method. HEAD uses the handler of GET.
@@ -80,6 +83,7 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	check, _ := requestedCheck(r)
 	a.from.noteRequest(check.Path)
 	a.secure()
+	a.preflight = s.cfg.Origins.Allow(w.Header(), r) && r.Method == http.MethodOptions
 	if r.ContentLength != 0 {
 		// Without a deadline, a client that announces a body and never sends it would hold the connection forever.
 		http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
@@ -118,13 +122,10 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 func (s *Server) serve(a *ask) {
 	r := a.r
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
-	invited := s.invite(a)
 	switch {
 	case !a.from.from.Request():
 		a.from.record.End(access.Cause{Reason: access.RateLimited, Detail: "too many requests from this address"})
-		a.last() // close the connection; reconnecting costs the client more than it costs the gateway
-		a.w.Header().Set("Retry-After", "1")
-		a.refuse(wirepb.Code_TOO_OFTEN, "too many requests from this address: wait a moment")
+		a.turnAway(wirepb.Code_TOO_OFTEN, "too many requests from this address: wait a moment")
 		return
 	case strings.HasPrefix(r.URL.Path, forObjects) || signed(r):
 		s.object(a)
@@ -154,8 +155,8 @@ func (s *Server) serve(a *ask) {
 			h(a)
 			return
 		}
-		if invited && verb == http.MethodOptions {
-			a.preflight(verbs)
+		if a.preflight {
+			a.permit(strings.Join(slices.Sorted(maps.Keys(verbs)), ", "))
 			return
 		}
 		if h := (http.Header{"Origin": r.Header.Values("Origin")}); verb == http.MethodOptions && s.crossOrigin(a, h) {
@@ -163,6 +164,8 @@ func (s *Server) serve(a *ask) {
 			return
 		}
 		a.allow(verbs)
+	case a.preflight: // so that the page can read why its request fails
+		a.permit(cors.AnyMethod)
 	case strings.HasPrefix(r.URL.Path, prefix):
 		a.refuse(wirepb.Code_UNKNOWN_METHOD, "no such route: "+r.URL.Path)
 	case s.cfg.Page == nil:
@@ -172,6 +175,24 @@ func (s *Server) serve(a *ask) {
 	default:
 		s.cfg.Page.ServeHTTP(a.w, r)
 	}
+}
+
+// permit answers a preflight.
+func (a *ask) permit(methods string) {
+	cors.Preflight(a.w.Header(), methods)
+	a.w.WriteHeader(http.StatusNoContent)
+}
+
+// turnAway refuses a request for a limit, and closes the connection: reconnecting costs the client more than it costs the gateway.
+// A page cannot read the response to a preflight, so that succeeds, and the request itself is refused next.
+func (a *ask) turnAway(code wirepb.Code, detail string) {
+	a.last()
+	if a.preflight {
+		a.permit(cors.AnyMethod)
+		return
+	}
+	a.w.Header().Set("Retry-After", "1")
+	a.refuse(code, detail)
 }
 
 // hasBody reports whether a request has a body that is not empty. It may consume the first byte.

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"io"
 	"net"
 	"net/http"
 
@@ -10,7 +11,7 @@ import (
 // checker is a Visitor that knows the gateway's availability; *front.Visit is one.
 type checker interface {
 	Check(availability.Check) (status int, body string)
-	AnswerCheck(net.Conn) bool
+	AnswerCheck(conn net.Conn, read io.Writer) bool
 }
 
 // answerCheck answers the request if it is a health check, outside the client's limits. It then closes the connection, which

@@ -39,12 +39,10 @@ func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
 			return
 		}
 		a.from.record.End(access.OfBye(refusal))
-		a.last()
-		a.w.Header().Set("Retry-After", "1")
 		if refusal.Code == wirepb.Code_TOO_OFTEN {
-			a.refuse(refusal.Code, refusal.Detail)
+			a.turnAway(refusal.Code, refusal.Detail)
 		} else {
-			a.refuse(wirepb.Code_BUSY, "the gateway is full: try again later")
+			a.turnAway(wirepb.Code_BUSY, "the gateway is full: try again later")
 		}
 		return
 	}

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -16,6 +17,7 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/access"
+	"teahouse/gateway/internal/cors"
 	"teahouse/gateway/session"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/token"
@@ -58,7 +60,7 @@ type Config struct {
 	// Page serves the web client, on every path outside the API. Default: no web client.
 	Page http.Handler
 	// Origins lists other web origins, such as https://play.example, whose pages may make changes and open WebSockets.
-	Origins []string
+	Origins cors.Origins
 	// Proxies are the networks of trusted HTTP proxies, the same as front.Config.HTTPProxies. Default: forwarding headers are ignored.
 	Proxies []netip.Prefix
 	// ForwardedHeader is the header that Proxies write: HeaderXForwardedFor or HeaderForwarded. Default: the former if a request has it.
@@ -148,7 +150,7 @@ func New(cfg Config) (*Server, error) {
 	s.checks = make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2))
 	for _, origin := range cfg.Origins {
 		if err := s.foreign.AddTrustedOrigin(origin); err != nil {
-			return nil, errors.New("httpapi: --origin must look like https://play.example, without a path: " + err.Error())
+			return nil, err
 		}
 	}
 	s.close = sync.OnceFunc(func() { close(s.closed) })
@@ -266,12 +268,13 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 	s.stats.accepted.Add(1)
 	if !from.Hold(connRoom) {
 		defer from.Leave()
-		if health, ok := from.(checker); ok && health.AnswerCheck(conn) {
+		var start bytes.Buffer
+		if health, ok := from.(checker); ok && health.AnswerCheck(conn, &start) {
 			return
 		}
 		s.stats.full.Add(1)
 		access.Of(from).End(noMemory)
-		sendAway(conn)
+		s.sendAway(conn, io.MultiReader(&start, conn))
 		return
 	}
 	c := &client{Conn: conn, from: from, record: access.Of(from), secure: from.Secure(), id: s.cfg.Logins.Number(), over: make(chan struct{})}
@@ -296,11 +299,13 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 	from.Leave()
 }
 
-// sendAway responds with 503 without parsing the request, and closes the connection.
-func sendAway(conn net.Conn) {
+// sendAway responds to a request with 503, and closes the connection.
+func (s *Server) sendAway(conn net.Conn, request io.Reader) {
 	defer conn.Close()
 	conn.SetDeadline(time.Now().Add(grace))
-	if _, err := io.WriteString(conn, "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 2\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"); err != nil {
+	refusal := s.cfg.Origins.Adapt(request, []byte("HTTP/1.1 503 Service Unavailable\r\nRetry-After: 2\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"))
+	conn.SetDeadline(time.Now().Add(grace))
+	if _, err := conn.Write(refusal); err != nil {
 		return
 	}
 	if half, ok := conn.(interface{ CloseWrite() error }); ok && half.CloseWrite() == nil {
