@@ -3,7 +3,10 @@
 (() => {
   const { columns, marks, asked } = JSON.parse(document.getElementById("data").textContent);
   const waitColour = columns.outage_ms.some((ms) => ms >= 1000) ? "--bad" : "--one"; // every run has a longest wait, and a short one is no fault
+  const staged = columns.stage.some(Boolean);
+  const players = { title: "Players", unit: "", series: [["logged in", "players", "--one"], ["wanted", "players_wanted", "--three"], ["waiting for a table", "players_waiting", "--two"]] };
   const charts = [
+    ...(staged ? [players] : []),
     { title: asked, unit: "per second", series: [["answered", "moves_per_s", "--one"]], fill: true },
     { title: `${asked}: latency`, unit: "ms", log: true, series: [["p99", "p99_ms", "--strong"], ["p90", "p90_ms", "--mid"], ["p50", "p50_ms", "--soft"]] },
     { title: "Longest wait of a player", unit: "ms", series: [["for a reply or an event", "outage_ms", waitColour], ["lag of the load generator", "swarm_lag_ms", "--three"]], fill: true },
@@ -41,7 +44,33 @@
     return h ? `${h}:${String(m).padStart(2, "0")}:${String(rest).padStart(2, "0")}` : `${m}:${String(rest).padStart(2, "0")}`;
   };
 
-  // lines draws the marks, and on the first chart their numbers in the list; those that would lie upon each other are one.
+  const stages = new Map();
+  columns.stage.forEach((stage, i) => {
+    if (stage) stages.set(stage, { from: stages.get(stage)?.from ?? columns.t[i] - columns.step_s[i], to: columns.t[i] });
+  });
+
+  // bands shades every other stage, and names them on the first chart.
+  const bands = (named) => (u) => {
+    const { ctx, bbox } = u;
+    const ratio = devicePixelRatio;
+    const clip = (t) => Math.min(Math.max(u.valToPos(t, "x", true), bbox.left), bbox.left + bbox.width);
+    ctx.save();
+    ctx.font = `${11 * ratio}px system-ui, sans-serif`;
+    ctx.textAlign = "center";
+    ctx.textBaseline = "alphabetic";
+    [...stages].forEach(([stage, { from, to }], i) => {
+      const [left, right] = [clip(from), clip(to)];
+      ctx.globalAlpha = 0.09;
+      ctx.fillStyle = css("--text-2");
+      if (i % 2) ctx.fillRect(left, bbox.top, right - left, bbox.height);
+      ctx.globalAlpha = 1;
+      const name = [`stage ${stage}`, `${stage}`].find((text) => ctx.measureText(text).width + 4 * ratio < right - left);
+      if (named && name) ctx.fillText(name, (left + right) / 2, bbox.top - 5 * ratio);
+    });
+    ctx.restore();
+  };
+
+  // lines draws the marks, and on one chart their numbers in the list; those that would lie upon each other are one.
   const lines = (numbered) => (u) => {
     const { ctx, bbox } = u;
     const ratio = devicePixelRatio;
@@ -75,6 +104,7 @@
     ctx.restore();
   };
 
+  const numberedChart = staged ? 1 : 0;
   const home = document.getElementById("charts");
   let drawn = [];
   let zooming = false;
@@ -96,7 +126,7 @@
           {
             width,
             height: width < 500 ? 130 : 150,
-            padding: [i ? 8 : 18, 18, 0, 0],
+            padding: [i > numberedChart ? 8 : 18, 18, 0, 0],
             cursor: { sync: { key: "time" }, y: false, points: { size: 6 } },
             legend: { mount: (_, legend) => head.append(legend) },
             scales: { x: { time: false }, y: log ? { distr: 3, range: (_, low, high) => [(low || 1) * 0.8, (high || 1) * 1.25] } : { range: (_, __, top) => [0, top > 0 ? top * 1.08 : 1] } },
@@ -116,7 +146,8 @@
               })),
             ],
             hooks: {
-              draw: [lines(i === 0)],
+              drawClear: [bands(i === 0)],
+              draw: [lines(i === numberedChart)],
               setScale: [
                 (u, key) => {
                   if (key !== "x" || zooming) return;

@@ -30,6 +30,7 @@ func played() report.Summary {
 	}
 	return report.Summary{
 		Players: 8, HandsFinished: 1, Errors: map[string]int{hostile: 1}, NotAudited: []string{hostile},
+		Queues: []report.Queue{{Name: hostile}},
 		Run: &report.Run{Command: hostile, Version: hostile, Machine: hostile}, Timeline: r.Timeline(),
 	}
 }

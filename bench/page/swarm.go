@@ -39,6 +39,12 @@ func Swarm(s report.Summary) Page {
 			p.Tiles[i].Note = "limited by the load generator, not by the cluster"
 		}
 	}
+	if len(s.Stages) > 0 {
+		p.Title = "Up to " + p.Title
+	}
+	for _, table := range s.Breakdowns() {
+		p.Tables = append(p.Tables, Table(table))
+	}
 	if ph := s.Phases; ph != nil {
 		rampUp := []string{"Ramp-up", ph.RampUp.String(), ""}
 		if play := ph.RampUp.Play; play != (report.Phase{}) {
@@ -113,6 +119,9 @@ func latencies(s report.Summary) Table {
 		add("Hand wait, all phases", s.HandWaitMS)
 	}
 	add("Longest wait per player, all phases", s.Outages.ByPlayerMS)
+	if d := s.Drops; d != nil && d.Count > 0 {
+		add(fmt.Sprintf("Resume after a dropped connection (%d dropped, %d resumed)", d.Count, d.Resumed), d.ResumeMS)
+	}
 	if r := s.Returns; r != nil {
 		add("Return of a seated player: connect", r.ConnectMS)
 		add("Return of a seated player: resume", r.ResumeMS)

@@ -49,6 +49,7 @@ func Merge(results map[string]Summary) (Summary, error) {
 	all.Error = strings.Join(failures, "; ")
 	all.countHands(parts)
 	all.mergeRates(parts)
+	all.mergeParts(parts)
 	all.mergeHistograms(parts)
 	all.setOverlap(parts)
 	if all.partlyOverlaps() { // the cluster's CPU time cannot be matched with the moves that caused it
@@ -83,6 +84,7 @@ func (s *Summary) quantiles() map[string]*Millis {
 	if r := s.Returns; r != nil {
 		all["returns.connect_ms"], all["returns.resume_ms"], all["returns.attach_ms"] = &r.ConnectMS, &r.ResumeMS, &r.AttachMS
 	}
+	s.partQuantiles(all)
 	return all
 }
 
@@ -216,8 +218,11 @@ func (p *Phase) add(o Phase) {
 	p.MovesAcked += o.MovesAcked
 	p.Outages.add(o.Outages)
 	p.Effort = Effort{max(p.Effort.Busy, o.Effort.Busy), max(p.Effort.Deciding, o.Effort.Deciding)}
-	a, b := p.LagMS, o.LagMS
-	p.LagMS = Millis{max(a.P50, b.P50), max(a.P90, b.P90), max(a.P99, b.P99), max(a.P999, b.P999), max(a.Max, b.Max)}
+	p.LagMS = worse(p.LagMS, o.LagMS)
+}
+
+func worse(a, b Millis) Millis {
+	return Millis{max(a.P50, b.P50), max(a.P90, b.P90), max(a.P99, b.P99), max(a.P999, b.P999), max(a.Max, b.Max)}
 }
 
 // countHands sums the finished hands. A hand that several swarms shared counts only for the swarm of its first player. That swarm

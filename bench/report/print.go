@@ -16,7 +16,7 @@ func (s Summary) Print(out io.Writer) error {
 	p := s.Phases
 	if p == nil {
 		p = &Phases{Steady: Phase{DurationS: s.DurationS, MovesAcked: int(math.Round(s.MovesPerS * s.DurationS)), Outages: s.Outages}}
-	} else {
+	} else if len(s.Stages) == 0 { // stages have their own logins
 		fmt.Fprintf(w, "\nramp-up\t%v\nlogin latency\t%v\n", p.RampUp, p.RampUp.LoginMS)
 		if play := p.RampUp.Play; play != (Phase{}) {
 			fmt.Fprintf(w, "play on arrival\t%v\nmove latency\t%v\nlongest wait\t%v\n", play, play.MoveLatencyMS, play.Outages)
@@ -47,6 +47,9 @@ func (s Summary) Print(out io.Writer) error {
 	}
 	c := s.CPUPerMove
 	fmt.Fprintf(w, "CPU per move\tgateway %s, nodes %s, swarm %s\n", Spent(c.Gateway), Spent(c.Nodes), Spent(c.Swarm))
+	for _, table := range s.Breakdowns() {
+		table.print(w)
+	}
 	if s.Phases != nil {
 		fmt.Fprintf(w, "\nwind-down\t%v\nmove latency\t%v\nlongest wait\t%v\n", p.WindDown, p.WindDown.MoveLatencyMS, p.WindDown.Outages)
 		printLag(w, p.WindDown)
@@ -91,6 +94,9 @@ func (s Summary) Print(out io.Writer) error {
 	fmt.Fprintf(w, "connections\t%s\n", connections)
 	for _, cause := range slices.Sorted(maps.Keys(s.LostBy)) {
 		fmt.Fprintf(w, "lost\t%d by %s\n", s.LostBy[cause], cause)
+	}
+	if s.Drops != nil {
+		fmt.Fprintf(w, "dropped\t%v\n", *s.Drops)
 	}
 	if r := s.Returns; r != nil {
 		fmt.Fprintf(w, "returns\t%d by seated players\n  connect\t%v\n  resume\t%v\n  attach\t%v\n", r.Count, r.ConnectMS, r.ResumeMS, r.AttachMS)

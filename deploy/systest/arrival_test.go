@@ -9,6 +9,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
+	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 )
@@ -52,5 +53,31 @@ func TestArrivalsAndMerge(t *testing.T) {
 	}
 	if all.MovesAcked != a.MovesAcked+b.MovesAcked || all.Outages.ByPlayerMS.Max != max(a.Outages.ByPlayerMS.Max, b.Outages.ByPlayerMS.Max) {
 		t.Errorf("%d moves, outages %+v", all.MovesAcked, all.Outages)
+	}
+	t.Run("a day with two queues and phones", func(t *testing.T) { playDay(t, state) })
+}
+
+// playDay lets a swarm come and go twice. It has no database, so the audit downloads the records of players who have logged out.
+func playDay(t *testing.T, stateFile string) {
+	addr, _, err := target.Target{State: stateFile}.Find()
+	must(t, err)
+	day := startSwarm(t, swarm.Config{
+		Addr: addr, Players: 12, Mix: []swarm.Share{{Queue: "bench", Weight: 2}, {Queue: "bench/gomoku", Weight: 1}},
+		Pace: time.Millisecond, Drop: 0.25, DropEvery: 100 * time.Millisecond,
+	})
+	for range 2 {
+		day.Resize(12)
+		eventually(t, "all to log in", func() bool { return day.Measure().Players == 12 })
+		day.plays(t)
+		day.Resize(0)
+		eventually(t, "all to log out", func() bool { return day.Measure().Players == 0 })
+	}
+	sum := day.audited(t)
+	if d := sum.Drops; d.Count == 0 || d.Resumed != d.Count || sum.Disconnects != 0 || sum.Players != 12 {
+		t.Errorf("%d players, %d connections lost, %v", sum.Players, sum.Disconnects, d)
+	}
+	mahjong, gomoku := sum.Queues[0], sum.Queues[1]
+	if mahjong.Players != 8 || gomoku.Players != 4 || mahjong.HandsFinished+gomoku.HandsFinished != sum.HandsFinished {
+		t.Errorf("%d hands: %+v", sum.HandsFinished, sum.Queues)
 	}
 }
