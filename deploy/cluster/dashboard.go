@@ -13,6 +13,8 @@ import (
 
 	"teahouse/pkg/admin"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // playground lets a gateway's dashboard kill and start nodes, and no other process. It is a dashboard.Demo.
@@ -28,7 +30,7 @@ func (p playground) node(ctx context.Context, name string) (*Client, error) {
 		return nil, err
 	}
 	if name != "" && !slices.ContainsFunc(state.Processes, func(p Process) bool { return p.Role == roleNode && p.Name == name }) {
-		return nil, fmt.Errorf("%q: %w", name, ErrUnknownProcess)
+		return nil, operator.Refusal{Code: wirepb.Code_NOT_FOUND, Detail: fmt.Sprintf("unknown node %q", name)}
 	}
 	return client, nil
 }

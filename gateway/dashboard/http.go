@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
@@ -12,6 +13,8 @@ import (
 
 	"teahouse/gateway/upstream"
 	"teahouse/pkg/admin"
+	"teahouse/pkg/operator"
+	"teahouse/pkg/wire/wirepb"
 )
 
 const (
@@ -79,7 +82,7 @@ func (b *Board) note(write func(*story)) {
 	b.wakeLocked()
 }
 
-// rows returns a panel's rows as a slice of structs, or nil if there is no such panel.
+// rows returns a panel's rows as a slice of structs.
 func (b *Board) rows(ctx context.Context, panel string) (rows any, err error) {
 	v := b.View()
 	switch panel {
@@ -102,7 +105,8 @@ func (b *Board) rows(ctx context.Context, panel string) (rows any, err error) {
 	case "settings":
 		return settings(b.cfg.Settings())
 	}
-	return nil, nil
+	const panels = "nodes, gateways, tables, matches, queues, events, audit, settings or history"
+	return nil, operator.Refusal{Code: wirepb.Code_NOT_FOUND, Detail: fmt.Sprintf("unknown panel %.64q: want %s, and the suffix .csv for CSV or none for JSON", panel, panels)}
 }
 
 func (b *Board) panel(w http.ResponseWriter, r *http.Request) {
@@ -111,16 +115,13 @@ func (b *Board) panel(w http.ResponseWriter, r *http.Request) {
 	b.mu.Unlock()
 	name, asText := strings.CutSuffix(r.PathValue("panel"), ".csv")
 	rows, err := b.rows(r.Context(), name)
-	switch {
-	case rows == nil && err == nil:
-		http.NotFound(w, r)
-	case err != nil || !asText:
+	if err != nil || !asText {
 		admin.Answer(w, rows, err)
-	default:
-		w.Header().Set("Content-Type", "text/csv; charset=utf-8; header=present")
-		w.Header().Set("Content-Disposition", `attachment; filename="`+name+`.csv"`)
-		writeCSV(w, rows)
+		return
 	}
+	w.Header().Set("Content-Type", "text/csv; charset=utf-8; header=present")
+	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`.csv"`)
+	writeCSV(w, rows)
 }
 
 // after returns the samples whose number is above the given one.
@@ -146,7 +147,7 @@ type message struct {
 	View    View     `json:"view"`
 }
 
-// stream sends messages until the browser disconnects or stops reading, or the Board stops.
+// stream sends messages until the browser disconnects or stops reading, its token is withdrawn, or the Board stops.
 func (b *Board) stream(w http.ResponseWriter, r *http.Request) {
 	wake, has, err := b.enter(r.Header.Get("Last-Event-ID"))
 	if err != nil {
@@ -160,7 +161,7 @@ func (b *Board) stream(w http.ResponseWriter, r *http.Request) {
 	for {
 		next, ended := b.next(has)
 		text, err := json.Marshal(next)
-		if err != nil || ended {
+		if err != nil || ended || !admin.StillAdmitted(r) {
 			return
 		}
 		if n := len(next.Samples); n > 0 {

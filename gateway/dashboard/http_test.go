@@ -180,8 +180,16 @@ func TestPanels(t *testing.T) {
 	if err != nil || !strings.Contains(string(text), `'=<b`) {
 		t.Errorf("a spreadsheet would run a name: %s, %v", text, err)
 	}
-	if resp := ask("GET", at+"secrets", ""); resp.StatusCode != 404 {
-		t.Error(resp.Status)
+	for _, wrong := range []string{"secrets", "tabels.csv", "tables.xlsx", "stream.csv"} {
+		resp := ask("GET", at+wrong, "")
+		text, err = io.ReadAll(resp.Body)
+		if err != nil || resp.StatusCode != 404 || !strings.Contains(string(text), "want nodes, gateways, tables") {
+			t.Errorf("%s: %s: %s, %v", wrong, resp.Status, text, err)
+		}
+	}
+	text, err = io.ReadAll(ask("POST", admin.Prefix+"mute", `{"player":"Alice"}`).Body)
+	if err != nil || !strings.Contains(string(text), `\"Alice\" is not a player ID`) {
+		t.Errorf("a name instead of an ID: %s, %v", text, err)
 	}
 }
 

@@ -145,7 +145,7 @@ func TestRematchWithoutADatabase(t *testing.T) {
 func TestWithdrawalNeedsAFilter(t *testing.T) {
 	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
 		for filter, want := range map[*linkpb.ChallengeFilter]game.Code{
-			{}: wirepb.Code_BAD_REQUEST, {Id: 1}: wirepb.Code_NOT_FOUND, {Challenger: 1}: wirepb.Code_OK, {Network: 1}: wirepb.Code_OK,
+			{}: wirepb.Code_BAD_REQUEST, {Id: 1}: wirepb.Code_NOT_FOUND, {Challenger: 1}: wirepb.Code_NOT_FOUND, {Network: 1}: wirepb.Code_OK,
 		} {
 			if code := cl.nodes[0].do(t, requestOf(link.MethodWithdrawChallenges, nil, filter), nil); code != want {
 				t.Errorf("%v: %v", filter, code)

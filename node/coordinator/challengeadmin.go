@@ -39,5 +39,9 @@ func (c *Coordinator) withdrawChallengesReply(to request, r state.Result) *linkp
 	if r.Code == wirepb.Code_OK && id != 0 && r.Withdrawn() == 0 {
 		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: fmt.Sprint("found no waiting challenge ", id)}
 	}
+	from := to.command.GetWithdrawChallenges().GetFilter().GetChallenger()
+	if r.Code == wirepb.Code_OK && from != 0 && r.Withdrawn() == 0 && c.Who(game.PlayerID(from)).Name == "" {
+		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: fmt.Sprintf("found no waiting challenge of player %d, who is unknown or inactive", from)}
+	}
 	return c.result(r.Code, &linkpb.WithdrawChallengesReply{Withdrawn: r.Withdrawn()})
 }

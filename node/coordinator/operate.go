@@ -39,7 +39,11 @@ func (c call) maintenance() error {
 				plan.FromUnixMs, plan.Begun = before.GetFromUnixMs(), true
 			}
 		}
-		c.operate(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
+		before := c.maintained().GetTesters()
+		added := slices.DeleteFunc(slices.Clone(plan.Testers), func(id uint64) bool { return slices.Contains(before, id) })
+		c.withPlayers(added, c.reply, func([]string) {
+			c.operate(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
+		})
 	case c.leads():
 		answer(&linkpb.Response{})
 	default:
@@ -79,25 +83,37 @@ func (c call) place() error {
 		Players: m.GetPlayers(), Random: random,
 		Play: &coordpb.RoomPlay{Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands()},
 	}
-	if !slices.ContainsFunc(together.Players, func(id uint64) bool { return c.Who(game.PlayerID(id)).Name == "" }) {
+	c.withPlayers(together.Players, reply, func(names []string) {
+		together.Names = names
 		c.placeTogether(together, reply)
-		return nil
+	})
+	return nil
+}
+
+// withPlayers refuses an operator's request that names an unknown player. Otherwise it calls proceed, with all names if the
+// coordinator has forgotten a player.
+func (c *Coordinator) withPlayers(players []uint64, reply func(*linkpb.Response), proceed func(names []string)) {
+	if !c.leads() || !slices.ContainsFunc(players, func(id uint64) bool { return c.Who(game.PlayerID(id)).Name == "" }) {
+		proceed(nil) // a follower's proposal is refused
+		return
 	}
 	go func() { // the goroutine ends within recallWithin
 		ctx, cancel := context.WithTimeout(context.Background(), recallWithin)
 		defer cancel()
-		names, err := c.namesToRecall(ctx, together.Players)
-		if err != nil {
+		names, err := c.namesToRecall(ctx, players)
+		unknown := slices.Index(names, "")
+		switch {
+		case err != nil:
 			reply(refusalOr(wirepb.Code_UNAVAILABLE, err))
-			return
+		case unknown >= 0:
+			reply(&linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: fmt.Sprint("no player has the ID ", players[unknown])})
+		default:
+			proceed(names)
 		}
-		together.Names = names
-		c.placeTogether(together, reply)
 	}()
-	return nil
 }
 
-// recallWithin limits how long a placement waits for the names of forgotten players.
+// recallWithin limits how long a request waits for the names of forgotten players.
 const recallWithin = 2 * time.Second
 
 func (c *Coordinator) placeTogether(together *coordpb.PlaceTogether, reply func(*linkpb.Response)) {

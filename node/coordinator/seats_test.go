@@ -251,6 +251,8 @@ func TestForgottenPlayerIsRecalled(t *testing.T) {
 		s.guest(t)
 		s.wants(link.MethodPlace, &linkpb.Place{Queue: "standard", Players: []uint64{down}}, wirepb.Code_UNAVAILABLE)
 		s.wants(link.MethodPlace, &linkpb.Place{Queue: "standard", Players: []uint64{forgotten}}, accepted)
+		s.wants(link.MethodMaintain, &linkpb.Maintain{InS: new(uint32(60)), Testers: []uint64{forgotten, 0}}, wirepb.Code_NOT_FOUND)
+		s.wants(link.MethodMaintain, &linkpb.Maintain{InS: new(uint32(60)), Testers: []uint64{forgotten}}, accepted)
 	})
 }
 

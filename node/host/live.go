@@ -47,7 +47,7 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 	}
 	for _, r := range n.member.Replicas() {
 		g, own := live(r.Group), r.Shard.Status()
-		g.Tables, g.Matches, g.Unsettled = uint32(own.Tables), uint32(own.Matches), uint32(own.Unsettled)
+		g.Tables, g.Matches, g.Unsettled = uint32(own.Tables-own.Ended), uint32(own.Matches-own.EndedMatches), uint32(own.Unsettled)
 		if out.Groups = append(out.Groups, g); g.Serves {
 			out.Tables = append(out.Tables, r.Shard.Live(tables)...)
 		}

@@ -5,15 +5,17 @@ import (
 	"strings"
 
 	"teahouse/node/table"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Live returns the public information about the newest live tables and the newest correspondence matches, up to most of each.
+// It omits those that have ended.
 func (s *Shard) Live(most int) []*linkpb.LiveTable {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	ids := s.state.Live()
+	ids := slices.DeleteFunc(s.state.Live(), func(id game.TableID) bool { return s.state.Outline(id).Over() })
 	ids = append(s.state.NewestMatches(most), ids[max(0, len(ids)-most):]...)
 	all := make([]*linkpb.LiveTable, 0, len(ids))
 	for _, id := range slices.Backward(ids) {

@@ -3,6 +3,10 @@ package shard
 import (
 	"testing"
 	"testing/synctest"
+
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
 )
 
 func TestLiveListsTheNewestOfEachKind(t *testing.T) {
@@ -25,6 +29,15 @@ func TestLiveListsTheNewestOfEachKind(t *testing.T) {
 			if rows[i].Id != uint64(tableID(seq)) || rows[i].Correspondence != (seq > 3) {
 				t.Errorf("row %d is %v, want table %d", i, rows[i], seq)
 			}
+		}
+		for _, seq := range []uint64{3, 20} {
+			c.want(c.call(link.MethodAbort, tableID(seq), 0, 0, &linkpb.EndTable{Reason: "why"}), wirepb.Code_OK)
+		}
+		if rows = c.shards[0].Live(1); len(rows) != 2 || rows[0].Id != uint64(tableID(2)) || rows[1].Id != uint64(tableID(19)) {
+			t.Errorf("after the newest have ended, listed %v", rows)
+		}
+		if s := c.shards[0].Status(); s.Tables-s.Ended != 2 || s.Matches-s.EndedMatches != 16 {
+			t.Errorf("after a table and a match have ended: %+v", s)
 		}
 	})
 }

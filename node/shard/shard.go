@@ -131,6 +131,8 @@ type Status struct {
 	Voided       uint64        // tables voided in entries that this process applied: an alarm
 	Diverged     uint64        // tables that this replica found to differ from the leader's: an alarm
 
+	// Ended and EndedMatches count those of Tables and of Matches whose round is over.
+	Ended, EndedMatches int
 	// OldestUnsettled is how long this replica has known its oldest unsettled hand; 0 = there is none.
 	OldestUnsettled time.Duration
 	// Unsaved counts the correspondence matches with changes that are not in the database. OldestUnsaved is how long this replica has
@@ -150,6 +152,7 @@ func (s *Shard) Status() Status {
 	unsaved, age := s.unsaved.backlog(s.cfg.Now())
 	return Status{
 		Leading: rt.Announced != 0, Term: rt.Announced, Tables: c.Tables, Unsettled: c.Unsettled, Delayed: c.Delayed,
+		Ended: c.Ended, EndedMatches: c.EndedMatches,
 		Matches: c.Matches, MatchBytes: s.matchBytes.Load(), Paused: s.known.pausedMatches(rt.Announced != 0),
 		Unchecked: s.known.uncheckedMatches(), ClocksPaused: s.orders.Load().GetPaused(),
 		OldestUnsettled: s.unsettled.oldest(s.cfg.Now()), Unsaved: unsaved, OldestUnsaved: age,

@@ -19,7 +19,7 @@ var _ Suspender = (*operator.Links)(nil)
 
 // Suspend is as in operator.Links.
 func (c Client) Suspend(ctx context.Context, player game.PlayerID, lasts time.Duration) error {
-	return c.post(ctx, "ban", mute{player, max(1, lasts.Milliseconds())}, new(banned))
+	return c.post(ctx, "ban", mute{playerID(player), max(1, lasts.Milliseconds())}, new(banned))
 }
 
 // banCounter bans a player and counts the player's correspondence matches. operator.Links and Client implement it.
@@ -35,9 +35,9 @@ type banCounts struct {
 
 // BanFor is as in operator.Links.
 func (c Client) BanFor(ctx context.Context, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
-	var body any = ban{player}
+	var body any = ban{playerID(player)}
 	if lasts != 0 {
-		body = mute{player, max(1, lasts.Milliseconds())}
+		body = mute{playerID(player), max(1, lasts.Milliseconds())}
 	}
 	var out banCounts
 	err = c.post(ctx, "ban", body, &out)
@@ -50,16 +50,16 @@ func (s *Server) ban(ctx context.Context, b mute) (any, error) {
 		return nil, badRequest("unsupported duration of a ban")
 	}
 	if cluster, ok := s.cfg.Cluster.(banCounter); ok {
-		resigned, kept, err := cluster.BanFor(ctx, b.Player, time.Duration(b.LastsMS)*time.Millisecond)
+		resigned, kept, err := cluster.BanFor(ctx, b.Player.id(), time.Duration(b.LastsMS)*time.Millisecond)
 		return banCounts{resigned, kept}, err
 	}
 	if b.LastsMS == 0 {
-		code, err := s.cfg.Cluster.Ban(ctx, b.Player, linkpb.Ban_BAN)
+		code, err := s.cfg.Cluster.Ban(ctx, b.Player.id(), linkpb.Ban_BAN)
 		return banned{code}, err
 	}
 	cluster, ok := s.cfg.Cluster.(Suspender)
 	if !ok {
 		return nil, badRequest("unsupported duration of a ban")
 	}
-	return banned{}, cluster.Suspend(ctx, b.Player, time.Duration(b.LastsMS)*time.Millisecond)
+	return banned{}, cluster.Suspend(ctx, b.Player.id(), time.Duration(b.LastsMS)*time.Millisecond)
 }

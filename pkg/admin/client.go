@@ -95,13 +95,13 @@ func (c Client) Queues(ctx context.Context, file []byte, dryRun bool) ([]byte, e
 // Ban is as in operator.Links.
 func (c Client) Ban(ctx context.Context, player game.PlayerID, what linkpb.Ban_What) (code string, err error) {
 	var out banned
-	err = c.post(ctx, strings.ToLower(what.String()), ban{player}, &out)
+	err = c.post(ctx, strings.ToLower(what.String()), ban{playerID(player)}, &out)
 	return out.Code, err
 }
 
 // Mute is as in operator.Links.
 func (c Client) Mute(ctx context.Context, player game.PlayerID, lasts time.Duration) error {
-	return c.post(ctx, "mute", mute{player, lasts.Milliseconds()}, new(banned))
+	return c.post(ctx, "mute", mute{playerID(player), lasts.Milliseconds()}, new(banned))
 }
 
 // Revoke is as in operator.Links.

@@ -99,7 +99,7 @@ type (
 		DryRun  bool     `json:"dry_run,omitempty"`
 	}
 	ban struct {
-		Player game.PlayerID `json:"player,string"` // a string, because JavaScript numbers cannot hold 64 bits
+		Player playerID `json:"player"`
 	}
 	maintenance struct {
 		In      string   `json:"in,omitempty"` // in the syntax of value.Duration
@@ -117,8 +117,8 @@ type (
 		Code string `json:"code,omitempty"` // the secret recovery code; set only by a reset
 	}
 	mute struct {
-		Player  game.PlayerID `json:"player,string"`
-		LastsMS int64         `json:"lasts_ms,omitempty"` // 0 = indefinitely
+		Player  playerID `json:"player"`
+		LastsMS int64    `json:"lasts_ms,omitempty"` // 0 = indefinitely
 	}
 	revoke struct {
 		Serial string    `json:"serial"` // hexadecimal
@@ -283,7 +283,7 @@ func (s *Server) routes() *http.ServeMux {
 		if b.LastsMS < 0 || b.LastsMS > math.MaxInt64/int64(time.Millisecond) {
 			return nil, badRequest("invalid time")
 		}
-		return banned{}, c.Mute(ctx, b.Player, time.Duration(b.LastsMS)*time.Millisecond)
+		return banned{}, c.Mute(ctx, b.Player.id(), time.Duration(b.LastsMS)*time.Millisecond)
 	})
 	post(mux, "revoke", func(ctx context.Context, b revoke) (any, error) {
 		serial, ok := new(big.Int).SetString(b.Serial, 16)
@@ -302,7 +302,7 @@ func (s *Server) routes() *http.ServeMux {
 			continue
 		}
 		post(mux, strings.ToLower(name), func(ctx context.Context, b ban) (any, error) {
-			code, err := c.Ban(ctx, b.Player, linkpb.Ban_What(what))
+			code, err := c.Ban(ctx, b.Player.id(), linkpb.Ban_What(what))
 			return banned{code}, err
 		})
 	}
@@ -352,6 +352,22 @@ const (
 	restartPath   = "gateway/restart"
 	restartWithin = 2 * time.Minute
 )
+
+// playerID is a string in JSON, because JavaScript numbers cannot hold 64 bits.
+type playerID game.PlayerID
+
+func (p playerID) id() game.PlayerID { return game.PlayerID(p) }
+
+func (p playerID) MarshalText() ([]byte, error) { return strconv.AppendUint(nil, uint64(p), 10), nil }
+
+func (p *playerID) UnmarshalText(text []byte) error {
+	id, err := strconv.ParseUint(string(text), 10, 64)
+	if err != nil {
+		return fmt.Errorf("%.64q is not a player ID; rpc/search finds the ID for a name", text)
+	}
+	*p = playerID(id)
+	return nil
+}
 
 // playerIDs parses decimal player IDs, as clients see them.
 func playerIDs(texts []string) (all []game.PlayerID, err error) {

@@ -32,7 +32,7 @@ var moderationPosts = []string{
 	"rpc/remove-messages", "rpc/remove-name", "rpc/announcements", "rpc/remove-announcement", "rpc/public-chat", "rpc/challenges", "rpc/withdraw-challenges",
 }
 
-var moderationGet = regexp.MustCompile(`^(?:why/\d*|dashboard/stream|dashboard/tables(?:\.csv)?|clips/[^/]+)$`)
+var moderationGet = regexp.MustCompile(`^(?:why/\d*|dashboard/stream|dashboard/(?:tables|matches)(?:\.csv)?|clips/[^/]+)$`)
 
 var backendRequest = regexp.MustCompile(`^(?:POST ` + prefix + `tables(?:/\d+/(?:cancel|players|players/[^/]+/remove))?|GET ` + prefix + `tables/\d+(?:/hands/\d+)?)$`)
 

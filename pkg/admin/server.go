@@ -132,6 +132,7 @@ func (s *Server) Run(ctx context.Context) error {
 			h.Set(scopeHeader, strings.TrimPrefix(who.scope, "scope="))
 		}
 		ctx := operator.WithTokenName(operator.As(r.Context(), who.name), who.tokenName)
+		ctx = context.WithValue(ctx, admitKey{}, s)
 		r = r.WithContext(operator.AsOwner(ctx, who.backend))
 		if strings.HasPrefix(r.URL.Path, forObjects+"/") {
 			s.objects(w, r)
@@ -144,6 +145,19 @@ func (s *Server) Run(ctx context.Context) error {
 		http.NewResponseController(w).SetWriteDeadline(time.Now().Add(timeoutOf(r.URL.Path)))
 		mux.ServeHTTP(w, r)
 	}))
+}
+
+// admitKey is the context key of the Server that has admitted a request.
+type admitKey struct{}
+
+// StillAdmitted reports whether a request's token is valid now. A handler of Config.Also that streams must stop when it is not.
+func StillAdmitted(r *http.Request) bool {
+	s, served := r.Context().Value(admitKey{}).(*Server)
+	if !served {
+		return false
+	}
+	_, p := s.admit(r)
+	return p.Status == 0
 }
 
 // requestTimeout is the timeout of a request, covering the cluster's reply and the client's read of the response.

@@ -53,7 +53,9 @@ func (f *fake) service(t *testing.T) *Service {
 	t.Cleanup(func() { pools.Close() })
 	return New(Config{
 		Leads: func() bool { return f.leads }, Lookups: pools["lookups"], Writes: pools["tables"], Log: f, Spool: t.TempDir(), Accounts: f, Logger: log,
-		Moderation: Moderation{Store: new(moderated), Names: func(context.Context, ...game.PlayerID) map[game.PlayerID]string { return nil }},
+		Moderation: Moderation{Store: new(moderated), Names: func(context.Context, ...game.PlayerID) map[game.PlayerID]string {
+			return map[game.PlayerID]string{7: "Ann"}
+		}},
 		Enforcement: Enforcement{
 			Store: f, Broadcast: func(*wirepb.Notice) {},
 			Revoke: func(_ game.PlayerID, _ token.Ban, reply func(*linkpb.Response)) { f.ended++; reply(&linkpb.Response{}) },

@@ -72,7 +72,7 @@ func TestLongHistoriesAreFinishedInTheBackground(t *testing.T) {
 			return "player-7", record("player-7", nil)
 		}
 		s.cfg.Moderation.Names = func(context.Context, ...game.PlayerID) map[game.PlayerID]string {
-			return map[game.PlayerID]string{7: "Rude"}
+			return map[game.PlayerID]string{7: "Rude", 8: "Loud"}
 		}
 		answer := make(chan *linkpb.Response, 1)
 		s.removeName(service.Call[linkpb.RemoveName]{Body: &linkpb.RemoveName{Player: 7}, Reply: func(r *linkpb.Response) { answer <- r }})

@@ -55,6 +55,9 @@ func (s *Service) removeMessages(c service.Call[linkpb.RemoveMessages]) {
 
 // clearMessages takes down all of a player's messages except private ones, and counts the stored ones.
 func (s *Service) clearMessages(ctx context.Context, player game.PlayerID) (*linkpb.RemoveMessagesReply, error) {
+	if _, err := s.nameOf(ctx, player); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_FOUND {
+		return nil, err
+	}
 	defer s.retract(&wirepb.Removed{Player: uint64(player)}) // also after an error, because chat works without the database
 	if err := s.cfg.Enforcement.Store.WithdrawMessages(ctx, player); err != nil {
 		return nil, err
@@ -70,23 +73,17 @@ func (s *Service) retract(r *wirepb.Removed) {
 func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
 	s.queryWithin(sanctionTimeout, c.Reply, func(ctx context.Context) (proto.Message, error) {
 		player, e := game.PlayerID(c.Body.Player), s.cfg.Enforcement
+		withdrawn, err := s.nameOf(ctx, player)
+		if err != nil {
+			return nil, err
+		}
 		match, _, err := s.identify(ctx, player)
 		if err != nil {
 			return nil, err
 		}
-		if player == 0 {
-			return nil, unknownPlayer(player)
-		}
-		if match.Name == "" { // only messages may be left of a guest whom the coordinator has forgotten
-			lines, _, err := e.Store.Said(ctx, player, 0, 1)
-			if err != nil || len(lines) == 0 {
-				return nil, cmp.Or(err, unknownPlayer(player))
-			}
-			match.Name = lines[0].Name
-		}
 		s.renaming.RLock()
 		name, err := e.AssignName(ctx, player, func(name string, oldKeys []string) error {
-			return e.Store.WithdrawName(ctx, player, match.Name, name, oldKeys)
+			return e.Store.WithdrawName(ctx, player, cmp.Or(match.Name, withdrawn), name, oldKeys)
 		})
 		s.renaming.RUnlock()
 		if err != nil {

@@ -22,17 +22,17 @@ type Accounts interface {
 // ban applies a sanction or lifts it.
 func (s *Service) ban(c service.Call[linkpb.Ban]) {
 	m := c.Body
-	if m.Player == 0 {
-		c.Reply(s.response(nil, unknownPlayer(0)))
-		return
-	}
 	if m.What == linkpb.Ban_KICK {
-		s.cfg.EndLogins(c.Request, c.Reply)
+		s.kick(c)
 		return
 	}
 	s.work(sanctionTimeout, c.Reply, func(ctx context.Context, reply service.Reply) {
 		player, out := game.PlayerID(m.Player), new(linkpb.BanReply)
-		var err error
+		err := s.checkSanctionable(ctx, m)
+		if err != nil {
+			reply(s.response(nil, err))
+			return
+		}
 		switch m.What {
 		case linkpb.Ban_RESET:
 			out.Code, err = s.cfg.Accounts.Reset(ctx, player)

@@ -29,10 +29,10 @@ func (st *State) AllDecoded() iter.Seq[*table.Table] { return maps.Values(st.tab
 // Live lists the tables that are not correspondence matches, in order.
 func (st *State) Live() []game.TableID { return slices.Sorted(maps.Keys(st.live)) }
 
-// NewestMatches lists up to n correspondence matches, oldest first. It does not sort the others, of which there may be thousands.
+// NewestMatches lists up to n running correspondence matches, oldest first. It does not sort the others, of which there may be thousands.
 func (st *State) NewestMatches(n int) (ids []game.TableID) {
 	for id := range st.all {
-		if n == 0 || len(ids) == n && id < ids[0] || st.live[id] {
+		if n == 0 || len(ids) == n && id < ids[0] || st.live[id] || st.endedMatches[id] {
 			continue
 		}
 		at, _ := slices.BinarySearch(ids, id)
@@ -62,7 +62,13 @@ func (st *State) insert(t *table.Table) {
 func (st *State) index(t *table.Table) {
 	if !t.Correspondence() {
 		st.deadlines.set(t)
+		if t.Over() {
+			st.ended[t.ID()] = true
+		}
 		return
+	}
+	if t.Over() {
+		st.endedMatches[t.ID()] = true
 	}
 	if st.transfers.Frozen(t.ID()) {
 		st.turns.remove(t.ID())
@@ -83,6 +89,8 @@ func (st *State) remove(id game.TableID) {
 	st.forgetDecoded(id)
 	st.takeSleeper(id)
 	delete(st.live, id)
+	delete(st.ended, id)
+	delete(st.endedMatches, id)
 	delete(st.awake, id)
 	st.deadlines.remove(id)
 	st.turns.remove(id)

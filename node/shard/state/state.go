@@ -59,9 +59,11 @@ type State struct {
 	hands    int                           // number of unsettled hands, not weighted by size
 	refusals uint64                        // creations refused since the process started; not in snapshots
 
-	live  map[game.TableID]bool // the tables that are not correspondence matches
-	awake map[game.TableID]bool // the matches that are not table.Table.Asleep on this replica
-	kept  map[game.TableID]*kept
+	live map[game.TableID]bool // the tables that are not correspondence matches
+	// The live tables and the matches whose round is over. They stay until their players have read the result, and never sleep.
+	ended, endedMatches map[game.TableID]bool
+	awake               map[game.TableID]bool // the matches that are not table.Table.Asleep on this replica
+	kept                map[game.TableID]*kept
 
 	sleepers   map[game.TableID]*sleeper
 	revisions  map[uint64]int       // number of sleeping matches by the revision of their clock orders; no entry is 0
@@ -82,6 +84,7 @@ type State struct {
 func New(group game.GroupID, games Games) *State {
 	return &State{
 		group: group, games: games, tables: make(map[game.TableID]*table.Table), deadlines: newDeadlines(), turns: newDeadlines(),
+		ended: make(map[game.TableID]bool), endedMatches: make(map[game.TableID]bool),
 		live: make(map[game.TableID]bool), awake: make(map[game.TableID]bool), kept: make(map[game.TableID]*kept),
 		sleepers: make(map[game.TableID]*sleeper), revisions: make(map[uint64]int), sizes: make(map[game.TableID]int),
 	}
@@ -130,11 +133,16 @@ type Counts struct {
 	Delayed          bool   // the limit on unsettled hands is reached
 	Refusals         uint64 // refused creations, since the process started
 	Matches          int    // correspondence matches
+
+	Ended, EndedMatches int // those of Tables and of Matches whose round is over
 }
 
 // Counts returns the current counts.
 func (st *State) Counts() Counts {
-	return Counts{len(st.live), st.deserted, st.hands, st.bound > 0 && st.unsettled >= st.bound, st.refusals, len(st.sizes) + len(st.sleepers)}
+	return Counts{
+		len(st.live), st.deserted, st.hands, st.bound > 0 && st.unsettled >= st.bound, st.refusals, len(st.sizes) + len(st.sleepers),
+		len(st.ended), len(st.endedMatches),
+	}
 }
 
 // Advance moves log time forward by ms, at most MaxAdvanceMS.
