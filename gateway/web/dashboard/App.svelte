@@ -7,14 +7,15 @@
   import Chat from "./Chat.svelte";
   import Clips from "./Clips.svelte";
   import Cluster from "./Cluster.svelte";
-  import { read, verbs, type Verb } from "./command";
+  import { isPlayerID, meant, read, verbs, type Verb } from "./command";
   import Confirm from "./Confirm.svelte";
   import Figures from "./Figures.svelte";
   import Games from "./Games.svelte";
   import Health from "./Health.svelte";
   import Listed from "./Listed.svelte";
   import { Live } from "./live.svelte";
-  import type { Desk, Question, Sanction } from "./moderation";
+  import Maintenance from "./Maintenance.svelte";
+  import { playerPage, type Desk, type Found, type Match, type Question, type Sanction } from "./moderation";
   import MatchClocks from "./MatchClocks.svelte";
   import Nodes from "./Nodes.svelte";
   import Notices from "./Notices.svelte";
@@ -48,7 +49,7 @@
   let filter = $state("");
   let search: HTMLInputElement | undefined = $state();
   const commands = $derived(filter.startsWith(":")); // and no filter
-  let mistaken = $state("");
+  let mistaken: { says: string; candidates: Match[] } | undefined = $state.raw();
   const fits = (...texts: string[]) => commands || texts.some((text) => text.toLowerCase().includes(filter.trim().toLowerCase()));
 
   let asking: Question | undefined = $state.raw();
@@ -68,7 +69,7 @@
     confirm({
       title: t("titled", { what: t(what), name: name || of }),
       says: t(`${what}Says`, { name: name || of }),
-      ...(timed && { field: { label: t("length"), choices: what === "ban" ? lengths().toReversed() : lengths() } }),
+      ...(timed && { field: { label: t("length"), choices: lengths() } }),
       ...(what === "reset" && { reveal: (result) => (result as { code: string }).code }),
       ...(what === "ban" && { outcome: resignedMatches }),
       act: (lasts) => live.post(path, timed ? { ...body, lasts_ms: Number(lasts) } : body),
@@ -86,20 +87,54 @@
   };
 
   /** command does what was typed behind a colon, as the buttons do. */
-  function command() {
+  async function command(): Promise<void> {
     const asked = read(filter, tabs, view?.demo ?? false);
-    mistaken = !asked ? t("noCommand") : "verb" in asked && readOnly ? t("actsOff") : "";
-    if (!asked || mistaken) return;
-    filter = "";
+    if (!asked) return refuse(t("noCommand"));
+    if ("page" in asked) {
+      location.hash = asked.page;
+      return closeCommand();
+    }
+    const { verb, of } = asked;
+    if (readOnly) return refuse(t("actsOff"));
+    switch (verb) {
+      case "add":
+        closeCommand();
+        return show(verb, "");
+      case "drain":
+      case "undrain":
+      case "kill":
+      case "start": {
+        const names = view?.nodes.map((n) => n.name) ?? [];
+        if (!names.includes(of)) return refuse(t("whichNode", { all: names.join(", ") }));
+        closeCommand();
+        return verb === "kill" || verb === "start" ? show(verb, of) : ask(verb, of);
+      }
+      default:
+        return of ? sanction(verb, of) : refuse(t("whichPlayer"));
+    }
+  }
+  /** sanction looks a player up, so that the question shows both the name and the ID. */
+  async function sanction(what: Sanction, text: string): Promise<void> {
+    const typed = filter;
+    const found = await live.post<Found>("rpc/search", { query: text }).catch((err: Error) => err);
+    if (filter !== typed) return;
+    if (found instanceof Error) return refuse(t("failed", { why: found.message }));
+    const p = meant(text, found.players);
+    if (Array.isArray(p)) return refuse(t(p.length > 0 ? "choosePlayer" : "noPlayer", { name: text }), p);
+    closeCommand();
+    ask(what, p.player, `${p.name} (${p.player})`);
+  }
+  function refuse(says: string, candidates: Match[] = []): void {
+    mistaken = { says, candidates };
+  }
+  function closeCommand(): void {
+    [filter, mistaken] = ["", undefined];
     search?.blur();
-    if ("page" in asked) location.hash = asked.page;
-    else if (asked.verb === "kill" || asked.verb === "start" || asked.verb === "add") show(asked.verb, asked.of);
-    else ask(asked.verb, asked.of);
   }
   function entered(e: KeyboardEvent) {
     if (!commands || e.key !== "Enter") return;
     e.preventDefault(); // else the same key presses a button of the question that opens now
-    command();
+    void command();
   }
   function show(verb: Extract<Verb, "kill" | "start" | "add">, name: string) {
     const title = { kill: `${t("kill")}: ${name}`, start: t("start", { name }), add: t("addNode") }[verb];
@@ -109,8 +144,8 @@
   function key(e: KeyboardEvent) {
     if (e.ctrlKey || e.metaKey || e.altKey || asking || evidence) return;
     if (e.key === "Escape") {
-      [filter, keys, mistaken] = ["", false, ""];
-      search?.blur();
+      keys = false;
+      closeCommand();
       return;
     }
     if (e.target instanceof HTMLInputElement || e.target instanceof HTMLSelectElement) return;
@@ -155,7 +190,7 @@
     <span class="state" class:lost={live.state !== "live" || live.age > 5} role="status">
       {#if live.state === "live" && live.age <= 5}{t("live")}{:else if live.state === "token"}{t("loggedOut")}{:else if live.heard}{t("old", { n: live.age })}{:else}{t("connecting")}{/if}
     </span>
-    <input type="search" bind:this={search} bind:value={filter} placeholder={t("filterHint")} aria-label={t("filter")} oninput={() => (mistaken = "")} onkeydown={entered} />
+    <input type="search" bind:this={search} bind:value={filter} placeholder={t("filterHint")} aria-label={t("filter")} oninput={() => (mistaken = undefined)} onkeydown={entered} />
     {#if view?.play}<a class="button small accent" href={view.play} target="_blank" rel="noopener">{t("play")}</a>{/if}
     <button class="button small" aria-pressed={readOnly} onclick={() => (chosen = !readOnly)}>{readOnly ? t("readOnly") : t("acting")}</button>
     <button class="button small" aria-pressed={long} aria-label={`${t("range")}: ${long ? t("quarter") : t("minute")}`} onclick={() => (long = !long)}>{long ? t("quarter") : t("minute")}</button>
@@ -165,7 +200,17 @@
   </div>
 </header>
 {#if keys}<p class="note">{t("keysSay")}</p>{/if}
-{#if commands}<p class="note" role="status">{mistaken} {t("commands", { all: verbs(view?.demo ?? false).join(" · ") })}</p>{/if}
+{#if commands}
+  <div class="note stack" role="status">
+    {#if mistaken}
+      <p class="row">
+        <b class="bad">{mistaken.says}</b>
+        {#each mistaken.candidates as p (p.player)}<a class="button small" href={playerPage(p.player)} onclick={closeCommand}><bdi>{p.name}</bdi> ({p.player})</a>{/each}
+      </p>
+    {/if}
+    <p>{t("commands", { all: verbs(view?.demo ?? false).join(" · ") })}</p>
+  </div>
+{/if}
 {#if readOnly && view && ["tables", "players", "reports", "clips", "notices", "chat"].includes(tab)}<p class="note">{t("readOnlySays")}</p>{/if}
 {#if live.state === "lost" && view?.demo}<p class="note" role="alert">{t("demoLost")}</p>{/if}
 {#if live.state === "full"}<p class="note" role="alert">{t("full")}</p>{/if}
@@ -189,6 +234,7 @@
   <main class:one={tab !== "overview"} class:stale={live.state !== "live"}>
     {#if tab === "overview"}
       <Health {live} />
+      <Maintenance {live} {desk} notice />
       <Figures {view} samples={live.samples} {long} />
       <Cluster {live} {view} acts={!readOnly} {ask} all={() => (location.hash = "nodes")} />
       <Story events={view.events} />
@@ -199,19 +245,19 @@
       {#if !live.moderator}<Games {live} {desk} /><MatchClocks {live} {desk} />{/if}
       <Tables {live} {desk} {view} {fits} most={500} />
       {#if view.matches.length > 0}<Tables {live} {desk} {view} {fits} most={500} kind="matches" />{/if}
-    {:else if tab === "players" && id}
+    {:else if tab === "players" && isPlayerID(id)}
       {#key id}
         <Player {live} {desk} player={id} />
         <Reports {live} {desk} about={id} />
         <Clips {live} {desk} player={id} />
       {/key}
     {:else if tab === "players"}
-      <Search {live} {desk} label={t("nameOrID")} />
+      <Search {live} {desk} label={t("nameOrID")} initial={id} />
       <Players {live} {view} {fits} />
     {:else if tab === "reports"}<Reports {live} {desk} />
     {:else if tab === "chat"}<Chat {live} {desk} />
     {:else if tab === "clips"}<Clips {live} {desk} />
-    {:else if tab === "notices"}<Notices {live} {desk} />
+    {:else if tab === "notices"}<Notices {live} {desk} />{#if !live.moderator}<Maintenance {live} {desk} />{/if}
     {:else if tab === "queues"}<Queues {live} {view} {fits} few={false} />
     {:else if tab === "nodes"}<Nodes {live} {view} {fits} />
     {:else if tab === "audit"}<Listed {live} what="audit" {fits} {done} />
@@ -309,6 +355,7 @@
   .note {
     padding: var(--s3) var(--s4);
     color: var(--text-2);
+    overflow-wrap: anywhere;
   }
   @media (max-width: 700px) {
     .top {
@@ -319,7 +366,7 @@
       margin-left: 0;
     }
     /* The nodes come before the charts, which fill a phone's screen. */
-    main > :global(:is([aria-labelledby="health"], [aria-labelledby="cluster"])) {
+    main > :global(:is([aria-labelledby="health"], [aria-labelledby="maintenance"], [aria-labelledby="cluster"])) {
       order: -1;
     }
   }

@@ -4,6 +4,7 @@
   import { playerPage, type Desk, type Message } from "./moderation";
   import More from "./More.svelte";
   import { Paged } from "./paged.svelte";
+  import { Polled } from "./polled.svelte";
   import Rows from "./Rows.svelte";
   import { messageText, moment, t } from "./words";
 
@@ -13,34 +14,43 @@
   const limits: Limit[] = [{ allow: "everyone", hands: 0 }, ...[1, 5, 20].map((hands) => ({ allow: "established" as const, hands })), { allow: "accounts", hands: 0 }];
   const describe = (l: Limit) => t(`c_${l.allow}`, { n: l.hands });
 
-  let limit: Limit | undefined = $state.raw();
+  const current = new Polled<Limit>();
+  const limit = $derived(current.value);
+  $effect(() => {
+    void desk.done;
+    return current.follow(() => live.post<Limit>("rpc/public-chat", {}));
+  });
+
   let refreshed = $state(0);
   const list = new Paged<Message>();
   $effect(() => {
     void [desk.done, refreshed];
     list.load(async (cursor) => {
-      limit = await live.post<Limit>("rpc/public-chat", {});
       const reply = await live.post<{ messages: Message[]; next: string }>("rpc/messages", { before: cursor || "0" });
       return { items: reply.messages, next: reply.next };
     });
   });
 
-  const change = () =>
+  /** change offers the other limits, and preselects none. */
+  function change(from: Limit): void {
+    const others = limits.filter((l) => describe(l) !== describe(from));
     desk.confirm({
       title: t("publicChat"),
-      says: t("publicChatSays"),
-      field: { label: t("mayPost"), choices: limits.map((l, i) => [String(i), describe(l)] as const) },
-      act: (i) => live.post("rpc/public-chat", limits[Number(i)]!),
+      says: t("publicChatSays", { now: describe(from) }),
+      field: { label: t("mayPost"), choices: [["", t("choose")], ...others.map((l, i) => [String(i), describe(l)] as const)] },
+      act: (i) => live.post("rpc/public-chat", others[Number(i)]!),
     });
+  }
   const remove = (m: Message) => desk.confirm({ title: t("removeMessage"), says: t("removeSays", { name: messageText(m) }), act: () => live.post("rpc/remove-messages", { number: m.number }) });
 </script>
 
 <section class="card stack" aria-label={t("publicChat")}>
   <h2>{t("publicChat")}</h2>
+  {#if current.error}<p class="bad" role="alert">{current.error}</p>{/if}
   {#if limit}
     <p class="row">
       <span class="quiet">{t("mayPost")}</span> <b>{describe(limit)}</b>
-      {#if desk.acts}<button class="button small" onclick={change}>{t("change")}</button>{/if}
+      {#if desk.acts}<button class="button small" onclick={() => change(limit)}>{t("change")}</button>{/if}
     </p>
   {/if}
 </section>

@@ -44,7 +44,7 @@
   {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
   <div>
     <button class="button" onclick={close}>{t(secret || done ? "close" : "cancel")}</button>
-    {#if !secret && !done}<button class="button danger" disabled={busy} onclick={go}>{t("doIt")}</button>{/if}
+    {#if !secret && !done}<button class="button danger" disabled={busy || (field?.choices && !value)} onclick={go}>{t("doIt")}</button>{/if}
   </div>
 </dialog>
 
@@ -57,13 +57,13 @@
     background: var(--bg-2);
     color: var(--text);
     box-shadow: var(--shadow);
+    overflow-wrap: anywhere;
   }
   dialog::backdrop {
     background: rgb(8 7 5 / 0.6);
   }
   p {
     margin: var(--s3) 0;
-    overflow-wrap: anywhere;
   }
   code {
     font-size: var(--fs-l);

@@ -4,14 +4,14 @@
   import type { Desk } from "./moderation";
   import { place, t } from "./words";
 
-  let { live, desk, table, ended }: { live: Live; desk: Desk; table: string; ended?: () => void } = $props();
+  let { live, desk, table }: { live: Live; desk: Desk; table: string } = $props();
 
   function ask(id: string): void {
     desk.confirm({
       title: t("titled", { what: t("endTable"), name: place(id) }),
       says: t("endTableSays"),
       field: { label: t("endTableReason"), maxLength: 200 },
-      act: (reason) => live.post("rpc/end-table", { table: id, reason }).then(ended),
+      act: (reason) => live.post("rpc/end-table", { table: id, reason }),
     });
   }
 </script>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Live } from "./live.svelte";
   import type { Desk } from "./moderation";
+  import { Polled } from "./polled.svelte";
   import Rows from "./Rows.svelte";
   import { named, t } from "./words";
 
@@ -13,21 +14,11 @@
   let { live, desk }: { live: Live; desk: Desk } = $props();
 
   const builtIn = ["mahjong", "gomoku"];
-  const refreshMs = 5000;
-  let reply: Games | undefined = $state.raw();
-  let refused = $state("");
-  async function load(): Promise<void> {
-    try {
-      [reply, refused] = [await live.post<Games>("rpc/games", {}), ""];
-    } catch (err) {
-      [reply, refused] = [undefined, (err as Error).message];
-    }
-  }
+  const games = new Polled<Games>();
+  const reply = $derived(games.value);
   $effect(() => {
     void desk.done;
-    void load();
-    const timer = setInterval(() => void load(), refreshMs);
-    return () => clearInterval(timer);
+    return games.follow(() => live.post<Games>("rpc/games", {}), 5000);
   });
 </script>
 
@@ -37,9 +28,11 @@
     <Rows label={t("gameVersions")} head={[t("game"), t("gameVersion"), t("openTables"), t("nodes")]}>
       {#each reply.games.filter((g) => g.open_tables > 0 || !builtIn.includes(g.game)) as g (`${g.game} ${g.version}`)}
         <tr><td>{named(g.game)}</td><td>{g.version}</td><td>{g.open_tables}</td><td>{g.nodes.join(", ")}</td></tr>
+      {:else}
+        <tr><td colspan="4" class="quiet">{t("noTables")}</td></tr>
       {/each}
     </Rows>
     {#if reply.unreachable_shards.length > 0}<p class="bad" role="alert">{t("uncounted", { all: reply.unreachable_shards.join(", ") })}</p>{/if}
   {/if}
-  {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
+  {#if games.error}<p class="bad" role="alert">{games.error}</p>{/if}
 </section>

@@ -1,41 +1,21 @@
 <!-- What admin health prints. The gateway words the problems, in English. -->
 <script lang="ts">
-  import { onMount } from "svelte";
   import type { Live } from "./live.svelte";
+  import { Polled } from "./polled.svelte";
   import type { Health } from "./types";
   import { moment, t } from "./words";
 
   let { live }: { live: Live } = $props();
 
-  const every = 5000;
-  let health: Health | undefined = $state.raw();
-  let failure = $state("");
-
-  onMount(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let mounted = true;
-    async function check() {
-      try {
-        if (!document.hidden || !health) health = await live.get<Health>("health");
-        failure = "";
-      } catch (err) {
-        health = undefined;
-        failure = t("failed", { why: (err as Error).message });
-      }
-      if (mounted) timer = setTimeout(check, every);
-    }
-    void check();
-    return () => {
-      mounted = false;
-      clearTimeout(timer);
-    };
-  });
+  const check = new Polled<Health>();
+  const health = $derived(check.value);
+  $effect(() => check.follow(() => live.get<Health>("health"), 5000));
 </script>
 
 <section class="card wide" aria-labelledby="health">
   <header>
     <h2 id="health">{t("health")}</h2>
-    {#if !health}<small>{failure || t("checking")}</small>{:else if health.healthy}<span class="tag on">{t("healthy")}</span>{/if}
+    {#if !health}<small>{check.error ? t("failed", { why: check.error }) : t("checking")}</small>{:else if health.healthy}<span class="tag on">{t("healthy")}</span>{/if}
   </header>
   {#if health && !health.healthy}
     <ul>

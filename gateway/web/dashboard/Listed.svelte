@@ -23,11 +23,11 @@
 {#if what === "audit"}
   <Sheet {live} title={t("audit")} file="audit" head={[t("when"), t("who"), t("from"), t("what"), t("outcome")]} {empty}>
     {#each (deeds ?? []).filter((d) => fits(d.who, d.from, d.what, d.outcome)) as d (d.id)}
-      <tr><td>{new Date(d.at).toLocaleDateString()} {clock(Date.parse(d.at))}</td><td>{d.who}</td><td>{d.from}</td><td>{d.what}</td><td><span class="tag" class:on={d.outcome === "OK"}>{d.outcome}</span> {d.detail}</td></tr>
+      <tr><td>{new Date(d.at).toLocaleDateString()} {clock(Date.parse(d.at))}</td><td class="name">{d.who}</td><td class="name">{d.from}</td><td>{d.what}</td><td><span class="tag" class:on={d.outcome === "OK"}>{d.outcome}</span> {d.detail}</td></tr>
     {/each}
   </Sheet>
 {:else}
   <Sheet {live} title={t("config")} file="settings" says={t("configSays")} head={[t("setting"), t("value")]} {empty}>
-    {#each (settings ?? []).filter((s) => fits(s.name, s.value)) as s (s.name)}<tr><td>{s.name}</td><td><code>{s.value}</code></td></tr>{/each}
+    {#each (settings ?? []).filter((s) => fits(s.name, s.value)) as s (s.name)}<tr><td class="name">{s.name}</td><td><code>{s.value}</code></td></tr>{/each}
   </Sheet>
 {/if}

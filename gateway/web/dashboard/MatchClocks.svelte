@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Live } from "./live.svelte";
   import type { Desk } from "./moderation";
+  import { Polled } from "./polled.svelte";
   import { t } from "./words";
 
   interface Clocks {
@@ -11,29 +12,19 @@
 
   let { live, desk }: { live: Live; desk: Desk } = $props();
 
-  const refreshMs = 5000;
   const hourMs = 3_600_000;
   const hours = [1, 3, 6, 12, 24, 72];
-  let paused: boolean | undefined = $state();
+  const clocks = new Polled<Clocks>();
+  const paused = $derived(clocks.value?.paused);
   let unconfirmed: number[] = $state.raw([]);
-  let refused = $state("");
-
-  async function load(): Promise<void> {
-    try {
-      [paused, refused] = [(await live.post<Clocks>("rpc/match-clocks", {})).paused, ""];
-    } catch (err) {
-      [paused, refused] = [undefined, (err as Error).message];
-    }
-  }
   $effect(() => {
-    void load();
-    const timer = setInterval(() => void load(), refreshMs);
-    return () => clearInterval(timer);
+    void desk.done;
+    return clocks.follow(() => live.post<Clocks>("rpc/match-clocks", {}), 5000);
   });
 
   async function order(change: { paused: boolean } | { add_ms: number }): Promise<void> {
     const reply = await live.post<Clocks>("rpc/match-clocks", change);
-    [paused, unconfirmed] = [reply.paused, reply.unreachable_shards];
+    [clocks.value, unconfirmed] = [reply, reply.unreachable_shards];
   }
   function pause(): void {
     desk.confirm({ title: t("pauseMatches"), says: t("pauseMatchesSays"), act: () => order({ paused: true }) });
@@ -63,5 +54,5 @@
     </p>
   {/if}
   {#if unconfirmed.length > 0}<p class="bad" role="alert">{t("clocksUnconfirmed", { all: unconfirmed.join(", ") })}</p>{/if}
-  {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
+  {#if clocks.error}<p class="bad" role="alert">{clocks.error}</p>{/if}
 </section>

@@ -1,9 +1,8 @@
-<!-- Announcements and maintenance mode. -->
+<!-- Announcements. -->
 <script lang="ts">
   import type { Live } from "./live.svelte";
   import type { Desk } from "./moderation";
-  import More from "./More.svelte";
-  import { Paged } from "./paged.svelte";
+  import { Polled } from "./polled.svelte";
   import Rows from "./Rows.svelte";
   import { lengths, moment, t } from "./words";
 
@@ -24,34 +23,13 @@
   }
 
   interface Announcement { id: string; en: string; zh: string; until_unix_ms: string }
-  const current = new Paged<Announcement>();
+  const current = new Polled<Announcement[]>();
   $effect(() => {
     void desk.done;
-    current.load(async () => ({ items: (await live.post<{ announcements: Announcement[] }>("rpc/announcements", {})).announcements, next: "" }));
+    return current.follow(async () => (await live.post<{ announcements: Announcement[] }>("rpc/announcements", {})).announcements);
   });
   const textOf = (a: Announcement) => [a.en, a.zh].filter(Boolean).join(" / ");
   const remove = (a: Announcement) => desk.confirm({ title: t("removeAnnouncement"), says: t("removeSays", { name: textOf(a) }), act: () => live.post("rpc/remove-announcement", { id: a.id }) });
-
-  interface Maintenance { from: string; begun: boolean; playing: number; waiting: number }
-  let maintenance: Maintenance | undefined = $state.raw();
-  let refused = $state("");
-  $effect(() => {
-    if (live.moderator) return;
-    void desk.done;
-    const read = () => live.get<Maintenance>("maintenance").then((m) => ([maintenance, refused] = [m, ""]), (err: Error) => (refused = err.message));
-    void read();
-    const timer = setInterval(() => void read(), 3000);
-    return () => clearInterval(timer);
-  });
-  const from = $derived(maintenance ? Math.max(0, Date.parse(maintenance.from)) : 0);
-  const schedule = () =>
-    desk.confirm({
-      title: t("schedule"),
-      says: t("scheduleSays"),
-      field: { label: t("starts"), choices: [...[10, 30, 60].map((n) => [`${n}m`, t("inMinutes", { n })] as const), ["0s", t("now")]] },
-      act: (value) => live.post("maintenance", { in: value }),
-    });
-  const end = () => desk.confirm({ title: t("endMaintenance"), says: t("endMaintenanceSays"), act: () => live.post("maintenance", { end: true }) });
 </script>
 
 <section class="card" aria-label={t("announcement")}>
@@ -72,9 +50,9 @@
 
 <section class="card" aria-label={t("announcements")}>
   <header><h2>{t("announcements")}</h2></header>
-  {#if current.items?.length}
+  {#if current.value?.length}
     <Rows label={t("announcements")} head={[t("announcement"), t("expires"), t("what")]}>
-      {#each current.items as a (a.id)}
+      {#each current.value as a (a.id)}
         <tr>
           <td><bdi>{textOf(a)}</bdi></td>
           <td>{a.until_unix_ms === "0" ? "–" : moment(a.until_unix_ms)}</td>
@@ -82,17 +60,9 @@
         </tr>
       {/each}
     </Rows>
-  {/if}
-  <More list={current} empty={t("noAnnouncements")} />
-</section>
-
-{#if !live.moderator}
-<section class="card stack" aria-label={t("maintenance")}>
-  <h2>{t("maintenance")}</h2>
-  {#if refused}<p class="bad" role="alert">{refused}</p>{/if}
-  {#if maintenance}
-    <p>{!from ? t("maintenanceOff") : maintenance.begun ? t("maintenanceOn", { n: maintenance.playing }) : t("maintenanceAt", { when: moment(from) })}</p>
-    {#if desk.acts}<div><button class="button small" onclick={from ? end : schedule}>{t(from ? "endMaintenance" : "schedule")}</button></div>{/if}
+  {:else if current.error}
+    <p class="bad" role="alert">{current.error}</p>
+  {:else}
+    <p class="quiet">{t(current.value ? "noAnnouncements" : "loading")}</p>
   {/if}
 </section>
-{/if}

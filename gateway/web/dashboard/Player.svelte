@@ -1,26 +1,41 @@
 <!-- One player's status, sanctions and hands. -->
 <script lang="ts">
+  import { untrack } from "svelte";
   import type { Live } from "./live.svelte";
   import { evidencePage, tablePage, type Desk, type Details, type Sanction, type Score } from "./moderation";
   import More from "./More.svelte";
   import { Paged } from "./paged.svelte";
+  import { Polled } from "./polled.svelte";
   import Rows from "./Rows.svelte";
   import { moment, named, place, t } from "./words";
 
   let { live, desk, player }: { live: Live; desk: Desk; player: string } = $props();
 
-  let details: Details | undefined = $state.raw();
-  let where: { ticket: { queue: string } | null; table: { id: string } | null } | undefined = $state.raw();
-  const hands = new Paged<Score>();
+  interface Whereabouts { ticket: { queue: string } | null; table: { id: string } | null }
+  const read = (cursor: string) => live.post<Details>("rpc/player", { player, hands_before: cursor || "0" });
+  const card = new Polled<Details>();
+  const whereabouts = new Polled<Whereabouts>();
+  const details = $derived(card.value);
+  const where = $derived(whereabouts.value);
   $effect(() => {
     void desk.done;
-    const id = player;
+    return card.follow(() => read(""));
+  });
+  $effect(() => {
+    void desk.done;
+    return whereabouts.follow(() => live.get<Whereabouts>(`why/${player}`));
+  });
+
+  // The list starts again only after a new hand, so that its further pages stay open.
+  const hands = new Paged<Score>();
+  const newestHand = $derived(details && JSON.stringify(details.hands.slice(0, 1)));
+  $effect(() => {
+    if (!newestHand) return;
+    const first = untrack(() => details!);
     hands.load(async (cursor) => {
-      const reply = await live.post<Details>("rpc/player", { player: id, hands_before: cursor || "0" });
-      details = reply;
+      const reply = cursor ? await read(cursor) : first;
       return { items: reply.hands, next: reply.next_hands };
     });
-    live.get<typeof where>(`why/${encodeURIComponent(id)}`).then((w) => (where = w), () => (where = undefined));
   });
 
   const muted = $derived(details !== undefined && details.muted_until_unix_ms !== "0");
@@ -70,7 +85,7 @@
       {/each}
     </Rows>
   {/if}
-  <More list={hands} empty={t("noHands")} />
+  {#if card.error}<p class="bad" role="alert">{card.error}</p>{:else}<More list={hands} empty={t("noHands")} />{/if}
 </section>
 
 <style>

@@ -31,13 +31,13 @@
 <section class="card" aria-label={t("reports")}>
   <header>
     <h2>{t("reports")}</h2>
-    {#if about === "0"}
-      <span class="right">
+    <span class="right">
+      {#if about === "0"}
         <button class="button small" class:accent={!resolved} aria-pressed={!resolved} onclick={() => (resolved = false)}>{t("open")}</button>
         <button class="button small" class:accent={resolved} aria-pressed={resolved} onclick={() => (resolved = true)}>{t("resolved")}</button>
-        <button class="button small" onclick={() => refreshed++}>{t("refresh")}</button>
-      </span>
-    {/if}
+      {/if}
+      <button class="button small" onclick={() => refreshed++}>{t("refresh")}</button>
+    </span>
   </header>
   {#each list.items ?? [] as r (r.id)}
     <article>

@@ -3,6 +3,7 @@
   import type { Snippet } from "svelte";
   import type { Live } from "./live.svelte";
   import Rows from "./Rows.svelte";
+  import { t } from "./words";
 
   interface Props {
     live: Live;
@@ -15,6 +16,12 @@
     children: Snippet;
   }
   let { live, title, file, head, says, empty = "", above, children }: Props = $props();
+
+  let failure = $state("");
+  function save(name: string): void {
+    failure = "";
+    live.save(name).catch((err: Error) => (failure = t("notSaved", { name, why: err.message })));
+  }
 </script>
 
 <section class="card" aria-label={title}>
@@ -23,10 +30,11 @@
     {#if says}<small>{says}</small>{/if}
     <span class="right">
       {#each ["csv", "json"] as kind (kind)}
-        <button class="button small" aria-label={`${title}: ${kind.toUpperCase()}`} onclick={() => void live.save(`${file}.${kind}`)}>{kind.toUpperCase()}</button>
+        <button class="button small" aria-label={`${title}: ${kind.toUpperCase()}`} onclick={() => save(`${file}.${kind}`)}>{kind.toUpperCase()}</button>
       {/each}
     </span>
   </header>
+  {#if failure}<p class="bad" role="alert">{failure}</p>{/if}
   {@render above?.()}
   {#if empty}
     <p class="quiet">{empty}</p>

@@ -124,10 +124,15 @@ export class Live {
   }
 
   async #ask(path: string, init: RequestInit = {}): Promise<Response> {
+    const sent = this.#token;
     const response = await fetch(api + path, { ...init, headers: this.#headers({ "Content-Type": "application/json" }) }).catch(() => undefined);
     const unanswered = !response || (response.status >= 500 && !response.headers.get("Content-Type")?.includes("problem+json"));
     if (unanswered && init.method === "POST") throw new Refused(t("unanswered"));
     if (!response) throw new Refused(t("unreachable"));
+    if (response.status === 401 && sent === this.#token) {
+      this.#stop?.abort();
+      [this.state, this.rejected] = ["token", true];
+    }
     if (!response.ok) {
       const why = (await response.json().catch(() => ({}))) as Partial<Problem>;
       throw new Refused(refusal({ ...why, status: response.status }, speaks()), why.code);

@@ -43,6 +43,7 @@ export interface Clip { id: string; player: string; name: string; title: string;
 export interface Question {
   title: string;
   says: string;
+  /** The first choice is preselected, so it must be the mildest. One with the value "" cannot be confirmed. */
   field?: { label: string; maxLength?: number; choices?: readonly (readonly [value: string, label: string])[] };
   act: (value: string) => Promise<unknown>;
   reveal?: (result: unknown) => string;

@@ -1,6 +1,10 @@
+import { randomBytes } from "node:crypto";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { faults, named, open, shoot, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
+import { offscreen, survey } from "./operator.ts";
 
 const on = stage("--gateway-flag=--max-conns=321");
 
@@ -44,18 +48,41 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   expect(await mapHeight(1440)).toBeLessThan(narrow);
 
   // The same by a command, which asks first; what was done to processes stands in the audit log.
-  await page.keyboard.press(":");
-  await page.keyboard.type("nonsense\n");
-  await page.getByText("Unknown command").waitFor();
-  await page.keyboard.press("Escape");
-  await page.keyboard.press(":");
-  await page.keyboard.type("drain node-1\n");
+  const command = async (text: string) => {
+    await page.keyboard.press("Escape");
+    await page.keyboard.press(":");
+    await page.keyboard.type(`${text}\n`);
+  };
+  for (const name of ["Alice", "Alice", "Old Zhou"]) {
+    await page.context().clearCookies();
+    await on.cluster.request(page, "/api/v1/auth/guest", { data: { name }, failOnStatusCode: true });
+  }
+  const mistakes = { nonsense: "Unknown command", "kill nod": "one of these nodes: node-1", ban: "Add a player's name", "mute 1": "No player has", [`kick ${"9".repeat(30)}`]: "No player has" };
+  for (const [text, says] of Object.entries(mistakes)) {
+    await command(text);
+    await page.getByText(says).waitFor();
+  }
+  await survey(page, "command", async () => {
+    await command("ban alice");
+    await page.getByRole("link", { name: /^Alice \(\d+\)$/ }).nth(1).waitFor();
+  });
+  await survey(page, "ban", async () => {
+    await command("ban old zhou");
+    await page.getByRole("dialog", { name: /Old Zhou \(\d+\)$/ }).waitFor();
+    expect(await page.locator("dialog select").inputValue(), "the shortest ban").toBe("3600000");
+  });
+  await expect(on.cluster.tell("admin", "mute", "1")).rejects.toThrow("no player has the ID 1");
+  await command("drain node-1");
   await page.getByRole("button", { name: "Confirm" }).click();
   expect(await page.locator("dialog").getByRole("alert").textContent()).toMatch(/add a node first, or use --shrink$/);
   await page.getByRole("button", { name: "Cancel" }).click();
-  await page.keyboard.press(":");
-  await page.keyboard.type("audit\n");
+  await command("audit");
   for (const done of ["demo: kill node-2", "demo: start node-2"]) await page.getByText(done).waitFor();
+  await page.route("**/audit.csv", (route) => route.abort());
+  await survey(page, "download", async (words) => {
+    await page.getByRole("button", { name: ": CSV" }).click();
+    await page.getByRole("alert").getByText(words.unreachable as string).waitFor();
+  });
 
   // Every page, in the other theme and language, and on a small screen.
   await page.getByRole("button", { name: "Switch theme" }).click();
@@ -73,8 +100,9 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
       await tab.click();
       await page.locator("main section").first().waitFor();
       const name = `${(await tab.getAttribute("href"))!.slice(1)}-${language}`;
-      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(360);
-      if (language === "English") await shoot(page, `dashboard-small-${name}`);
+      if (/^(audit|config|nodes|queues)-/.test(name)) await page.locator("tbody tr").first().waitFor();
+      expect.soft(await offscreen(page), name).toEqual([]);
+      await shoot(page, `dashboard-small-${name}`);
     }
   }
   await page.evaluate(() => (location.hash = "overview"));
@@ -91,7 +119,7 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   await page.context().close();
 });
 
-test("without a token nothing is shown", async () => {
+test("without a valid token nothing is shown", async () => {
   const { page, errors } = await open(on.browser, { size: "1024x768", theme: "night", language: "en" });
   await page.goto(on.cluster.dashboard.replace(/#.*/, ""));
   await page.getByText("Not logged in").waitFor();
@@ -101,6 +129,18 @@ test("without a token nothing is shown", async () => {
     await page.getByRole("button", { name: "Log in" }).click();
     await page.getByText("did not accept this token").waitFor();
   }
+
+  // The page of the queues makes no request besides its stream, which the gateway must end.
+  const file = join((JSON.parse(readFileSync(on.cluster.state, "utf8")) as { data: string }).data, "admin.token");
+  const [before, token] = [readFileSync(file), randomBytes(16).toString("hex")];
+  appendFileSync(file, `\nleaver ${token}\n`);
+  await page.getByRole("link", { name: "Queues" }).click();
+  await page.getByLabel("Token").fill(token);
+  await page.getByRole("button", { name: "Log in" }).click();
+  await page.getByRole("region", { name: "Queues" }).waitFor();
+  writeFileSync(file, before);
+  await page.getByText("did not accept this token").waitFor();
+  await survey(page, "token");
   expect(await page.locator("main section").count()).toBe(0);
   expect(await faults(page)).toEqual([]);
   expect(errors).toEqual([]);
@@ -132,7 +172,7 @@ test("a huge cluster is shown, and names are text", async () => {
   expect(await page.locator("img").count()).toBe(0);
   expect(await page.locator(".danger").count()).toBe(0); // it is read-only, and none to play with
   await page.setViewportSize({ width: 360, height: 740 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth), "with a table that scrolls sideways").toBe(360);
+  await expect.poll(() => offscreen(page)).toEqual([]);
   await page.getByRole("button", { name: "and 88 more" }).click();
   expect(await page.locator("tbody tr").count()).toBe(100);
   expect(await page.locator("tbody tr", { hasText: "weight" }).allInnerTexts()).toEqual([expect.stringMatching(/^node-2\s+weight 3/)]);

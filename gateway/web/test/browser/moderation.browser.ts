@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { en } from "../../dashboard/en.ts";
 import { zh } from "../../dashboard/zh.ts";
-import { faults, looks, named, open, sample, shoot, type Look } from "./browser.ts";
+import { faults, looks, open, sample, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
+import { survey } from "./operator.ts";
 import { Player } from "./player.ts";
 
 const on = stage("--nodes", "1", "--gateways", "1");
@@ -46,11 +47,9 @@ test.each(sample(journeys, 0))("report, inbox, mute, unmute and password reset: 
   const press = (key: keyof typeof en, within = "main") => page.locator(within).getByRole("button", { name: word(key), exact: true }).first().click();
   const check = async (screen: string) => {
     expect(await faults(page), screen).toEqual([]);
-    await shoot(page, `moderation-${screen}-${named(look)}`);
+    await survey(page, `moderation-${screen}`);
   };
   await page.goto(on.cluster.dashboard);
-  await page.locator("dl svg").first().waitFor();
-  await check("overview");
   await page.getByRole("link", { name: word("reports") }).click();
   const report = page.locator("article", { hasText: "insult" });
   await report.locator("li.reported", { hasText: rude }).waitFor();
@@ -102,9 +101,14 @@ test.each(sample(journeys, 0))("report, inbox, mute, unmute and password reset: 
   await press("schedule");
   await press("doIt", "dialog");
   await page.getByRole("button", { name: word("endMaintenance") }).waitFor();
-  await check("notices");
+  await survey(page, "notices");
+  await page.getByRole("link", { name: word("overview") }).click();
+  await page.getByRole("region", { name: word("maintenance") }).getByText(word("maintenanceAt").split("{")[0]!).waitFor();
+  await check("maintenance");
   await press("endMaintenance");
   await press("doIt", "dialog");
+  await page.getByRole("region", { name: word("maintenance") }).waitFor({ state: "detached" });
+  await page.getByRole("link", { name: word("notices") }).click();
   await page.getByText(word("maintenanceOff")).waitFor();
   await press("remove");
   await press("doIt", "dialog");
@@ -115,6 +119,11 @@ test.each(sample(journeys, 0))("report, inbox, mute, unmute and password reset: 
   await page.getByText(apology).waitFor();
   expect(await page.getByText("again", { exact: true }).count()).toBe(0);
   await check("chat");
+  await survey(page, "chat-limit", async ({ change, choose }) => {
+    await page.getByRole("button", { name: change as string }).click();
+    expect(await page.locator("dialog option:checked").textContent()).toBe(choose);
+    expect(await page.locator("dialog .danger").isDisabled()).toBe(true);
+  });
   await press("remove");
   await press("doIt", "dialog");
   await page.locator("main").getByText(apology).waitFor({ state: "detached" });
@@ -169,6 +178,18 @@ test("a moderator opens the evidence against a guest, and a ban takes the guest'
   await page.getByText(en.notOver).waitFor();
   await dan.check("moderation-running", page);
 
+  // These cards stay open while the table ends.
+  const [tableCard, playerCard] = [(await open(on.browser, desktop)).page, (await open(on.browser, desktop)).page];
+  for (const p of [tableCard, playerCard]) await p.goto(on.cluster.dashboard);
+  const tile = (count: number) => tableCard.locator("dl > div", { has: tableCard.getByText(en.tables, { exact: true }) }).locator("b", { hasText: new RegExp(`^${count}$`) });
+  await tile(1).waitFor();
+  const found = tableCard.getByRole("region", { name: en.search });
+  await tableCard.getByRole("region", { name: en.tables }).locator("td a").first().click();
+  await found.getByText(en.p_playing).waitFor();
+  await survey(tableCard, "table");
+  await playerCard.goto(`${origin}/${await found.getByRole("link", { name: "Dan" }).getAttribute("href")}`);
+  await playerCard.getByText(en.atTable).waitFor();
+
   const resign = (p: Player) => p.page.getByRole("button", { name: /^(Resign|认输)$/ });
   const onTurn = await Promise.any([dan, eve].map((p) => p.page.locator(".board [aria-disabled=false]").first().waitFor().then(() => p)));
   await resign(onTurn).click();
@@ -176,6 +197,16 @@ test("a moderator opens the evidence against a guest, and a ban takes the guest'
   const patient = { interval: 300 }; // within the rate limit
   const names = async (path: string) => ((await (await on.cluster.request(dan.page, `/api/v1/${path}`)).json()) as { lines?: { name: string }[] }).lines?.map((l) => l.name).sort();
   await expect.poll(() => names("boards?board=rating"), patient).toEqual(["Dan", "Spammer"]);
+  await found.getByText(en.p_ended).waitFor();
+  await found.getByRole("link", { name: en.replay }).first().waitFor();
+  await playerCard.getByRole("link", { name: en.replay }).waitFor();
+  await playerCard.getByText(en.atTable).waitFor({ state: "detached" });
+  await survey(playerCard, "player-hands");
+  await survey(tableCard, "table-ended");
+  await tableCard.getByRole("link", { name: en.overview }).click();
+  await tile(0).waitFor(); // although both players still look at the result
+  await tableCard.getByText(en.noTables).waitFor();
+  for (const p of [tableCard, playerCard]) await p.context().close();
   await press(en.refresh);
   await page.locator(".replay main").getByText("Spammer").first().waitFor();
   await dan.check("moderation-evidence", page);
@@ -231,7 +262,7 @@ test("a moderator without a player login watches a clip, and reaches nothing els
   await page.getByRole("link", { name: en.clips }).click();
   await page.getByRole("button", { name: "sample" }).click();
   await expect.poll(() => page.locator("dialog video").evaluate((v: HTMLVideoElement) => v.readyState)).toBeGreaterThan(0);
-  await shoot(page, "moderation-clip");
+  await survey(page, "moderation-clip");
   await page.getByRole("button", { name: en.close }).click();
   await page.locator("video").waitFor({ state: "detached" });
   expect(errors).toEqual([]);
