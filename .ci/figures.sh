@@ -45,8 +45,8 @@ note() {
   ' "$2" | add "$1"
 }
 
-# play NAME FLAG... runs a swarm to a clean audit.
-play() { run "$1" swarm "${state[@]}" "${@:2}" --threshold disconnects=0; }
+# play NAME FLAG... runs a swarm to a clean audit. It sets no threshold, because a saturated cluster may keep players in line.
+play() { run "$1" swarm "${state[@]}" "${@:2}" && jq -e '.disconnects == 0' "$dir/$1.json" >/dev/null; }
 
 # trial NAME PLAYERS seats players on an empty cluster, and kills each node in turn. Finishing the hands would take minutes, so
 # unfinished hands are the one finding that the audit may have.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -12,6 +13,7 @@ import (
 type recording struct {
 	file     *os.File
 	truncate func() error // takes effect once
+	failed   error        // of the first failed write, for writers that ignore errors, such as the profiler
 }
 
 // record opens a recording, so that a bad path fails before the run. An empty name gives nil.
@@ -23,7 +25,7 @@ func record(name string, perm fs.FileMode) (*recording, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &recording{file, sync.OnceValue(func() error {
+	return &recording{file: file, truncate: sync.OnceValue(func() error {
 		info, err := file.Stat()
 		if err != nil || !info.Mode().IsRegular() {
 			return err
@@ -36,7 +38,9 @@ func (r *recording) Write(p []byte) (int, error) {
 	if err := r.truncate(); err != nil {
 		return 0, err
 	}
-	return r.file.Write(p)
+	n, err := r.file.Write(p)
+	r.failed = cmp.Or(r.failed, err)
+	return n, err
 }
 
 func (r *recording) finish(started bool) error {
@@ -44,7 +48,7 @@ func (r *recording) finish(started bool) error {
 	case r == nil:
 		return nil
 	case started:
-		return errors.Join(r.truncate(), r.file.Close())
+		return errors.Join(r.truncate(), r.failed, r.file.Close())
 	}
 	return r.file.Close()
 }

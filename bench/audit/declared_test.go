@@ -1,7 +1,10 @@
 package audit
 
 import (
+	"errors"
 	"testing"
+
+	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
@@ -73,5 +76,31 @@ func TestWithheldDataIsNoFinding(t *testing.T) {
 	s.Hands[1] = Hand{Scores: s.Hands[1].Scores, Archive: archive}
 	if r := check(t, s); !r.Clean() || r.WithheldTables != 1 {
 		t.Errorf("%+v", r)
+	}
+}
+
+// A download lacks the record's private data. Any other difference is a finding.
+func TestDownloadIsComparedWithWhatItMayHold(t *testing.T) {
+	s := simulateDeclared(t, -1)
+	var record wirepb.HandArchive
+	var before tablepb.Table
+	if err := errors.Join(proto.Unmarshal(s.Hands[1].Archive, &record), proto.Unmarshal(record.Snapshot, &before)); err != nil {
+		t.Fatal(err)
+	}
+	before.Seats[0].Inventory = []byte(`{"coins":5}`)
+	record.Snapshot, _ = proto.Marshal(&before)
+	stored, _ := proto.Marshal(&record)
+	download, err := table.Withhold(stored)
+	if err != nil {
+		t.Fatal(err)
+	}
+	record.Entries = record.Entries[1:]
+	other, _ := proto.Marshal(&record)
+	player := s.Seats[0].Player
+	if sample := NewSample(1, player, download); !sample.Matches(stored) || !sample.Matches(download) || sample.Matches(other) {
+		t.Error("a download must match its record, stored or downloaded, and no other")
+	}
+	if NewSample(1, player, stored).Matches(stored) {
+		t.Error("a download that shows an inventory has passed")
 	}
 }

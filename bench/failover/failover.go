@@ -143,6 +143,10 @@ type Try struct {
 	Audit       report.Audit `json:"audit"`
 	NotAudited  string       `json:"not_audited,omitempty"` // checks that could not be made, one per line
 
+	// As in report.Summary.
+	Turnout        report.Turnout `json:"turnout,omitzero"`
+	GeneratorShort bool           `json:"generator_short_of_cpu,omitempty"`
+
 	Outage *Outage `json:"outage,omitempty"` // only for the Database role
 }
 

@@ -66,6 +66,7 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	try.GapMS, try.Disconnects, try.Audit = o.sum.LongestGapMS, o.sum.Disconnects, o.sum.Audit
 	try.OutageMS, try.OutageCause, try.Felt = o.sum.LongestOutageMS, o.sum.Outages.Cause, o.sum.Outages.Felt
 	try.Unreachable, try.NotAudited = o.sum.PromptsUnreachable, strings.Join(o.sum.NotAudited, "\n")
+	try.Turnout, try.GeneratorShort = o.sum.Turnout, o.sum.GeneratorShort
 	try.Moves, try.Hands = o.sum.MovesAcked, o.sum.HandsFinished
 	return try, nil
 }

@@ -20,10 +20,11 @@ import (
 
 // arcade is a scripted cluster with tables for one, in the modes short and long. It keeps no records.
 type arcade struct {
-	moves   map[string]int // per round, by mode
-	full    bool           // the queue seats no one
-	stalled time.Duration  // from then on, moves are acknowledged but no prompt follows; 0 = never
-	closes  time.Duration  // from then on, logins get no answer; 0 = never
+	moves    map[string]int // per round, by mode
+	full     bool           // the queue seats no one
+	stalled  time.Duration  // from then on, moves are acknowledged but no prompt follows; 0 = never
+	closes   time.Duration  // from then on, logins get no answer; 0 = never
+	unlisted bool           // prompts list no moves, and the game has no bot
 
 	mu       sync.Mutex
 	began    time.Time
@@ -52,6 +53,9 @@ func (a *arcade) methods() methods {
 		l.push(&wirepb.Push{Kind: wirepb.Push_EVENT, Table: g.table, Number: g.event, Payload: payloadOf(e)})
 	}
 	prompt := &wirepb.Prompt{Game: []byte(`{"moves": [1]}`)}
+	if a.unlisted {
+		prompt.Game = []byte("{}")
+	}
 	all := methods{
 		"auth.guest": func(l line, c *wirepb.Call) {
 			if a.closes == 0 || time.Since(a.began) < a.closes {
@@ -70,7 +74,7 @@ func (a *arcade) methods() methods {
 			login(l, c, a.guests[id-1])
 		},
 		"queue.list": func(l line, c *wirepb.Call) {
-			modes := []*wirepb.ModeInfo{{Name: "short", Game: "quiz", Seats: 1}, {Name: "long", Game: "quiz", Seats: 1}}
+			modes := []*wirepb.ModeInfo{{Name: "short", Game: "quiz", Seats: 1, NoBots: a.unlisted}, {Name: "long", Game: "quiz", Seats: 1}}
 			l.reply(c, wirepb.Code_OK, &wirepb.ListReply{Queues: []*wirepb.QueueInfo{{Name: "bench", Hands: []uint32{1}, Modes: modes}}})
 		},
 		"queue.cancel": refuse(wirepb.Code_OK),
@@ -311,6 +315,15 @@ func TestWindDownKeepsThePace(t *testing.T) {
 		if rate := sum.Phases.WindDown.MovesPerS; len(a.made)%40 != 0 || math.Abs(rate-c.rate) > 0.2*c.rate {
 			t.Errorf("%s: %d moves; %v a second in the wind-down", name, len(a.made), rate)
 		}
+	}
+}
+
+// The swarm cannot move in such a game, so its silence is not the cluster's fault.
+func TestGameWithoutMovesOrBotIsNotBroken(t *testing.T) {
+	a := &arcade{moves: map[string]int{"short": 10}, stalled: time.Nanosecond, unlisted: true}
+	sum, err := a.run(t, Config{Players: 4, Duration: time.Minute, Grace: time.Second, Pace: time.Second}, nil)
+	if _, known := sum.Measured()["turns_lost"]; err != nil || !sum.Audit.Clean() || sum.HandsUnfinished != 4 || known {
+		t.Errorf("%v, %v, %d unfinished, %q", err, sum.Audit, sum.HandsUnfinished, sum.NotAudited)
 	}
 }
 
