@@ -32,7 +32,6 @@ export async function invitations(url: string, host: Player, guest: Player): Pro
 
   // A link during practice asks first, and the room does not wait for the guest meanwhile.
   const code = await roomCode(host);
-  await guest.tap(".cards .card:last-child");
   await guest.tap(".hero .main");
   await shown(guest, ".mine");
   await guest.page.goto(`${url}/room/${code}`);

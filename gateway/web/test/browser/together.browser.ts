@@ -5,6 +5,7 @@ import { tableName } from "../../src/model/id.ts";
 import { EnvelopeSchema } from "../../src/proto/wire.ts";
 import { closePages } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
+import { invitations } from "./invitations.ts";
 import { Player } from "./player.ts";
 import { absence, listedRoom, spectatedRoom } from "./rooms.ts";
 
@@ -15,7 +16,7 @@ const on = stage("--nodes", "1", "--gateways", "1", "--watch-delay", "1s", ...sw
 beforeAll(() => on.cluster.hasten());
 afterEach(() => closePages(on.browser));
 
-test("a replay in step", async () => {
+test("a replay in step, then invitations to a busy player", async () => {
   const host = await Player.enter(on, { size: "1440x900", theme: "night", language: "en", still: true });
   const guest = await Player.enter(on, { size: "390x844", theme: "day", language: "zh", still: true });
   let table = 0n; // as the page hears of it
@@ -68,8 +69,10 @@ test("a replay in step", async () => {
   expect(await host.page.locator(".toast").count()).toBe(0); // he is there already
   for (const p of [host, guest]) {
     await p.check("together");
-    expect(p.wrong).toEqual({});
+    await p.page.evaluate(() => (location.hash = "#/room"));
   }
+  await invitations(on.cluster.url, host, guest);
+  expect([host.wrong, guest.wrong]).toEqual([{}, {}]);
 });
 
 test("a stranger watches only the room that its host has opened", () => spectatedRoom(on));
