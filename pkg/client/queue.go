@@ -81,6 +81,8 @@ func (c *Client) Room() *wirepb.Room {
 //
 //	room, err := c.AskRoom(ctx, &wirepb.RoomEnterRequest{Code: 123456})
 //
+// A RoomEnterRequest leaves the player's other room or queue, unless it is refused.
+//
 // In a room whose play has Correspondence, set that field of RoomReadyRequest and RoomStartRequest too. The start closes the room, and
 // Matches lists the match. In a room whose open table runs, RoomEnterRequest and RoomSitRequest take a seat: call WaitMatched next.
 func (c *Client) AskRoom(ctx context.Context, request proto.Message) (*wirepb.Room, error) {

@@ -74,7 +74,7 @@ namespace Teahouse
         public Task<Room> CreateRoomAsync(RoomSettings settings, CancellationToken cancellationToken = default) =>
             RoomCommand("room.create", JsonValue.Map(("play", Required(settings, nameof(settings)).ToJson())), cancellationToken, needsRoom: true);
 
-        /// <summary>Joins the room with this code. If its open table runs, the player also takes a free seat.</summary>
+        /// <summary>Joins the room with this code, and on success leaves any other room or queue. If its open table runs, the player also takes a free seat.</summary>
         /// <exception cref="RefusedException"><see cref="Code.RoomUnknown"/>, also if the code is not a number of up to six digits.</exception>
         public Task<Room> JoinRoomAsync(string code, CancellationToken cancellationToken = default) =>
             int.TryParse(Required(code, nameof(code)).Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number <= 999_999
