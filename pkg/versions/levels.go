@@ -125,6 +125,8 @@ const (
 	// Trials lets a leader try a Go game's move before it logs it, limit what a seat adds to a game's state, and name the fault for
 	// which it voids a table.
 	Trials Feature = Custody
+	// RoomSwitches lets room.enter take a player out of another room or a queue, and tells a kicked player why it is refused.
+	RoomSwitches Feature = Custody
 	// Reservations lets an old ticket keep younger ones as its company.
 	Reservations Feature = Custody
 )
