@@ -8,6 +8,7 @@
   import { inDialog } from "../keyboard";
   import { address } from "../route.svelte";
   import { moment, playerName } from "../texts";
+  import { youBlocked } from "../texts/calls";
   import Emotes from "./Emotes.svelte";
   import { checkLength } from "./length";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
@@ -37,7 +38,7 @@
 
   const isBlocked = (id: bigint | undefined) => people.blocked.some((b) => b.player === id);
   const nearby = $derived(people.at === atTable ? $client.table?.seats : people.at === inRoom ? $client.room?.members : undefined);
-  const blockNote = $derived(isBlocked(people.at) ? t("youBlocked") : nearby?.some((p) => isBlocked(p.player)) ? t("blockedHere") : "");
+  const blockNote = $derived(isBlocked(people.at) ? youBlocked() : nearby?.some((p) => isBlocked(p.player)) ? t("blockedHere") : "");
   const partner = $derived(people.talks.find((k) => k.with === people.at));
   const prompt = $derived(partner ? t("writeTo", { name: playerName(partner.name) }) : t("write"));
 
@@ -92,9 +93,9 @@
 
 <svelte:document onvisibilitychange={() => document.hidden || people.markRead()} />
 
-{#snippet tab(at: bigint, name: string, unread = 0)}
+{#snippet tab(at: bigint, label: string, unread = 0)}
   <button aria-current={people.at === at} onclick={() => people.open(at)} {@attach (button) => void (people.at === at && button.scrollIntoView({ block: "nearest", inline: "nearest" }))}>
-    <bdi>{name}</bdi>
+    <bdi>{label}</bdi>
     {#if unread > 0}<b><span aria-hidden="true">{unread}</span><span class="hidden"> {t("unread", { n: unread })}</span></b>{/if}
   </button>
 {/snippet}

@@ -61,7 +61,6 @@ export const en = {
   message: "Message",
   block: "Block",
   blockSays: "You won't receive messages, friend requests, invitations, challenges or rematch offers from each other. {name} won't be notified. Lobby and spectator chat are public: their messages there are hidden from you, but they can read yours.",
-  youBlocked: "You have blocked this player. Unblock them to contact them.",
   blockedHere: "Players you have blocked don't see your messages here.",
   unblock: "Unblock",
   blocked: "Blocked players",

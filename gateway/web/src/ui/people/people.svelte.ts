@@ -3,7 +3,7 @@
 //   const people = peopleOf(client) // the same for the whole page
 //   people.open(player) // the drawer, with what was said with him
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { codeOf, Refused } from "../../engine/outcome";
+import { codeOf } from "../../engine/outcome";
 import type { Client, MatchTalk, Told } from "../../net/client";
 import {
   AskFriendReplySchema, AskFriendRequestSchema, BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema, DropFriendReplySchema,
@@ -125,7 +125,6 @@ export class People {
 
   /** Explains a failed call, with the end of a mute or the limit on public chat. */
   refusal(err: unknown, call = calls.chat): string {
-    if (err instanceof Refused && err.detail.endsWith("you have blocked this player")) return t("youBlocked"); // only the detail says so
     return (codeOf(err) === Code.MUTED && this.muteText()) || explain(err, call);
   }
 

@@ -72,9 +72,7 @@
     align-items: center;
     gap: 7px;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   i {
     flex: none;

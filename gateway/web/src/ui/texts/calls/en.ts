@@ -13,6 +13,7 @@ export const en = {
   ratedAccounts: "In a rated challenge, every player needs an account.",
   rematchGone: "A rematch of this game is no longer possible. Send a new challenge.",
   friendNotFound: "No player has that name. Only players with an account can be found by name.",
+  youBlocked: "You have blocked this player. Unblock them to contact them.",
   chatAccount: "You need an account to post here.",
   chatHands: { one: "To post here, you need an account or {n} finished rated hand.", other: "To post here, you need an account or {n} finished rated hands." },
   moveFailed: "The game could not handle that move. Choose another one.",

@@ -50,9 +50,15 @@ export const rematch: Call = {
   [Code.RULES_INVALID]: text("rematchGone"),
 };
 
-export const friendRequest: Call = { [Code.NOT_FOUND]: text("friendNotFound") };
+export const youBlocked = text("youBlocked");
+
+/** Only the detail says that the player has blocked the recipient. */
+const toPlayer: Call = { [Code.BAD_REQUEST]: (detail) => (detail.endsWith("you have blocked this player") ? youBlocked() : common("BAD_REQUEST")) };
+
+export const friendRequest: Call = { ...toPlayer, [Code.NOT_FOUND]: text("friendNotFound") };
 
 export const chat: Call = {
+  ...toPlayer,
   // Only the detail carries the operator's limit.
   [Code.NO_ACCOUNT]: (detail) => {
     const hands = /hands required: (\d+)/.exec(detail);
