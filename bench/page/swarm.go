@@ -45,7 +45,7 @@ func Swarm(s report.Summary) Page {
 	for _, table := range s.Breakdowns() {
 		p.Tables = append(p.Tables, Table(table))
 	}
-	if ph := s.Phases; ph != nil {
+	if ph := s.Phases; ph != nil && len(s.Stages) == 0 {
 		rampUp := []string{"Ramp-up", ph.RampUp.String(), ""}
 		if play := ph.RampUp.Play; play != (report.Phase{}) {
 			rampUp = []string{"Ramp-up", ph.RampUp.String() + "; " + play.String(), report.Number(play.Outages.LongestMS) + " ms"}
@@ -100,7 +100,9 @@ func latencies(s report.Summary) Table {
 		if m := s.Phases.RampUp.Play.MoveLatencyMS; m != (report.Millis{}) {
 			add("Move latency in the ramp-up", m)
 		}
-		add("Login latency", s.Phases.RampUp.LoginMS)
+		if len(s.Stages) == 0 { // stages have their own logins
+			add("Login latency", s.Phases.RampUp.LoginMS)
+		}
 		if m := s.Phases.Steady.LagMS; m != (report.Millis{}) {
 			add("Lag of the load generator in steady play", m)
 		}

@@ -15,7 +15,7 @@ type Audit struct {
 	LostMoves       int // acknowledged and absent from the hand's archive
 	DuplicateMoves  int // twice in the archive, or archived but never sent
 	MovesOutOfOrder int // acknowledged before a move that precedes it in the archive was sent
-	HandsUnfinished int // still open when the wind-down ended, or in a voided round
+	HandsUnfinished int // stalled when the wind-down ended, or in a voided round
 	HandsUnsettled  int // finished, but without scores or an archive in the database
 	HandsTwice      int
 	ScoreSumNonzero int
@@ -158,6 +158,9 @@ func (s *Summary) MarkUnaudited() {
 	}
 	if s.Error != "" {
 		s.Audit.Skipped = AllChecks
+	}
+	for i := range s.Queues {
+		s.Queues[i].Audit.Skipped |= s.Audit.Skipped
 	}
 	for i := range s.Queues {
 		s.Queues[i].Audit.Skipped |= s.Audit.Skipped

@@ -135,7 +135,7 @@ func (o *observer) step(now time.Time) {
 	next := report.Step{
 		End: now, Length: now.Sub(o.at), Took: s.meter.since(), Moves: moves - o.moves, Hands: hands - o.hands, Disconnects: lost - o.lost,
 		Terms: o.terms.take(), Players: int(s.meter.players.Load()),
-		Stage: int(s.stage.Load()), Wanted: s.crew.size(), Waiting: s.waiting(now),
+		Stage: s.stageAt(o.at.Add(now.Sub(o.at) / 2)), Wanted: s.crew.size(), Waiting: s.waiting(now),
 	}
 	_, next.Tables = s.seats()
 	s.pacer.note(next.Moves, next.Length)

@@ -24,7 +24,6 @@ func (s *Swarm) await(ctx context.Context) (results []report.Stage) {
 	}
 	from, began := 0, s.steadySince
 	for i, stage := range s.cfg.Stages {
-		s.stage.Store(int64(i + 1))
 		whole := s.ramp(ctx, from, stage, began)
 		figures, samples := s.measure()
 		path := fmt.Sprintf("stages.%d.", i)
@@ -51,6 +50,21 @@ func (s *Swarm) ramp(ctx context.Context, from int, stage Stage, began time.Time
 	}
 	s.Resize(stage.Players)
 	return true
+}
+
+// stageAt returns the number of the stage to which a time belongs, from 1, or 0 without stages.
+func (s *Swarm) stageAt(at time.Time) int {
+	if !closed(s.playing) {
+		return 0
+	}
+	end := s.steadySince
+	for i, stage := range s.cfg.Stages {
+		end = end.Add(stage.Length)
+		if at.Before(end) {
+			return i + 1
+		}
+	}
+	return len(s.cfg.Stages)
 }
 
 // pause waits for d, and reports whether steady play goes on.

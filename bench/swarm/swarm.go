@@ -54,7 +54,6 @@ type Swarm struct {
 
 	crew      crew
 	stopwatch stopwatch
-	stage     atomic.Int64 // number of the current stage; 0 = none
 	ours      roster
 	lag       lagMeter
 	lap       struct {
