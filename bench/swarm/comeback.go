@@ -95,13 +95,12 @@ func (c *comeback) end(m *meter, now time.Time) {
 	if c.since.IsZero() {
 		return
 	}
-	loggedIn := c.leg == attaching
 	c.enterLocked(connecting, now)
 	if c.seated {
 		m.returned(c.spent)
 	}
 	if c.dropped {
-		m.redialed(c.spent[connecting]+c.spent[resuming]+c.spent[attaching], loggedIn)
+		m.redialed(c.spent[connecting] + c.spent[resuming] + c.spent[attaching])
 	}
 	c.seated, c.dropped = false, false
 	c.since, c.spent = time.Time{}, [legs]time.Duration{}

@@ -18,6 +18,7 @@ import (
 type meter struct {
 	players     atomic.Int64
 	dropped     atomic.Int64 // connections dropped on purpose
+	resumed     atomic.Int64 // those whose players came back
 	disconnects atomic.Int64
 	earlierGap  atomic.Int64 // the longest gap before the last Swarm.Lap
 	diverted    atomic.Int64
@@ -48,7 +49,6 @@ type meter struct {
 	losses   map[string]int // lost connections, by cause
 
 	unseated report.Unseated
-	resumed  int // dropped connections whose players came back
 	resumes  report.Latency
 	returns  int
 	legs     [legs]report.Latency // time spent in each stage of the seated players' reconnections
@@ -110,20 +110,17 @@ func (m *meter) loggedIn(took time.Duration) {
 	m.interval.logins.Record(took)
 }
 
-// redialed records the time since a connection was dropped on purpose, and whether its player is back.
-func (m *meter) redialed(took time.Duration, back bool) {
+// redialed records the time since a connection was dropped on purpose.
+func (m *meter) redialed(took time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.resumes.Record(took)
-	if back {
-		m.resumed++
-	}
 }
 
 func (m *meter) drops() *report.Drops {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return &report.Drops{Count: int(m.dropped.Load()), Resumed: m.resumed, ResumeMS: m.keepLocked("drops.resume_ms", &m.resumes)}
+	return &report.Drops{Count: int(m.dropped.Load()), Resumed: int(m.resumed.Load()), ResumeMS: m.keepLocked("drops.resume_ms", &m.resumes)}
 }
 
 // abandoned records the wait for a move that was never answered.

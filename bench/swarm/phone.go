@@ -73,12 +73,15 @@ func (p *phone) wrap(dial dialFunc) dialFunc {
 	}
 }
 
-// online notes that the player is logged in on the newest connection.
-func (p *phone) online() {
-	if p != nil {
-		p.release()
-		p.live.Store(p.last.Load())
+// online notes that the player is logged in on the newest connection, and reports whether that ends a drop.
+func (p *phone) online() (resumed bool) {
+	if p == nil {
+		return false
 	}
+	resumed = p.dead.Load() != nil
+	p.release()
+	p.live.Store(p.last.Load())
+	return resumed
 }
 
 // drop breaks the player's connection, if there is one.

@@ -164,7 +164,7 @@ func (p *player) connect(ctx context.Context, token string) error {
 		Addr: p.s.addr, Name: name, Program: program, Games: p.viewed, Logger: p.s.cfg.Logger, Dial: p.phone.wrap(p.s.dialer()),
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed, Consume: p.consume, Receivable: p.parking.wake,
-			Resumed: p.phone.online, Departed: p.phone.online,
+			Resumed: p.connected, Departed: p.connected,
 			MoveAnswered: func(_ game.TableID, _ uint64, code wirepb.Code, took time.Duration) {
 				p.s.meter.move(p.index, code, took)
 				if code == wirepb.Code_OK && len(p.s.lanes) > 1 && closed(p.s.playing) {
@@ -183,8 +183,14 @@ func (p *player) connect(ctx context.Context, token string) error {
 	}
 	p.client = c
 	p.newest.Store(c)
-	p.phone.online()
+	p.connected()
 	return nil
+}
+
+func (p *player) connected() {
+	if p.phone.online() {
+		p.s.meter.resumed.Add(1)
+	}
 }
 
 func (p *player) disconnected(why error) {
