@@ -209,7 +209,7 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 	defer s.mu.Unlock()
 	switch c.Do {
 	case "new":
-		return "", s.restartLocked(ctx, c.Setup, nil)
+		return "", s.newRoundLocked(ctx, c.Setup)
 	case "next":
 		return "", s.nextHandLocked(ctx)
 	case "save":

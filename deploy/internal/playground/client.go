@@ -152,7 +152,11 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 		c.reply(call, &wirepb.BindingReply{Table: c.binding(r)}, nil)
 	case "queue.join":
 		c.reply(call, &wirepb.JoinReply{Ticket: 1}, nil)
-		c.matched(r)
+		if !c.left || r == nil || !r.roundOver() {
+			c.matched(r)
+		} else if err := s.playAgainLocked(ctx); err != nil {
+			s.log.add(failure, "Cannot start another round: "+detailOf(err))
+		}
 	case "queue.cancel", "queue.withdraw", "table.detach", "table.unwatch":
 		c.reply(call, nil, nil)
 	case "table.leave":
@@ -240,8 +244,7 @@ func (c *client) seated(r *run) bool {
 	return r != nil && c.seat != game.Public && c.seat < len(r.setup.Players)
 }
 
-// binding returns the table to which the client should go, or 0 if it has no seat or has left the current table. A client that
-// queues again after each round therefore waits for the next table.
+// binding returns the table to which the client should go, or 0 if it has no seat or has left the current table.
 func (c *client) binding(r *run) uint64 {
 	if !c.seated(r) || c.left {
 		return 0

@@ -50,6 +50,7 @@ type session struct {
 	builds   []string // Source.Build of each source, when its games were last loaded
 	offers   []offer
 	setup    gamecase.Case   // the hand's initial settings; Steps is empty
+	opening  gamecase.Case   // setup of the round's first hand
 	guests   gamecase.Guests // players at an open table
 	history  []entry
 	target   int    // how many entries of history to play: the position that the author has selected
@@ -78,6 +79,7 @@ func newSession(ctx context.Context, sources []Source, log *console, cases strin
 	}
 	g := s.offers[0]
 	s.setup = gamecase.Case{Game: g.Name(), Seats: min(max(game.TraitsOf(g.Game).MinSeats, 2), g.Seats()), Seed: newSeed()}
+	s.opening = s.setup
 	s.replayLocked(ctx)
 	return s, nil
 }
@@ -326,6 +328,22 @@ func (s *session) restartLocked(ctx context.Context, setup gamecase.Case, guests
 	s.setup, s.guests, s.history, s.target = setup, guests, nil, 0
 	s.replayLocked(ctx)
 	return nil
+}
+
+// newRoundLocked replaces the table by the first hand of a round, unless the setup is invalid.
+func (s *session) newRoundLocked(ctx context.Context, setup gamecase.Case) error {
+	if err := s.restartLocked(ctx, setup, nil); err != nil {
+		return err
+	}
+	s.opening = s.setup
+	return nil
+}
+
+// playAgainLocked starts a round with the settings of the last one and a new seed.
+func (s *session) playAgainLocked(ctx context.Context) error {
+	setup := s.opening
+	setup.Seed = ""
+	return s.newRoundLocked(ctx, setup)
 }
 
 // nextHandLocked replaces the table by the next hand of its round.

@@ -144,6 +144,7 @@ function show(now) {
   input("timeout").disabled = now.table === 0 || now.over;
   input("open-save").disabled = now.table === 0;
   $("ending").textContent = now.ending;
+  if (now.setup.seed !== last?.setup.seed) $("notice").textContent = ""; // it was about the previous hand
   if (JSON.stringify(now.guests) !== JSON.stringify(last?.guests)) showGuests(now.guests);
   showPanes(now);
   showBanner(now);

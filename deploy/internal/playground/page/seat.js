@@ -26,7 +26,10 @@
     const { pathname } = new URL(request instanceof Request ? request.url : request, document.baseURI);
     if (pathname === "/api/v1/auth/options") return Response.json({ guest: true, disabled: ["chat", "friends", "clips", "daily", "ladder", "mahjong", "gomoku", "deadlines"] });
     if (pathname.startsWith("/api/v1/auth/")) return Response.json({ ...player, guest: true });
-    if (pathname.startsWith("/api/v1/")) return Response.json({ code: "UNKNOWN_METHOD", detail: "the playground has only its table" }, { status: 404 });
+    if (pathname.startsWith("/api/v1/")) {
+      const problem = { status: 404, code: "UNKNOWN_METHOD", detail: "the playground has only its table", request: "A".repeat(26) }; // clients trust only a gateway's format
+      return Response.json(problem, { status: 404 });
+    }
     return send(request, options);
   };
 })();

@@ -137,6 +137,24 @@ test("an author fixes a bug and continues from the move before it", async () => 
   await page.getByRole("button", { name: "One move back" }).click();
   await pane("Seat 1").locator("[data-move]").waitFor();
   expect(await pane("Seat 1").getByRole("dialog").count()).toBe(0);
+
+  // Play again on the author's page starts a new round in every frame.
+  await page.getByRole("button", { name: "One move forward" }).click();
+  await shows("#ending", "Ending");
+  for (const seat of [0, 1]) await page.getByLabel(`Bot plays seat ${seat}`).click();
+  await expect.poll(() => page.locator(".pane input:checked").count()).toBe(0);
+  await shoot(page, "playground-ended");
+  await page.getByLabel("Your page").check();
+  await pane("Seat 1").locator("#status", { hasText: "The round is a draw" }).waitFor();
+  const title = await page.innerText("#title");
+  await pane("Seat 1").getByRole("button", { name: "Play again" }).click();
+  await pane("Seat 0").getByRole("button", { name: "3", exact: true }).waitFor();
+  await pane("Seat 1").locator("#turn", { hasText: "Waiting for Player 0" }).waitFor();
+  await expect.poll(() => page.locator("#moves li").count()).toBe(1);
+  await pane("Spectator").getByRole("dialog").waitFor({ state: "detached" });
+  await shoot(page, "playground-again");
+  expect(await page.innerText("#title")).not.toBe(title);
+  expect([await page.innerText("#ending"), await page.innerText("#notice"), await pane("Seat 0").locator("#results li").count()]).toEqual(["", "", 0]);
   expect(errors).toEqual([]);
 });
 
