@@ -10,6 +10,7 @@ import {
 } from "../src/proto/people";
 import { InventoryChangeRequestSchema, InventoryReplySchema, InventoryRequestSchema } from "../src/proto/pkg/wire/wirepb/inventory_pb";
 import { Code, ListReplySchema, ListRequestSchema, RoomListReplySchema, RoomListRequestSchema, type BoardLine, type QueueInfo } from "../src/proto/wire";
+import { followAnnouncements, type Announcement } from "./announcements";
 import { challengeNoticeOf, challengeOf, refOf, wishOf, type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges";
 import { checkText, messageOf, say, talk, type ChatMessage } from "./chat";
 import { checked, explained, idOf } from "./errors";
@@ -134,6 +135,12 @@ export interface Events<View, Move> {
   inventoryWait: (waits: boolean) => void;
   /** Auto-play has taken over the player's seat, or has stopped. */
   autoPlay: (on: boolean) => void;
+  /** An operator has made an announcement, or has left one for the players who log in. Each is reported once. */
+  announcement: (announcement: Announcement) => void;
+  /** The Date.now() from which no new table starts; undefined once the maintenance is over or canceled. */
+  maintenance: (starts: number | undefined) => void;
+  /** The player's ticket has ended without a table, as with QUEUE_CLOSED or WAS_AWAY. */
+  unqueued: (code: Code) => void;
   /** With the option `standby`: GameClient.standby has changed. */
   standby: (standby: Standby | undefined) => void;
   /** The connection's stage has changed. "ended" and "out" are final, except with the option `standby`. */
@@ -227,6 +234,7 @@ export class GameClient<View = unknown, Move = unknown> {
   /** Adds a listener and returns the function that removes it. A current view, prompt, turn, result or room is reported at once. */
   on<Name extends keyof Events<View, Move>>(name: Name, listener: Events<View, Move>[Name]): () => void {
     if (name === "chat") return this.#onChat(listener as Events<View, Move>["chat"]);
+    if (name === "announcement") return followAnnouncements(this.core, listener as Events<View, Move>["announcement"]);
     if (name === "match") this.#playsMatches = true;
     if (name in noticed) return this.#onNotice(noticed[name as keyof typeof noticed], listener as (notice: unknown) => void);
     let last: unknown = name === "lost" ? read.lost(this.core.state)[0] : undefined; // an earlier loss is not news
@@ -759,10 +767,10 @@ const noticed = {
 };
 
 /** The events whose listeners also get undefined. */
-const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "capacityWait", "inventoryWait", "autoPlay", "standby"];
+const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "capacityWait", "inventoryWait", "autoPlay", "standby", "maintenance"];
 
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
-const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
+const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | "announcement" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
   view: ({ table }) => [table?.view, table?.view, table],
   prompt: ({ table }) => {
     const q = table?.question;
@@ -780,6 +788,8 @@ const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof
   capacityWait: (state) => [capacityWaitOf(state)?.place, capacityWaitOf(state)],
   inventoryWait: (state) => [awaitsInventory(state) || undefined, awaitsInventory(state)],
   autoPlay: (state) => [autoPlays(state) || undefined, autoPlays(state)],
+  maintenance: ({ maintenance }) => [maintenance, maintenance],
+  unqueued: ({ unqueued }) => (unqueued?.code ? [unqueued.code, unqueued.code] : []),
   standby: (state) => (state.standby ? [`${state.standby.reason}/${state.standby.turns}`, standbyOf(state)] : []),
   connection: ({ connection }) => [connection.stage, connection],
 };

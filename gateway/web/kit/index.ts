@@ -11,6 +11,7 @@ import { GameClient } from "./game";
 
 export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
 export * as protocol from "./protocol";
+export type { Announcement } from "./announcements";
 export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges";
 export type { ChatMessage } from "./chat";
 export type { Friend, Invitation } from "./friends";

@@ -124,7 +124,7 @@ test("--web serves the author's page", async () => {
   await page.click("#again");
   const node = sh(`${fromGuide("node play.mjs")} ${url}`);
   await playUntil(page, "#moves button", "#results li");
-  expect(await page.innerText("#status")).toMatch(/^The number was \d+\. The round is over\.$/);
+  expect(await page.innerText("#status")).toMatch(/^The number was \d+\. The round is (over|a draw)\.$/);
   expect(await node).toMatch(/^1\. .*\n[12]\. .*\n$/);
   expect(errors).toEqual([]);
 });

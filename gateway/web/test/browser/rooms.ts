@@ -177,7 +177,11 @@ export async function starterRoom({ browser }: Stage, url: string): Promise<void
   await guest.locator("#player", { hasText: "<b>Ada" }).waitFor();
   await host.reload();
   await host.locator("#members li").waitFor();
+  const code = await guest.getAttribute("#rooms li", "data-code");
   await guest.click("#rooms button");
+  await guest.click("#leave");
+  await guest.locator("#again").waitFor();
+  await guest.goto(`${url}/room/${code}`);
   await guest.click("#ready");
   await host.locator("#members li", { hasText: ": ready" }).waitFor();
   await shoot(host, "starter-room");

@@ -235,7 +235,7 @@ test("the page of a new project shares its session, cancels a join and stops aut
     page.on("pageerror", (e) => errors.push(e.message));
     return page;
   }
-  const status = (page: Page, text: string) => page.locator("#status", { hasText: text }).waitFor();
+  const status = (page: Page, text: string | RegExp) => page.locator("#status", { hasText: text }).waitFor();
 
   const ann = await device(laptop);
   let admit: (() => void) | undefined;
@@ -257,6 +257,7 @@ test("the page of a new project shares its session, cancels a join and stops aut
   expect([await ann.innerText("#status"), (await on.cluster.whereabouts(ann)).ticket]).toEqual(["", false]);
   await ann.click("#again");
   await status(ann, "Waiting for players");
+  await shows(ann, "#busy");
   await ann.reload();
   await status(ann, "Waiting for players");
 
@@ -283,23 +284,44 @@ test("the page of a new project shares its session, cancels a join and stops aut
   await mobile.tap("#stop");
   await mobile.locator("#stop").waitFor({ state: "hidden" });
 
+  await on.cluster.tell("admin", "announce", "<b>Closing at ten", "--zh", "十点打烊", "--at-login");
   await on.cluster.tell("admin", "maintenance", "on", "--in", "0s");
-  const late = await device(laptop);
+  const late = await device(phone);
   await late.goto(projectURL);
+  await bob.locator("#announcements li", { hasText: "<b>Closing at ten" }).waitFor();
+  await late.locator("#announcements li", { hasText: "十点打烊" }).waitFor();
+  for (const page of [bob, late]) await page.locator("#maintenance", { hasText: "Maintenance: no new games start" }).waitFor();
   await late.click("#again");
   await status(late, "The server is under maintenance.");
   expect(errors).toEqual([expect.stringContaining("MAINTENANCE")]); // for the author
+
+  // The dashboard's Watch link, an operator's reason for an ending, and a ban.
+  const { player } = (await (await on.cluster.request(bob, "/api/v1/me")).json()) as { player: string };
+  const { table } = JSON.parse(await on.cluster.tell("admin", "why", player, "--json")) as { table: { id: string } };
+  await late.goto(`${projectURL}/#/watch/${table.id}`);
+  await shows(late, "#watching");
+  await expect.poll(() => late.locator("#points li").count()).toBe(2);
+  expect([await late.isVisible("#again"), await late.isVisible("#busy")]).toEqual([false, false]);
+  await on.cluster.tell("admin", "end-table", table.id, "--reason", "Wrong deck");
+  await status(bob, "The round was canceled: Wrong deck");
+  await on.cluster.tell("admin", "ban", player, "--for", "24h");
+  await bob.locator("#out", { hasText: /You are banned until .*\d{4}/ }).waitFor();
+  await bob.reload();
+  await status(bob, /You are banned until .*\d{4}/);
 });
 
-test("the page of a new project says what a wait for the database delays", async () => {
+test("the page of a new project names the hand, and says what a table waits for", async () => {
   const { page } = await open(on.browser, laptop);
   const client = "{ on: (name, listener) => name === 'table' && (globalThis.report = listener), listRooms: async () => undefined }";
   await page.route("**/teahouse.js", (route) => route.fulfill({ contentType: "text/javascript", body: `export const Code = {}, connect = () => (${client});` }));
   await page.goto(projectURL);
   await shows(page, "#again");
-  for (const [table, text] of [["{ delayed: 74 }", "Play will continue"], ["{ delayed: 74, endDelayed: true }", "Saving the result"]]) {
-    await page.evaluate(`report(${table})`);
-    await page.locator("#delayed", { hasText: text }).waitFor();
+  for (const [fields, selector, text] of [
+    ["delayed: 74", "#delayed", "Play will continue"], ["delayed: 74, endDelayed: true", "#delayed", "Saving the result"], ["waiting: true", "#delayed", "Play will continue"],
+    ["hand: 2, hands: 3", "#hand", "Hand 2 of 3"], ["hand: 1, between: true", "#turn", "Waiting for the next hand"],
+  ]) {
+    await page.evaluate(`report({ seats: [], ${fields} })`);
+    await page.locator(selector!, { hasText: text }).waitFor();
   }
   await page.evaluate("report({ ended: true })");
   expect(await page.isVisible("#delayed")).toBe(false);

@@ -2,6 +2,7 @@
 import { Code, connect } from "./teahouse.js";
 
 /** @typedef {{ left: number, points: number[], answer: number, guess: number }} View */
+/** @typedef {import("./teahouse.js").TableState} Table */
 
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -38,30 +39,56 @@ function showStatus(text) {
   byId("status").textContent = text;
 }
 
+/** @param {number | string} time */
+const when = (time) => new Date(time).toLocaleString(document.documentElement.lang, { dateStyle: "medium", timeStyle: "short" });
+
 // A call that the cluster refuses throws an error with a code. Its message is for developers, and goes to the console.
 const refusals = new Map([
   [Code.AT_TABLE, "You are still in a game. Please try again when it has ended."],
-  [Code.BANNED, "You are banned from this server."],
   [Code.BARRED, "You left several games early. Please wait before you play again."],
+  [Code.IN_ROOM, "You are already in a room."],
   [Code.INTERNAL, "The game has a fault. The server log has the details."],
+  [Code.LOGGED_OUT, "You are no longer logged in."],
   [Code.MAINTENANCE, "The server is under maintenance. Please try again later."],
+  [Code.NOT_SEATED, "This table does not admit spectators."],
+  [Code.QUEUE_CLOSED, "The queue has closed. Please try again later."],
   [Code.QUEUE_FULL, "Too many players are waiting. Please try again later."],
   [Code.ROOM_FULL, "That room is full."],
   [Code.ROOM_GONE, "That room is no longer open."],
   [Code.ROOM_LIST_FULL, "Your network has too many open rooms."],
   [Code.ROOM_UNKNOWN, "That room has closed."],
   [Code.ROOM_UNREADY, "Not all players are ready."],
+  [Code.TABLE_GONE, "That table has closed."],
   [Code.UNAVAILABLE, "The server is not responding. Please try again later."],
+  [Code.WAS_AWAY, "You lost your place in the queue while you were offline."],
 ]);
 
-/** @param {{ code: Code, detail: string } | undefined} error */
+/**
+ * Returns the text for a refused call or an ended session, if this page has one.
+ * @param {{ code: Code, detail?: string }} error
+ */
+function explain({ code, detail = "" }) {
+  if (code === Code.APP_REFUSED) return detail; // your own text, as from an inventory's change function
+  const ban = /banned (?:until (\S+)|indefinitely)$/.exec(detail);
+  if (ban) return ban[1] ? `You are banned until ${when(ban[1])}.` : "You are banned permanently.";
+  return refusals.get(code);
+}
+
+/** @param {{ code: Code, detail?: string } | undefined} error */
 function showError(error) {
-  if (error?.code === Code.APP_REFUSED) return showStatus(error.detail); // your own text, as from an inventory's change function
-  showStatus((error && refusals.get(error.code)) ?? "Something went wrong. If this lasts, reload the page.");
+  showStatus((error && explain(error)) ?? "Something went wrong. If this lasts, reload the page.");
+  byId("busy").hidden = true;
 }
 
 addEventListener("unhandledrejection", ({ reason }) => showError(reason));
 addEventListener("error", ({ error }) => showError(error));
+
+// The dashboard's Watch link is /#/watch/TABLE, and a room's link is /room/CODE.
+const [, linkKind, linkTarget] = /\/(watch|room)\/([\d-]+)/.exec(location.pathname + location.hash) ?? [];
+const watching = linkKind === "watch";
+document.body.classList.toggle("watching", watching);
+byId("lobby").hidden = !watching;
+addEventListener("hashchange", () => location.reload());
 
 // The player is a guest, and stays the same after a reload. With `standby`, a second tab does not interrupt a game in the first.
 /** @type {import("./teahouse.js").GameClient<View, number>} */
@@ -69,13 +96,29 @@ const client = await connect(location.origin, { standby: true });
 const title = document.title;
 let hasList = false; // the cluster offers a list of open rooms
 showStatus("");
+byId("busy").hidden = true;
 
 // The client reconnects by itself.
-client.on("connection", ({ stage }) => {
-  byId("offline").hidden = stage === "online" || stage === "out" || !!client.standby;
-  byId("out").hidden = stage !== "out" || !!client.standby;
-  byId("game").hidden = stage === "out" || !!client.standby;
+client.on("connection", (connection) => {
+  const over = connection.stage === "out" || connection.stage === "ended";
+  byId("offline").hidden = connection.stage === "online" || over || !!client.standby;
+  byId("out").hidden = !over || !!client.standby;
+  byId("why").textContent = explain(connection) ?? "Your session has ended.";
+  byId("game").hidden = over || !!client.standby;
   showButtons();
+});
+
+// The operator's messages: `admin announce` and `admin maintenance`.
+client.on("announcement", ({ en, zh }) => {
+  const item = element("li", navigator.language.startsWith("zh") ? zh : en);
+  item.append(button("Dismiss", () => item.remove()));
+  byId("announcements").append(item);
+});
+
+client.on("maintenance", (starts) => {
+  const from = starts && starts > Date.now() ? ` from ${when(starts)}` : "";
+  byId("maintenance").hidden = !starts;
+  byId("maintenance").textContent = `Maintenance${from}: no new games start. Running games continue.`;
 });
 
 client.on("standby", (standby) => {
@@ -90,6 +133,7 @@ let shownWait = "";
 client.on("queue", showWait);
 client.on("capacityWait", showWait);
 client.on("inventoryWait", showWait);
+client.on("unqueued", (code) => showError({ code }));
 
 function showWait() {
   const { queueStage, capacityWait, inventoryWait } = client;
@@ -98,6 +142,7 @@ function showWait() {
   if (inventoryWait) wait = "Waiting for the results of a table that was left early…";
   if (wait || byId("status").textContent === shownWait) showStatus(wait); // the end of a wait clears no other status
   shownWait = wait;
+  byId("busy").hidden = !wait;
   showButtons();
 }
 
@@ -106,17 +151,31 @@ client.on("autoPlay", (on) => {
   byId("auto").hidden = !on;
 });
 
-client.on("turn", (turn) => {
-  byId("credit").hidden = !turn?.reconnecting?.some((seat) => seat !== client.table?.seat);
-});
-
-client.on("table", (table) => {
-  byId("delayed").hidden = !table?.delayed; // the cluster waits for its database
+/** @param {Table | undefined} table */
+function showTable(table) {
+  const numbered = !!table?.hand && table.hands > 1;
+  const openEnded = table?.openEnded || table?.chairs;
+  byId("hand").textContent = numbered ? `Hand ${table.hand}${openEnded ? "" : ` of ${table.hands}`}` : "";
+  byId("turn").textContent = table ? awaited(table) : "";
+  byId("credit").hidden = !table?.turn?.reconnecting?.some((seat) => seat !== table.seat);
+  byId("delayed").hidden = !table?.delayed && !table?.waiting; // the cluster waits for its database, or replaces a failed node
   byId("delayed").textContent = table?.endDelayed
     ? "Saving the result is taking longer than usual. It is safe, and will appear here."
     : "Waiting for the server. Play will continue automatically.";
   showButtons();
-});
+}
+
+/**
+ * Says what a table waits for, unless that is this player's move.
+ * @param {Table} table
+ */
+function awaited({ ended, released, question, hand, between, tooFew, turn, seats, seat }) {
+  if (ended || released || question) return "";
+  if (tooFew) return "Waiting for more players…";
+  if (between) return `Waiting for the ${hand ? "next" : "first"} hand…`;
+  const names = seats.filter((other) => other.seat !== seat && turn?.seats.includes(other.seat)).map(({ name }) => name);
+  return names.length > 0 ? `Waiting for ${names.join(", ")}…` : "";
+}
 
 function isPlaying() {
   const { table } = client;
@@ -137,13 +196,18 @@ function showButtons() {
   byId("list").hidden = playing || !!room || !hasList;
 }
 
-client.on("view", (view, table) => {
+/**
+ * @param {View} view
+ * @param {Table} table
+ */
+function showView(view, table) {
   if (!table.ended) byId("results").replaceChildren();
   const previous = view.answer ? `The number was ${view.answer}. ` : "";
-  const next = view.guess ? `You guessed ${view.guess}. Waiting for the others…` : `Guess the number. Questions left: ${view.left}.`;
+  const task = table.seat < 0 ? "" : "Guess the number. ";
+  const next = view.guess ? `You guessed ${view.guess}.` : `${task}Questions left: ${view.left}.`;
   showStatus(previous + (view.left > 0 ? next : ""));
   byId("points").replaceChildren(...table.seats.map(({ seat, name }) => scoreLine({ seat, name, score: view.points[seat] }, table.seat)));
-});
+}
 
 // The prompt lists the legal moves. It is undefined while the player may not move.
 client.on("prompt", (prompt) => {
@@ -159,17 +223,31 @@ function showClock() {
 }
 setInterval(showClock, 250);
 
-client.on("end", showResult);
-client.on("missedResult", showResult); // the last round ended before this page was loaded, or while it was offline
-
 /** @param {import("./teahouse.js").Result<View>} result */
-function showResult({ seat, standings, voided, ending, view }) {
-  if (voided) showStatus("The round was aborted.");
-  else if (ending === "resignation") showStatus("The round is over: a player resigned.");
-  else if (view?.left === 0) showStatus(`The number was ${view.answer}. The round is over.`);
-  else showStatus("The round is over.");
+function showResult(result) {
+  const { seat, standings, voided, view } = result;
+  const isDraw = !voided && standings.length > 1 && standings.every(({ place }) => place === standings[0].place);
+  const answer = view?.left === 0 ? `The number was ${view.answer}. ` : "";
+  showStatus(answer + ending(result, isDraw));
   byId("points").replaceChildren();
+  byId("results").classList.toggle("unranked", isDraw || voided);
   byId("results").replaceChildren(...standings.map((line) => scoreLine(line, seat)));
+}
+
+/**
+ * Says why the round is over for this player.
+ * @param {import("./teahouse.js").Result<View>} result
+ * @param {boolean} isDraw
+ */
+function ending({ aborted, voided, reason, unseated, drawn, ending, lostOnTime }, isDraw) {
+  if (aborted) return "The round was aborted before all players had moved.";
+  if (voided) return `The round was canceled${reason ? `: ${reason}` : "."}`; // the operator's or the server's words
+  if (unseated === "timeout" || unseated === "absent") return "You lost your seat because you were away.";
+  if (unseated) return unseated === "closed" ? "The table has closed." : "You are no longer at the table.";
+  const over = isDraw ? "The round is a draw" : "The round is over";
+  if (ending === "timeout" || lostOnTime?.length) return `${over}: a player ran out of time.`;
+  if (ending === "resignation") return `${over}: a player resigned.`;
+  return drawn && isDraw ? `${over} by agreement.` : `${over}.`;
 }
 
 // A room's players meet without the queue. Its host starts each round once the others are ready.
@@ -211,7 +289,7 @@ async function openRoom() {
 
 // The list has no event, so the page reads it every few seconds. It stays hidden on a cluster with --disable room-list.
 async function showRooms() {
-  const wanted = !document.hidden && !client.room && !isPlaying();
+  const wanted = !document.hidden && !watching && !client.room && !isPlaying();
   if (wanted) {
     const list = await client.listRooms({ game: "quiz" }).catch(() => undefined);
     const items = (list?.rooms ?? []).map((room) => {
@@ -229,6 +307,25 @@ async function showRooms() {
   setTimeout(showRooms, 3000);
 }
 
+/** @param {string} id */
+async function watch(id) {
+  const spectator = await client.watch(id);
+  const { delayMs, table } = spectator;
+  byId("lag").textContent = delayMs ? `, ${Math.round(delayMs / 1000)} s behind its players` : "";
+  byId("watching").hidden = false;
+  byId("points").replaceChildren(...(table?.seats ?? []).map(({ name }) => element("li", name))); // until the first view
+  spectator.on("table", showTable);
+  spectator.on("view", showView);
+  spectator.on("end", showResult);
+  spectator.on("error", showError);
+}
+
+async function followLink() {
+  if (watching) return watch(linkTarget);
+  history.replaceState(null, "", "/"); // so that a reload does not enter the room again
+  await enter(() => client.joinRoom(linkTarget));
+}
+
 async function play() {
   byId("results").replaceChildren();
   try {
@@ -240,7 +337,7 @@ async function play() {
 }
 
 async function resign() {
-  if (!confirm("Give up this round?")) return;
+  if (!confirm(client.table?.hands === 1 ? "Give up this round?" : "Give up the whole round, with all its remaining hands?")) return;
   await client.resign();
   showStatus("You resigned.");
   byId("points").replaceChildren();
@@ -252,8 +349,24 @@ byId("naming").onsubmit = async (event) => {
   const code = await client.core.guest(/** @type {HTMLInputElement} */ (byId("name")).value);
   if (code === Code.OK) location.reload();
   else if (code === Code.BAD_REQUEST) showStatus("That name is taken or not allowed.");
-  else showError({ code, detail: "" });
+  else showError({ code });
 };
+
+if (!watching) {
+  client.on("table", showTable);
+  client.on("view", showView);
+  client.on("end", showResult);
+  client.on("missedResult", showResult); // the last round ended before this page was loaded, or while it was offline
+  client.on("lost", showError);
+}
+
+// A page on standby follows its link once it has the session.
+let hasLink = !!linkKind;
+client.on("connection", async ({ stage }) => {
+  if (stage !== "online" || !hasLink) return;
+  hasLink = false;
+  await followLink();
+});
 
 byId("again").onclick = play;
 byId("anew").onclick = () => location.reload();
