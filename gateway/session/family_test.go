@@ -283,6 +283,16 @@ func TestIdleGatewayForgetsRevocations(t *testing.T) {
 	}
 }
 
+func TestBanIsNamedBeforeTheGatewayHearsOfIt(t *testing.T) {
+	d, client := newStepped(t)
+	c := client().login(7, 5)
+	c.call("queue.join", &wirepb.JoinRequest{Number: 1})
+	receive(t, d.up.calls).done(&linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "banned indefinitely"})
+	if bye := c.next().GetBye(); bye.GetDetail() != "banned indefinitely" {
+		t.Errorf("got %v", bye)
+	}
+}
+
 func TestLogout(t *testing.T) {
 	d, client := newStepped(t)
 	c := client().login(7, 5)

@@ -76,6 +76,23 @@ func TestFamiliesOverLinks(t *testing.T) {
 	}
 }
 
+func TestSessionLearnsWhenItsBanEnds(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
+		r := cl.nodes[0]
+		p, ends := r.guest(t), time.Now().Add(24*time.Hour).UnixMilli()
+		answers := make(chan *linkpb.Response, 1)
+		answer := func(m *linkpb.Response) { answers <- m }
+		r.c.Revoke(game.PlayerID(p.Player), token.Ban{EndsUnixMs: ends}, answer)
+		<-answers
+		for method, request := range map[string]proto.Message{"queue.binding": &wirepb.BindingRequest{}, "queue.join": &wirepb.JoinRequest{Number: 1, Queue: "standard"}} {
+			r.c.Handle("gw-1", requestOf(method, p, request), answer)
+			if got := <-answers; got.Code != wirepb.Code_LOGGED_OUT || got.Detail != token.BanDetail(ends) {
+				t.Errorf("%s gets %v", method, got)
+			}
+		}
+	})
+}
+
 func TestGatewaysForgetRevocationsAtARestore(t *testing.T) {
 	for level, want := range map[uint32]uint64{11: 0, 12: 5000} { // below level 12, nodes do not ask the database
 		l := newStepped(t, func(c *Config) {

@@ -300,6 +300,11 @@ export class Engine {
     return { wait: 0 };
   }
 
+  /** The code of the room in which the last login has found the player; 0 = none. */
+  get roomAtLogin(): number {
+    return this.login.room;
+  }
+
   /** The logged-in player; 0 = none yet. */
   get player(): { id: bigint; name: string } {
     return { id: this.login.player, name: this.login.name };

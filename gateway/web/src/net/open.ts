@@ -420,7 +420,8 @@ class Playing implements Client {
       bound: live === this.leaving?.id ? 0n : live, sending: sent?.about, room: engine.rooms.room,
       leftRoom: engine.rooms.removal, missedResult: this.missedResult(),
     });
-    if (engine.rooms.room && this.state.rematchOffer && !before) this.show({ rematchOffer: undefined });
+    const enteredRoom = !before && !!engine.rooms.room && engine.rooms.room.code !== engine.roomAtLogin;
+    if (enteredRoom && this.state.rematchOffer) this.show({ rematchOffer: undefined });
     if (before && !engine.rooms.room) this.notice(engine.rooms.left, "room");
     if (engine.online) void this.load();
     const wanted = this.match?.table ?? live;

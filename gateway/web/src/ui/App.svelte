@@ -217,7 +217,7 @@ import { offers } from "./lobby/offers";
 
 <svelte:boundary>
   {#if ended}
-    <Ended code={connection.code} />
+    <Ended {connection} />
   {:else if hidden && !entry.loaded}
     <Notice lobby={false} title={t("teahouse")} says={t("loading")} />
   {:else if page === "learn"}

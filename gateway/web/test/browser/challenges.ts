@@ -114,7 +114,7 @@ export function challenges(on: ReturnType<typeof stage>): void {
     await visit(bob, async () => {
       await bob.tap("[data-group=yourTurn] a");
       await bob.page.locator(".board [aria-disabled=false]").first().waitFor();
-      await bob.tap(".ask button:has-text('认输')");
+      await bob.tap(".ask button:text-is('认输本局')");
       expect(await text(bob, ".ask b")).toBe("只认输这一局吗？");
       await bob.tap(".ask .accent:has-text('认输')");
       await bob.tap("[data-does=leave]");

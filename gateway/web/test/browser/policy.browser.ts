@@ -142,11 +142,13 @@ test("two players set up a room and play, and no page mentions mahjong", async (
   await bob.page.locator("[data-move]").waitFor();
   await bob.tap("[data-call=quit]");
   await bob.tap("[data-call=resign]");
-  const rating = /^Rating (1,\d{3}) \(\+\d+\)$/;
+  const rating = /^Rating (1,\d{3}) \(\+\d+ this round\)$/;
   await expect.poll(() => ann.page.locator("[data-rating]").innerText()).toMatch(rating);
   const [, now] = rating.exec(await ann.page.locator("[data-rating]").innerText())!;
   expect(await ann.page.locator("dialog li:last-child [data-change]").innerText(), "the opponent's rating").toMatch(/^Rating 927 \(.73\)$/);
+  expect(await ann.page.innerText("[data-rating] + .note")).toContain("measures playing strength");
   await visit(ann.page, "#/profile", "[data-rating=duel]");
+  expect(await ann.page.innerText("[data-legend]")).toMatch(/^Points are .* A rating .* Total score /);
   expect(await ann.page.locator("[data-rating=duel]").innerText()).toBe(`Duel <i>royale</i> rating\n${now}`);
   // A result reaches the leaderboard after its settlement, and the page reads it only once.
   await expect.poll(async () => (await on.cluster.request(ann.page, "/api/v1/boards?board=rating")).text(), { timeout: 60_000, interval: 500 }).toContain('"place"');

@@ -110,7 +110,11 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
   await draw(ann, bob);
   await bob.tap("dialog footer > .button");
   await bob.page.locator(".hero").waitFor();
+  await bob.page.goto("about:blank");
   await ann.tap("[data-does=rematch]");
+  await rematch(ann, "waiting");
+  await expect.poll(() => ann.page.evaluate(() => JSON.parse(localStorage["teahouse.rematch"]).room)).not.toBe(0); // the server has made the offer
+  await bob.page.goto(on.cluster.url);
   await rematch(bob, "offered");
   await bob.check("rematch-in-lobby");
   await bob.tap("[data-does=rematch]");
@@ -161,7 +165,10 @@ test("a player returns from auto-play in a private room with two bots, which pla
   await shown(bob, ".toast", "由托管代打");
   for (const p of [ann, bob]) await p.hurry();
   for (const p of [ann, bob]) await p.page.locator("[data-rematch=possible]").waitFor({ timeout: 200_000 });
+  await ann.page.goto("about:blank");
   await bob.tap("[data-does=rematch]");
+  await rematch(bob, "waiting");
+  await ann.page.goto(`${on.cluster.url}/#/room`);
   await shown(ann, "[data-rematch=offered]", "Bob wants an unrated rematch");
   await ann.check("rematch-room");
   await ann.tap("[data-does=rematch]");

@@ -269,7 +269,9 @@ test("a table says what Resign gives up, and what it does not know; Reload waits
   await page.click("[data-call=quit]");
   await page.getByText("Resign this game?").waitFor();
   await page.evaluate("client.set((s) => ({ ...s, table: { ...s.table, hands: 3 } }))");
-  await page.getByText("Resign the whole round?").waitFor();
+  await page.getByText("Resign the whole round? You take last place").waitFor();
+  await page.getByRole("button", { name: "Keep playing" }).click();
+  expect(await page.innerText("[data-call=quit]")).toBe("Resign round");
 
   await page.goto(`${base}?state=over-missed`);
   await page.getByText("The payments are in the replay").first().waitFor();

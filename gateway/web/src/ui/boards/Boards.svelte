@@ -6,6 +6,7 @@
   import Choice from "../lobby/Choice.svelte";
   import { nameOf } from "../lobby/names.svelte";
   import { speaks } from "../settings.svelte";
+  import { t as profile } from "../profile/words";
   import { count, moment, t as common } from "../texts";
   import Ladder from "./Ladder.svelte";
   import { joined, type Line } from "./lines";
@@ -92,6 +93,7 @@
           {#if own}· {t("yourPlace", { n: count(own.place) })}{/if}
           {#if reply.untilUnixMs > Date.now()}· {t("closes", { time: moment(Number(reply.untilUnixMs)) })}{/if}
         </p>
+        {#if board === "rating"}<p class="quiet">{profile("ratingSays")}</p>{/if}
         {#if reply.partial}<p class="quiet">{t("partial")}</p>{/if}
         {#if lines.length > 0}
           <Lines {lines} own={player.id} signed={board !== "rating"} />

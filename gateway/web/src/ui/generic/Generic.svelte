@@ -154,7 +154,7 @@
           {:else if own?.resigned}
             <button class="button accent" disabled={!table.released} onclick={() => void client.leave()}>{common(table.match ? "toMatches" : "toLobby")}</button>
           {:else if resigning}
-            <p>{common(table.hands === 1 ? "resignSure" : "resignRoundSure")}</p>
+            <p>{common(table.hands === 1 ? "resignSure" : "resignRoundSure")}{table.hands === 1 ? "" : ` ${common("resignAllSays")}`}</p>
             <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>
             <button class="button small accent" data-call="resign" onclick={resign}>{common("resign")}</button>
           {:else if own && !own.finished && !table.released}
@@ -162,7 +162,7 @@
               <button class="button accent" data-call="next" disabled={own.ready} onclick={() => void client.ready()}>{common("nextHand")}</button>
             {/if}
             <Offers {client} {table} small />
-            {#if !table.chairs}<button class="button small" data-call="quit" onclick={exit.resign ?? (() => (resigning = true))}>{common("resign")}</button>{/if}
+            {#if !table.chairs}<button class="button small" data-call="quit" onclick={exit.resign ?? (() => (resigning = true))}>{common(table.hands === 1 ? "resign" : table.match ? "resignMatch" : "resignRound")}</button>{/if}
           {/if}
           <button class="button small" data-does="rules" onclick={() => (reading = true)}>{site("rules")}</button>
         </div>

@@ -81,7 +81,7 @@
         <div><dt>{common("handsPlayed")}</dt><dd>{count(person.hands)}</dd></div>
         <div><dt>{common("score")}</dt><dd class={signed(person.score)}>{count(person.score, true)}</dd></div>
       </dl>
-      <p class="quiet">{profile("counted")}</p>
+      <p class="quiet">{profile("ratingSays")} {profile("scoreSays")} {profile("counted")}</p>
       {#if person.modes.length > 0}
         <table>
           <thead class="hidden"><tr><th>{t("byGame")}</th><th>{common("rating")}</th><th>{common("score")}</th></tr></thead>

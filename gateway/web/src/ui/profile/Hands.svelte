@@ -2,9 +2,9 @@
   import { nameOf, offered } from "../lobby/names.svelte";
   import { isReachable } from "../people/reach";
   import { address } from "../route.svelte";
+  import { isDraw } from "../seats/outcome";
   import { t as seats } from "../seats/words";
   import { count, moment, playerName, t as common } from "../texts";
-  import { placeShown } from "./place";
   import { t } from "./words";
 
   interface Line {
@@ -17,7 +17,8 @@
     queue: string;
     game?: string;
     opponents?: readonly { player: bigint; name: string }[];
-    place?: number;
+    seat?: number;
+    places?: readonly number[]; // by seat, in a round's last hand
     ratingChange?: bigint;
   }
   let { hands }: { hands: readonly Line[] } = $props();
@@ -27,6 +28,14 @@
     const where = queue === "private" ? t(match ? "correspondence" : "privateGame") : nameOf(queue);
     if (!game) return where;
     return [queue, nameOf(game)].includes(where) ? nameOf(game) : `${nameOf(game)} · ${where}`;
+  }
+
+  /** The player's place in the round that a hand ends; "" = none. The history knows no teams, so teammates share their place. */
+  function placeOf({ places = [], seat = 0 }: Line): string {
+    if (places.length < 2) return "";
+    if (isDraw(places)) return seats("draw");
+    const place = places[seat]!;
+    return t(places.filter((other) => other === place).length > 1 ? "sharedPlace" : "placed", { place });
   }
 
   /** Whether a hand's queue plays its game only at open tables. */
@@ -42,7 +51,7 @@
   </thead>
   <tbody>
     {#each hands as line (line.id)}
-      {@const place = placeShown(line, hands)}
+      {@const place = placeOf(line)}
       <tr>
         <td>{moment(Number(line.finishedUnixMs))}</td>
         <td>
@@ -57,7 +66,7 @@
           {#if line.table}<a href={address("replay", `${line.table}.${line.hand}`)}>{common("replay")}</a>{/if}
         </td>
         <td class={line.score < 0n ? "bad" : line.score > 0n ? "good" : ""}>{line.queue === "uploaded" ? "" : count(line.score, true)}
-          {#if place}<small>{place === "draw" ? seats("draw") : t("placed", { place })}</small>{/if}
+          {#if place}<small>{place}</small>{/if}
           {#if line.ratingChange !== undefined}<small>{t("ratingChange", { change: count(line.ratingChange, true) })}</small>{/if}
         </td>
       </tr>

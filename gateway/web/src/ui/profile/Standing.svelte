@@ -38,7 +38,7 @@
     <dd class={profile.score < 0n ? "bad" : profile.score > 0n ? "good" : ""}>{count(profile.score, true)}</dd>
   </div>
 </dl>
-<p class="quiet">{t("counted")}</p>
+<p class="quiet" data-legend>{t("pointsSays")} {t("ratingSays")} {t("scoreSays")} {t("counted")}</p>
 
 <style>
   dl {

@@ -18,5 +18,9 @@ export const en = {
   privateGame: "Private game",
   toMatch: "Open game",
   placed: "Place {place}",
+  sharedPlace: "Shared place {place}",
+  ratingSays: "A rating measures playing strength. It starts at 1,000, and rises or falls with the result of each rated round.",
+  scoreSays: "Total score adds up the scores of all hands.",
+  pointsSays: "Points are your balance for tables with stakes.",
   ratingChange: "Rating {change}",
 };

@@ -65,6 +65,15 @@ function page(seats = [ann, bob], storage = { text: "" }, start: Partial<ClientS
   };
 }
 
+test("an offer that has come with the login is shown, also while the page still connects", () => {
+  const rematchOffer = create(RematchOfferedSchema, { table: 7n, by: { player: bob, name: "Bob" } });
+  for (const stage of ["online", "resuming"]) {
+    const { storage } = page();
+    const returned = page([ann, bob], storage, { bound: 0n, table: undefined, rematchOffer, connection: { stage } as ClientState["connection"] });
+    expect(returned.shows()).toBe("offered Bob");
+  }
+});
+
 test("neither a change of readiness nor a new request overtakes a cancellation", async () => {
   const p = await asking();
   await p.room([ann, bob]);

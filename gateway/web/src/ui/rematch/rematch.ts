@@ -105,6 +105,8 @@ export class Rematch {
     this.#page = page;
     client.listen((told) => this.#receive(told));
     client.subscribe(() => this.#update());
+    const { rematchOffer } = client.state; // the login's offer can arrive before the page has loaded this module
+    if (rematchOffer) this.#receive({ case: "rematchOffered", value: rematchOffer });
   }
 
   subscribe(read: (view: RematchView) => void): () => void {
@@ -192,6 +194,7 @@ export class Rematch {
     if (told.case === "rematchOffered" && told.value.by) this.#offered(String(told.value.table), { id: String(told.value.by.player), name: told.value.by.name });
     else if (told.case === "rematchDeclined") this.#declined(told.value);
     else return;
+    this.#publish(); // an offer can follow the login so closely that #update still restores what is saved
     this.#update();
   }
 

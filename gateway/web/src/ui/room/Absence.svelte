@@ -6,7 +6,7 @@
   import { Code } from "../../proto/wire";
   import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
-  import { announcement } from "../seats/outcome";
+  import { announcement, isDraw } from "../seats/outcome";
   import SeatNotes from "../seats/SeatNotes.svelte";
   import { count, playerName, t as common } from "../texts";
   import { retract } from "../toasts.svelte";
@@ -61,7 +61,7 @@
         <ul>
           {#each standings as { place, seat } (seat)}
             <li class:own={seat === result.seat}>
-              <span>{count(place)}</span>
+              <span>{isDraw(result.places) ? "=" : count(place)}</span>
               <div><bdi>{playerName(result.seats[seat]?.name)}</bdi><SeatNotes team={result.seats[seat]?.team} result={seatResults[seat] ?? {}} /></div>
               <span>{count(result.totals[seat] ?? 0n, true)}</span>
             </li>

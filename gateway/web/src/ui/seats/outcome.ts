@@ -6,18 +6,22 @@ import { nameOf } from "../lobby/names.svelte";
 import { playerName } from "../texts";
 import { t } from "./words";
 
+export const isDraw = (places: readonly number[]): boolean => places.length > 1 && new Set(places).size === 1;
+
 /** What the final places mean for one seat; "" in a game for one player. */
 export function standing(places: readonly number[], seat: number, seats: readonly { team?: number }[]): string {
   if (places.length < 2) return "";
+  if (isDraw(places)) return t("draw");
   const distinct = new Set(places).size;
-  if (distinct === 1) return t("draw");
   const place = places[seat]!;
   const team = seats[seat]?.team;
   const mates = places.filter((_, i) => team && seats[i]?.team === team);
   const together = mates.length > 1 && mates.every((other) => other === place); // a teammate that resigns takes last place alone
+  const shared = places.some((other, i) => other === place && i !== seat && !(team && seats[i]?.team === team));
+  if (place === 1 && shared) return t(together ? "teamSharedWin" : "sharedWin");
   if (place === 1) return t(together ? "teamWon" : "won");
   if (distinct === 2) return t(together ? "teamLost" : "lost");
-  return t("placed", { place, seats: places.length });
+  return t(shared ? "sharedPlace" : "placed", { place, seats: places.length });
 }
 
 interface Round {

@@ -108,9 +108,11 @@
    * Giving up a hand is a move, so off turn only the round can be given up. With one hand, they are the same. An open table has no
    * round to give up, so there the move waits for the player's turn.
    */
+  const scope = $derived(question || table.chairs ? "hand" : "round");
+  const resignLabel = (what: typeof scope): string => t(table.hands === 1 ? "resign" : what === "hand" ? "resignHand" : "resignMatch");
   function resign(): void {
     if (exit.resign && (table.hands === 1 || !question)) exit.resign();
-    else resigning = question || table.chairs ? "hand" : "round";
+    else resigning = scope;
   }
   function giveUp(): void {
     if (resigning === "round") void client.act("resign");
@@ -182,7 +184,8 @@
             <button class="button" data-does="keepPlaying" onclick={() => (conceded = undefined)}>{t("keepPlaying")}</button>
           </Ask>
         {:else if resigning}
-          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {question} {seatClock} now={clock.now}>
+          {@const says = table.hands === 1 ? "" : t(resigning === "hand" ? "resignHandSays" : "resignAllSays")}
+          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {says} {question} {seatClock} now={clock.now}>
             <button class="button" onclick={() => (resigning = undefined)}>{t("keepPlaying")}</button>
             <button class="button accent" data-call="resign" onclick={giveUp}>{t("resign")}</button>
           </Ask>
@@ -196,7 +199,7 @@
         {:else}
           <Ask title={turnText} says={drawStatus(table) || (question ? colour(own) : creditStatus(table))} {question} {seatClock} now={clock.now} calm={!question && !table.drawOffer}>
             <div class="offers" inert={justConfirming}>
-              {#if mayResign}<button class="button" data-call="quit" onclick={resign}>{t("resign")}</button>{/if}
+              {#if mayResign}<button class="button" data-call="quit" onclick={resign}>{resignLabel(scope)}</button>{/if}
               <Offers {client} {table} />
             </div>
           </Ask>
@@ -272,6 +275,10 @@
   }
   .offers {
     display: contents;
+  }
+  /* Three buttons fit in one row on a phone. */
+  .offers :global(.button) {
+    padding-inline: 10px;
   }
   /* Cancel is at the far end from Resign. */
   .confirm {

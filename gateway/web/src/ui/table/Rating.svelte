@@ -9,6 +9,7 @@
   import { listOf } from "../matches/list.svelte";
   import { t as matches } from "../matches/words";
   import { ratings } from "../profile/ratings";
+  import { t as profile } from "../profile/words";
   import { count } from "../texts";
   import { whyUnrated } from "./result";
   import { t } from "./words";
@@ -51,7 +52,7 @@
 </script>
 
 <p data-rating>{#if coming}{#await coming}{t("ratingPending")}{:then text}{text}{:catch}{/await}{:else}{ofMatch}{/if}</p>
-{#if changed}<p class="note">{t("ratingSays")}</p>{/if}
+{#if changed || (listed ?? stored)?.ratingChange !== undefined}<p class="note">{profile("ratingSays")} {t("ratingSays")}</p>{/if}
 
 <style>
   p {

@@ -18,7 +18,7 @@
   import Panel from "../rematch/Panel.svelte";
   import { t as rematchText } from "../rematch/words";
   import { address } from "../route.svelte";
-  import { voidReason } from "../seats/outcome";
+  import { isDraw, voidReason } from "../seats/outcome";
   import SeatNotes from "../seats/SeatNotes.svelte";
   import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
@@ -36,7 +36,7 @@
 
   const team = ({ seat }: Sitter) => table.seats[seat]?.team ?? 0;
   const ranking = $derived([...people].sort((a, b) => placeOf(table, a.seat) - placeOf(table, b.seat) || team(a) - team(b) || a.seat - b.seat));
-  const tied = $derived(people.length > 1 && new Set(people.map(({ seat }) => placeOf(table, seat))).size === 1);
+  const tied = $derived(isDraw(people.map(({ seat }) => placeOf(table, seat))));
   function rank({ seat }: Sitter): string {
     if (table.voided) return "–";
     return tied ? "=" : t("rank", { n: placeOf(table, seat) });
