@@ -59,7 +59,7 @@ func (s Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "overlap\t%s\n", together)
 	}
 	if s.Turnout.SeatedMS != (Millis{}) {
-		fmt.Fprintf(w, "time to be seated\t%v\n", s.Turnout)
+		fmt.Fprintf(w, "seating\ttime to be seated: %v\n", s.Turnout)
 	}
 	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
 	if s.Unseated.Players > 0 {
