@@ -4,6 +4,7 @@ import (
 	"context"
 	"math"
 	"net"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -164,6 +165,7 @@ func (a *arcade) online() (n int) {
 
 // run plays a swarm on fake time. drive, if not nil, is called when steady play begins.
 func (a *arcade) run(t *testing.T, cfg Config, drive func(*testing.T, *Swarm)) (sum report.Summary, err error) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // the race detector has crashed in such a bubble when it ran on several threads
 	synctest.Test(t, func(t *testing.T) {
 		a.began, a.by, cfg.Dial = time.Now(), map[net.Conn]*guest{}, a.dial
 		s := unconnected(t, cfg)
