@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"time"
@@ -15,13 +16,17 @@ func planCommand() *cobra.Command {
 	load := plan.Load{RaiseLimits: true}
 	var cfg plan.Config
 	var measure bool
+	var nodes int
 	var costs, file string
 	cmd := &cobra.Command{
 		Use: "plan", Short: "Estimate the cluster size for a number of players", Args: cobra.NoArgs,
 		Long: `Estimates the nodes, gateways, CPU, memory, network, disk and database needed for a number of seated players from measured unit costs,
-estimates the failover pause, lists the limits to raise, and states how far it extrapolates. With --measure, it first measures the costs on this machine (about 8 minutes; requires
+estimates the failover pause, lists the limits to raise, and states how far it extrapolates.
+
+With --costs and the result of bench swarm --find, it plans for that game, its bots and nodes like the measured ones, with one node
+spare. The built-in costs are those of mahjong. With --measure, it first measures the costs on this machine (about 8 minutes; requires
 MariaDB), and --json saves them for later use with --costs.`,
-		Example: "  bench plan --players 10000\n  bench plan --matches 1000000\n  bench plan --measure --json costs.json\n  bench plan --players 10000 --costs costs.json",
+		Example: "  bench plan --players 10000\n  bench plan --players 10000 --costs capacity.json   # from bench swarm --find --json capacity.json\n  bench plan --matches 1000000\n  bench plan --measure --json costs.json",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if _, err := plan.Make(plan.Known(), load); err != nil {
 				return err // reject an invalid load before measuring
@@ -40,9 +45,18 @@ MariaDB), and --json saves them for later use with --costs.`,
 					return err
 				}
 			case costs != "":
-				if c, err = plan.Read(costs); err != nil {
+				if c, err = plan.Read(costs, nodes); err != nil {
 					return err
 				}
+			}
+			switch pace := c.FoundPace(); {
+			case pace == 0 && cmd.Flags().Changed("measured-nodes"):
+				return errors.New("plan: --measured-nodes needs --costs with the result of bench swarm --find")
+			case pace > 0 && !cmd.Flags().Changed("pace"):
+				load.Pace = pace
+			}
+			if c.FoundPace() > 0 && cmd.Flags().Changed("use") {
+				load.Fill = load.Use
 			}
 			p, err := plan.Make(c, load)
 			if err != nil {
@@ -59,15 +73,16 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags := cmd.Flags()
 	flags.IntVar(&load.Players, "players", 1000, "concurrent seated players")
 	flags.IntVar(&load.Matches, "matches", 0, "open correspondence matches")
-	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player, including the other players' turns")
-	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine")
-	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down")
+	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player, including the other players' turns; the result of --find has its own default")
+	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine; with the result of --find, per gateway")
+	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down; if set, also the share of a --find result's capacity")
 	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default: as many as needed, up to the coordinator's measured ceiling)")
 	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 4096)")
 	flags.IntVar(&load.MaxShardMatches, "max-shard-matches", 0, "the nodes' limit on correspondence matches in a shard (default 100000)")
 	flags.IntVar(&load.StateBytes, "state-bytes", 0, "size of the game's state (default: as small as mahjong's)")
 	flags.IntVar(&load.ViewBytes, "view-bytes", 0, "size of one seat's view, if the game sends a view for each move (default: small events)")
-	flags.StringVar(&costs, "costs", "", "`FILE` with costs saved by --measure (default: built-in costs)")
+	flags.StringVar(&costs, "costs", "", "`FILE` saved by bench swarm --find or by --measure (default: built-in costs)")
+	flags.IntVar(&nodes, "measured-nodes", 0, "nodes of the cluster on which bench swarm --find ran (default: from its result, if it had --status)")
 	flags.BoolVar(&measure, "measure", false, "measure the costs first")
 	flags.IntVar(&cfg.Players, "measure-players", 320, "number of players for --measure, which repeats with three times as many to measure batching")
 	flags.StringVar(&cfg.Queue, "measure-queue", "standard", "queue for --measure")

@@ -11,6 +11,7 @@ import (
 
 	"teahouse/bench/chaos"
 	"teahouse/bench/failover"
+	"teahouse/bench/find"
 	"teahouse/bench/page"
 	"teahouse/bench/queue"
 	"teahouse/bench/report"
@@ -75,6 +76,11 @@ func readResult(file string) (r result, print func(*cobra.Command) error, err er
 		read(&s)
 		s.MarkUnaudited()
 		return swarmResult(s), func(cmd *cobra.Command) error { return s.Print(cmd.OutOrStdout()) }, err
+	case find.IsResult(keys):
+		var f find.Result
+		read(&f)
+		f.Swarm.MarkUnaudited()
+		return findResult(f), func(cmd *cobra.Command) error { f.PrintSteps(cmd.OutOrStdout()); return f.Print(cmd.OutOrStdout()) }, err
 	case has("plan", "sections", "summary"):
 		var c chaos.Result
 		read(&c)
@@ -107,7 +113,7 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 		}
 		s, isSwarm := part.raw.(report.Summary)
 		if !isSwarm {
-			return r, nil, fmt.Errorf("cannot merge %s: it is not a result of bench swarm", file)
+			return r, nil, fmt.Errorf("cannot merge %s: it is not a result of bench swarm, or is one of --find", file)
 		}
 		if _, twice := parts[file]; twice {
 			return r, nil, fmt.Errorf("cannot merge %s with itself", file)

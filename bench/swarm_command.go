@@ -27,9 +27,10 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	var cfg swarm.Config
 	var out outputs
 	var profile, moves, proofs, stages, mix string
+	var finds bool
 	cmd := &cobra.Command{
 		Use: "swarm", Short: "Run a load test with simulated players and audit the result", Args: cobra.NoArgs,
-		Example: "  bench swarm --players 200 --duration 30s\n  bench swarm --stages 1m:500,5m:500,30s:3000,2m:0 --drop 0.3\n" +
+		Example: "  bench swarm --find --pace 10s --json capacity.json\n  bench swarm --players 200 --duration 30s\n  bench swarm --stages 1m:500,5m:500,30s:3000,2m:0 --drop 0.3\n" +
 			"  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			process.SetGatewayMemory() // like a gateway's, a swarm's heap is mostly connections
@@ -72,6 +73,11 @@ func swarmCommand(p *process.Process) *cobra.Command {
 				}
 				defer func() { out.finish(started) }()
 				cfg.Profile = out
+			}
+			if finds {
+				cfg.Progress, cfg.Logger = nil, p.Logger() // it prints a line for each step instead
+				started, err = findCapacity(cmd, cfg, out)
+				return err
 			}
 			s, err := swarm.New(cfg)
 			if err != nil {
@@ -125,6 +131,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	flags.StringVar(&proofs, "proofs", "", "write each seat's fairness proofs to this file, for bench fair")
 	out.jsonFlag(cmd)
 	flags.StringVar(&profile, "profile", "", "write a CPU profile of the load generator to this file")
+	findFlag(cmd, &finds)
 	outputFlags(cmd, &out)
 	return cmd
 }

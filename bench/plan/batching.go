@@ -26,11 +26,22 @@ func (c Costs) curve(light, heavy, heavyRate, floor float64) curve {
 
 // nodeCPU is in cores, without the idle load. Its higher load is the large run, if there is one.
 func (c Costs) nodeCPU() curve {
-	if c.Large.MovesPerS > 0 {
+	if c.Large.MovesPerS > 0 && !c.ownTotals() {
 		return c.curve(c.NodesMoveUS/1e6, c.Large.NodesMoveUS/1e6, c.Large.MovesPerS, 0.5)
 	}
 	return c.curve(c.NodesMoveUS/1e6, c.Batched.NodesMoveUS/1e6, c.Batched.MovesPerS, 0.5)
 }
+
+// gatewayMoveUS is from the large run too, if there is one.
+func (c Costs) gatewayMoveUS() float64 {
+	if c.Large.GatewayMoveUS > 0 && !c.ownTotals() {
+		return c.Large.GatewayMoveUS
+	}
+	return c.GatewayMoveUS
+}
+
+// ownTotals reports whether the CPU times are those of a capacity search.
+func (c Costs) ownTotals() bool { return c.found != nil && c.found.hasTotals() }
 
 func (k curve) at(rate float64) float64 {
 	return min(rate, k.rate)*k.average + max(0, rate-k.rate)*k.marginal

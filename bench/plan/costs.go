@@ -4,7 +4,7 @@
 //	p.Print(os.Stdout)
 //
 // It scales measured unit costs (costs.json, made by Measure) and reports how far it extrapolates. The nodes' costs are measured at
-// two loads, because moves share Raft rounds.
+// two loads, because moves share Raft rounds. Found takes the costs of any game from the result of package find instead.
 // Only bench, and the test of the guide for operators, import it.
 package plan
 
@@ -14,6 +14,7 @@ import (
 	"errors"
 	"fmt"
 
+	"teahouse/bench/find"
 	"teahouse/bench/report"
 	"teahouse/pkg/textfile"
 )
@@ -58,6 +59,7 @@ type Costs struct {
 	ArchiveBytes   float64 `json:"archive_bytes_per_hand"`
 
 	crowd       Trial   // set only in the built-in costs
+	found       *found  // set only by Found
 	idleQueries float64 // per second, of all nodes; set only during Measure
 }
 
@@ -79,13 +81,33 @@ func Known() Costs {
 	return c
 }
 
-// Read loads costs that bench plan --measure has saved.
-func Read(file string) (c Costs, err error) {
-	if err := textfile.ReadJSON(file, 1<<20, &c, textfile.JSONOptions{AllowUnknown: true}); err != nil {
+// Read loads the costs that bench plan --measure or bench swarm --find has saved. nodes is that of Found.
+func Read(file string, nodes int) (c Costs, err error) {
+	text, err := textfile.Read(file, 64<<20)
+	if err != nil {
+		return c, err
+	}
+	read := func(v any) error { return textfile.JSON(file, text, v, textfile.JSONOptions{AllowUnknown: true}) }
+	var keys map[string]json.RawMessage
+	if err := read(&keys); err != nil {
+		return c, err
+	}
+	if find.IsResult(keys) {
+		var r find.Result
+		if err := read(&r); err != nil {
+			return c, err
+		}
+		c, err = Found(r, nodes)
+		if err != nil {
+			return c, fmt.Errorf("%s: %w", file, err)
+		}
+		return c, nil
+	}
+	if err := read(&c); err != nil {
 		return c, err
 	}
 	if c.NodesMoveUS <= 0 || c.GatewayMoveUS <= 0 || c.MovesPerHand <= 0 {
-		return c, fmt.Errorf("%s contains no costs: create the file with bench plan --measure --json FILE", file)
+		return c, fmt.Errorf("%s contains no costs: create the file with bench swarm --find --json FILE, or bench plan --measure --json FILE", file)
 	}
 	return c, nil
 }

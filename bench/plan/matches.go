@@ -49,7 +49,7 @@ func (l Load) nodesForMatches() float64 {
 
 // matchCosts returns the matches' costs for one node, assuming that it also hosts a replica of the coordinator.
 func (l Load) matchCosts(nodes int) matchCosts {
-	const replicas, garbage, snapshots = 3, 2, 3 // two snapshots are kept while the next is written
+	const garbage, snapshots = 2, 3 // two snapshots are kept while the next is written
 	matches := float64(l.Matches)
 	held := matches * replicas / float64(nodes)
 	return matchCosts{

@@ -19,6 +19,8 @@ type Load struct {
 	Pace    time.Duration `json:"pace"`    // between two moves of one player
 	Cores   int           `json:"cores"`   // CPU cores per machine
 	Use     float64       `json:"use"`     // maximum CPU utilization while one machine of each kind is down
+	// Fill is the share of a found capacity that the nodes may use while one is down; 0 = all. Cores and Use then size only the gateways.
+	Fill float64 `json:"fill,omitempty"`
 
 	MaxTables      int `json:"max_tables,omitempty"`       // the nodes' --max-tables; 0 = ClusterTables
 	MaxShardTables int `json:"max_shard_tables,omitempty"` // their --max-shard-tables; 0 = the default
@@ -72,6 +74,10 @@ type Plan struct {
 	PauseMS    float64 `json:"failover_pause_ms"` // 0 = not measured
 	Beyond     float64 `json:"times_measured"`    // the move rate as a multiple of the highest measured one
 
+	// The players that the nodes can serve, with all up and with one down.
+	Holds          int `json:"holds_players"`
+	HoldsWithSpare int `json:"holds_players_with_one_down"`
+
 	costs    Costs
 	matches  matchCosts
 	ceiling  ceiling
@@ -90,10 +96,13 @@ func Make(c Costs, l Load) (p Plan, err error) {
 		return p, err
 	}
 	p = Plan{Load: l, costs: c, ceiling: knownCeiling()}
-	p.Clusters = (l.Players-1)/4/l.tablesPerCluster(p.ceiling) + 1
+	p.Clusters = int(float64(l.Players-1)/c.playersPerTable())/l.tablesPerCluster(p.ceiling) + 1
 	l.Players, l.Matches = p.players(), (l.Matches+p.Clusters-1)/p.Clusters
-	p.Tables, p.MovesPerS = (l.Players+3)/4, float64(l.Players)/l.Pace.Seconds()
+	p.Tables, p.MovesPerS = int(math.Ceil(float64(l.Players)/c.playersPerTable())), float64(l.Players)/l.Pace.Seconds()
 	p.HandsPerS, p.Beyond = p.MovesPerS/c.MovesPerHand, p.MovesPerS/max(c.MovesPerS, c.Batched.MovesPerS, c.Large.MovesPerS)
+	if c.found != nil {
+		p.Beyond = p.MovesPerS / c.found.MovesPerS
+	}
 	sizes := l.sizes(c.MovesPerHand)
 	room := float64(l.Cores) * l.Use // usable cores per machine
 
@@ -101,19 +110,25 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	if room <= c.NodeIdle || room <= c.GatewayIdle {
 		return p, errors.New("plan: the idle load alone exceeds the CPU budget; increase --cores or --use")
 	}
-	byWork := math.Ceil(p.MovesPerS/c.nodeCPU().rateFor(room-c.NodeIdle)) + 1
-	byTables := math.Ceil(float64(p.Tables)/(full*ShardsPerNode*float64(cmp.Or(l.MaxShardTables, ShardTables)))) + 1
+	byWork := math.Ceil(p.MovesPerS/c.movesPerNode(l)) + 1
+	tablesEach := full * ShardsPerNode * float64(cmp.Or(l.MaxShardTables, ShardTables))
+	byTables := math.Ceil(float64(p.Tables)/tablesEach) + 1
 	p.Nodes = int(max(minNodes, byWork, byTables, l.nodesForMatches()))
 	switch float64(p.Nodes) {
 	case minNodes:
 		p.nodesFor = "failover"
 	case byWork:
 		p.nodesFor = "CPU"
+		if c.found != nil {
+			p.nodesFor = "the measured capacity"
+		}
 	case byTables:
 		p.nodesFor = "--max-shard-tables"
 	default:
 		p.nodesFor = "the shards' limits on matches"
 	}
+	each := min(c.movesPerNode(l)*l.Pace.Seconds(), tablesEach*c.playersPerTable())
+	p.Holds, p.HoldsWithSpare = int(each*float64(p.Nodes)), int(each*float64(p.Nodes-1))
 	p.Shards = ShardsPerNode * p.Nodes
 	p.matches = l.matchCosts(p.Nodes)
 	rate := p.MovesPerS / float64(p.Nodes)
@@ -121,10 +136,10 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	p.NodeMB = c.NodeMB + float64(p.Tables)*(c.TableKB+sizes.tableBytes/1000)/1000/float64(p.Nodes-1) + p.matches.memoryMB
 	p.PauseMS = c.pause(float64(l.Players)/float64(p.Nodes), rate)
 
-	work := p.MovesPerS*cmp.Or(c.Large.GatewayMoveUS, c.GatewayMoveUS)/1e6 + float64(l.Players)*c.ClientUS/1e6
+	work := p.MovesPerS*c.gatewayMoveUS()/1e6 + float64(l.Players)*c.ClientUS/1e6
 	byWork = math.Ceil(work/(room-c.GatewayIdle)) + 1
 	byClients := math.Ceil(float64(l.Players)/(full*GatewayClients)) + 1
-	p.Gateways = int(max(minGateways, byWork, byClients))
+	p.Gateways = int(max(minGateways, byWork, byClients, c.found.gateways(p.MovesPerS)))
 	p.GateCores = work/float64(p.Gateways) + c.GatewayIdle
 	p.GateMB = c.GatewayMB + float64(l.Players)*c.ClientKB/1000/float64(p.Gateways-1)
 
@@ -141,7 +156,7 @@ func Make(c Costs, l Load) (p Plan, err error) {
 func (p Plan) Rows() [][3]string {
 	n := report.Number
 	return append([][3]string{
-		{"nodes", fmt.Sprintf("%d with %d cores", p.Nodes, p.Load.Cores), fmt.Sprintf("for %s; tables use %s cores on each, and under %.0f %% of the CPU with one node down", p.nodesFor, n(p.NodeCores), 100*p.Load.Use)},
+		p.nodesRow(),
 		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
 		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("about %s fsyncs per second", n(p.Syncs))},
 		p.coordinatorRow(),
@@ -164,7 +179,7 @@ func (p Plan) Print(out io.Writer) error {
 			"To plan one cluster, raise --max-tables; the coordinator has been measured with up to %d tables. Per cluster:\n",
 			p.Load.tablesPerCluster(p.ceiling), p.Load.Players, p.Clusters, p.ceiling.Players/4)
 	}
-	fmt.Fprintf(out, "%d players at %d tables, each moving every %v: %s moves per second\n\n", p.players(), p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
+	fmt.Fprintf(out, "%d players at %d tables, each moving every %v: %s moves per second\n\n", p.players(), p.Tables, p.Load.Pace.Round(time.Millisecond), report.Number(p.MovesPerS))
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	for _, r := range p.Rows() {
 		fmt.Fprintf(w, "%s\t%s\t%s\n", r[0], r[1], r[2])
@@ -183,6 +198,9 @@ func (p Plan) Print(out io.Writer) error {
 // Basis describes which figures were measured and which are extrapolated.
 func (p Plan) Basis() string {
 	c := p.costs
+	if c.found != nil {
+		return c.found.basis(p) + p.matches.basis()
+	}
 	load := fmt.Sprintf("%d players at %s moves per second", c.Players, report.Number(c.MovesPerS))
 	if c.Batched.Players > 0 {
 		load += fmt.Sprintf(" and %d at %s", c.Batched.Players, report.Number(c.Batched.MovesPerS))
@@ -202,7 +220,7 @@ func (p Plan) Basis() string {
 	}
 	return text + p.coordinatorBasis() + p.matches.basis() + "\n" +
 		"Not measured: a network between machines, and the first hour after all players arrive at once.\n" +
-		"To measure your own machine, run bench plan --measure."
+		"To plan for your own game and machines, give --costs the result of bench swarm --find --json."
 }
 
 // Units returns the unit costs as table rows: description and amount.

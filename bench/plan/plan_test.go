@@ -20,7 +20,7 @@ func TestKnown(t *testing.T) {
 	if err := os.WriteFile(file, known, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c, err := Read(file)
+	c, err := Read(file, 0)
 	all := Known()
 	if all.Small.PauseMS <= 0 || all.Large.PauseMS <= 0 || all.Large.NodesMoveUS <= 0 || all.Large.GatewayMoveUS <= 0 || all.Large.MovesPerS <= 0 {
 		t.Errorf("figures.json has %+v and %+v", all.Small, all.Large)
@@ -132,7 +132,7 @@ func TestRead(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := Read(file); err == nil || !strings.Contains(err.Error(), "costs.json") {
+		if _, err := Read(file, 0); err == nil || !strings.Contains(err.Error(), "costs.json") {
 			t.Errorf("%q: %v", text, err)
 		}
 	}

@@ -21,7 +21,7 @@ func (l Load) checkSizes() error {
 
 // sizes estimates the extra costs of the game's state and views, as in the capacity guide's section "Your game".
 func (l Load) sizes(movesPerHand float64) sizes {
-	const seats, replicas, garbage = 4, 3, 2
+	const seats, garbage = 4, 2
 	state, views := float64(l.StateBytes), seats*float64(l.ViewBytes)
 	logged := (state + views) / movesPerHand
 	return sizes{

@@ -10,6 +10,8 @@ import (
 // Load says how busy a node is.
 type Load struct {
 	Utilization float64            `json:"utilization" help:"Use of the node's busiest resource, from 0 to 1: CPU, CPU wait, commit pipeline or a scripted game's workers. A node takes no new tables from about 0.8."`
+	Resource    string             `json:"resource" metric:"-"`  // the name of the busiest resource
+	Contended   bool               `json:"contended" metric:"-"` // it is CPU wait, although the node has little work of its own
 	Workers     map[string]float64 `json:"workers,omitempty" metric:"label=game" help:"Use of a scripted game's workers on this node, from 0 to 1."`
 }
 
@@ -19,7 +21,10 @@ func loadOf(u *linkpb.Usage) *Load {
 	}
 	l := &Load{Workers: make(map[string]float64)}
 	for _, r := range u.Resources {
-		l.Utilization = max(l.Utilization, r.Busy)
+		if r.Busy > l.Utilization {
+			l.Utilization, l.Resource = r.Busy, r.Name
+			l.Contended = r.Contended
+		}
 		if r.Game != "" {
 			l.Workers[r.Game] = r.Busy
 		}

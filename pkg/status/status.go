@@ -22,6 +22,8 @@ import (
 	"runtime"
 	"syscall"
 	"time"
+
+	"teahouse/pkg/process"
 )
 
 // Process holds the runtime figures that every process reports.
@@ -33,6 +35,8 @@ type Process struct {
 	CPUMS      int64  `json:"cpu_ms"`      // user and system time since the start
 	Mallocs    uint64 `json:"mallocs"`     // objects allocated since the start
 	AllocBytes uint64 `json:"alloc_bytes"` // bytes allocated since the start
+
+	Cores float64 `json:"cores"` // that it may use
 }
 
 // Now samples this process.
@@ -44,6 +48,7 @@ func Now() Process {
 	return Process{
 		Goroutines: runtime.NumGoroutine(), HeapBytes: m.HeapAlloc, StackBytes: m.StackInuse, RSSBytes: resident(), Mallocs: m.Mallocs, AllocBytes: m.TotalAlloc,
 		CPUMS: time.Duration(u.Utime.Nano() + u.Stime.Nano()).Milliseconds(),
+		Cores: min(process.CPULimit(), float64(runtime.GOMAXPROCS(0))),
 	}
 }
 

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"teahouse/bench/find"
+	"teahouse/bench/page"
+	"teahouse/bench/report"
+	"teahouse/bench/swarm"
+)
+
+// findFlag adds --find to the swarm command, after the flags that it excludes.
+func findFlag(cmd *cobra.Command, finds *bool) {
+	cmd.Flags().BoolVar(finds, "find", false, "find the most players that the cluster holds within --threshold (default "+find.DefaultGate+") and without a waiting line; "+
+		"--players is then the most to try, --duration the time to confirm the result, and --grace the time after which the last players resign")
+	for _, other := range []string{"stages", "rate", "spawn-rate", "arrival-rate"} {
+		cmd.MarkFlagsMutuallyExclusive("find", other)
+	}
+}
+
+// findCapacity runs bench swarm --find, and reports whether the play started.
+func findCapacity(cmd *cobra.Command, players swarm.Config, out outputs) (started bool, err error) {
+	run, stdout := report.Begin(), cmd.OutOrStdout()
+	cfg := find.Config{Swarm: players, Gate: out.thresholds, Confirm: players.Duration, Finish: players.Grace}
+	if cmd.Flags().Changed("players") {
+		cfg.Most = players.Players
+	}
+	headed := false
+	cfg.Judged = func(s find.Step) {
+		if !headed {
+			fmt.Fprintln(stdout, find.Line(find.StepColumns))
+		}
+		headed = true
+		fmt.Fprintln(stdout, find.Line(s.Row()))
+	}
+	r, err := find.Run(cmd.Context(), cfg)
+	if r.Swarm.DurationS == 0 {
+		out.keepExisting(cmd.ErrOrStderr())
+		return false, err
+	}
+	r.Swarm.Run = run
+	out.thresholds = nil // the search has applied them
+	if err == nil {
+		err = r.Check()
+	}
+	return true, errors.Join(err, r.Print(stdout), out.write(findResult(r)))
+}
+
+// findResult has the figures of the load that held, and the charts of the whole search.
+func findResult(r find.Result) result {
+	p := page.Swarm(r.Swarm)
+	p.Title, p.Warnings = "Capacity: "+r.Capacity(), nil
+	p = p.WithFailure(r.Check())
+	p.Tiles = []page.Tile{
+		{Name: "Players", Value: fmt.Sprint(r.Players), Note: r.Capacity()},
+		{Name: "Moves per second", Value: report.Number(r.MovesPerS), Note: "of the players, without bots"},
+		{Name: "Move latency p99", Value: report.Number(r.Held.MoveLatencyMS.P99) + " ms", Note: "at that load"},
+		{Name: "Limit", Value: string(r.Limit.Resource), Note: r.Limit.Evidence},
+	}
+	steps := page.Table{Title: "Steps", Note: "the other tables cover all of them", Head: find.StepColumns}
+	for _, s := range r.Steps {
+		steps.Rows = append(steps.Rows, s.Row())
+	}
+	p.Tables = append([]page.Table{steps}, p.Tables...)
+	figures := make(map[string]float64)
+	if m := r.Held.MoveLatencyMS; r.Players > 0 {
+		figures = map[string]float64{"peak_players": float64(r.Players), "moves_per_second": r.MovesPerS, "p50": m.P50, "p90": m.P90, "p99": m.P99, "p999": m.P999, "max": m.Max}
+	}
+	return result{raw: r, page: p, figures: figures, notAudited: r.Swarm.NotAudited, load: report.Load{Players: r.Players, Seconds: r.Held.DurationS}}
+}
