@@ -669,7 +669,7 @@ export class GameClient<View = unknown, Move = unknown> {
     return (await explained("inviteFriend", this.core.ask("friend.invite", InviteRequestSchema, request, InviteReplySchema))).there;
   }
 
-  /** Blocks a player's messages, requests and challenges. The player is not told. */
+  /** Blocks messages, requests and challenges in both directions. The other player is not told. */
   block(player: bigint | string): Promise<void> {
     return this.#block(player, false);
   }
@@ -679,7 +679,9 @@ export class GameClient<View = unknown, Move = unknown> {
   }
 
   async #block(player: bigint | string, undo: boolean): Promise<void> {
-    await explained(undo ? "unblock" : "block", this.core.ask("chat.block", BlockRequestSchema, { player: idOf("player", player), undo }, BlockReplySchema));
+    const id = idOf("player", player);
+    await explained(undo ? "unblock" : "block", this.core.ask("chat.block", BlockRequestSchema, { player: id, undo }, BlockReplySchema));
+    Spectator.noteBlock(this.core, id, !undo);
   }
 
   /** Lists the players whom this one has blocked. */

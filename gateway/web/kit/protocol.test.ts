@@ -85,6 +85,22 @@ test("every method is called, or omitted on purpose", async () => {
   expect(methods.map(({ name }) => name).filter((name) => !sent.has(name)).sort()).toEqual(omitted.sort());
 });
 
+test("a spectator gets no message of a blocked player", async () => {
+  const { client, replies, notice } = await online();
+  replies["chat.blocked"] = bytes(protocol.BlockedReplySchema, { players: [bob] });
+  const spectator = await client.watch(9n);
+  const heard: string[] = [];
+  spectator.on("chat", ({ text }) => heard.push(text));
+  const say = (key: bigint) => notice({ case: "watched", value: { table: 9n, said: [2n, 3n].map((player) => ({ player, key, text: `${key} by ${player}` })) } });
+  say(1n);
+  await client.unblock(2n);
+  await client.block(3n);
+  say(2n);
+  await pass();
+  expect(heard).toEqual(["1 by 3", "2 by 2"]);
+  client.close();
+});
+
 test("the package exports the messages that core.ask needs after a login", () => {
   expect(methods.length).toBeGreaterThan(90);
   const incomplete = methods.filter(({ messages }) => messages.some((name) => !(`${name}Schema` in protocol)));

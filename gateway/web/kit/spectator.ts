@@ -4,7 +4,7 @@ import { Refused } from "../src/engine/outcome";
 import type { TableState } from "../src/model/state";
 import { stepwise, watch, type Seen } from "../src/model/watch";
 import type { Client } from "../src/net/client";
-import type { ChatLine } from "../src/proto/people";
+import { BlockedReplySchema, BlockedRequestSchema, type ChatLine } from "../src/proto/people";
 import { Code, UnwatchReplySchema, UnwatchRequestSchema, WatchReplySchema, WatchRequestSchema, type Watched } from "../src/proto/wire";
 import { messageOf, say, type ChatMessage } from "./chat";
 import { explained } from "./errors";
@@ -16,7 +16,7 @@ export interface SpectatorEvents<View> {
   /** Anything about the table has changed. */
   table: (table: TableState) => void;
   end: (result: Result<View>) => void;
-  /** A message among the spectators, including the own. */
+  /** A message among the spectators, including the own, unless the player has blocked its sender. */
   chat: (message: ChatMessage) => void;
   /** The table cannot be watched any longer, and no event follows. */
   error: (err: Refused) => void;
@@ -33,6 +33,7 @@ export class Spectator<View = unknown> {
   readonly #core: Client;
   readonly #listeners = new Set<{ name: string; run: (...values: never[]) => void }>();
   readonly #said = new Set<string>(); // ids of the newest messages
+  readonly #blocks = new Map<bigint, boolean>(); // by player: true = blocked
   #stops: (() => void)[] = [];
   #seen?: Seen;
   #delayMs = 0;
@@ -51,6 +52,8 @@ export class Spectator<View = unknown> {
     if (previous) previous.#stop();
     const spectator = new Spectator<View>(core, id);
     current.set(core, spectator);
+    await spectator.#loadBlocks();
+    if (spectator.#closed) return spectator; // another has replaced it
     spectator.#listen();
     try {
       await spectator.#ask();
@@ -60,6 +63,18 @@ export class Spectator<View = unknown> {
     }
     spectator.#opened = true;
     return spectator;
+  }
+
+  /** @internal Applies a change of the player's blocks to the table that is being watched. */
+  static noteBlock(core: Client, player: bigint, blocked: boolean): void {
+    const spectator = current.get(core);
+    if (spectator) spectator.#blocks.set(player, blocked);
+  }
+
+  /** The cluster sends every message to all spectators. Watching works without the list, so a failure is ignored. */
+  async #loadBlocks(): Promise<void> {
+    const reply = await this.#core.ask("chat.blocked", BlockedRequestSchema, {}, BlockedReplySchema).catch(() => undefined);
+    for (const { player } of reply?.players ?? []) if (!this.#blocks.has(player)) this.#blocks.set(player, true);
   }
 
   /** Undefined until the delay has passed for the table's start. */
@@ -159,7 +174,7 @@ export class Spectator<View = unknown> {
 
   #hear(line: ChatLine): ChatMessage {
     const message = messageOf(line, "spectators");
-    if (!this.#said.has(message.id)) this.#emit("chat", [message]);
+    if (!this.#said.has(message.id) && !this.#blocks.get(line.player)) this.#emit("chat", [message]);
     this.#said.add(message.id);
     if (this.#said.size > 100) this.#said.delete(this.#said.values().next().value!);
     return message;

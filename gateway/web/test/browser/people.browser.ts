@@ -58,6 +58,19 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   expect(kept).toMatchObject({ account: { name: "Ann" }, talks: [{ lines: [{ text: "psst" }, { text: "yes?" }] }], hands: [] });
   expect(JSON.stringify(kept.friends)).toContain("Bob");
 
+  // After Bob has blocked her, he cannot write to her either.
+  await bob.tap("aside header .icon");
+  await bob.tap("[data-does=block]");
+  await bob.tap("[data-does=blockNow]");
+  await bob.page.getByRole("button", { name: "Unblock" }).waitFor();
+  await bob.page.evaluate("location.hash = '#/'");
+  await bob.tap("[aria-labelledby=friends] header .button");
+  await bob.tap("aside nav button:has-text('Ann')");
+  await field.fill("the last word");
+  await field.press("Enter");
+  await bob.page.locator(".toast", { hasText: "You have blocked this player" }).waitFor();
+  await expect.poll(() => field.inputValue()).toBe("the last word");
+
   for (const player of [ann, bob]) {
     expect(player.wrong).toEqual({});
     await player.page.context().close();

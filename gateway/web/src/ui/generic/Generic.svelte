@@ -79,10 +79,11 @@
 
   async function play(move: unknown) {
     const { number: prompt, moves: listed = [] } = question!;
+    const sent = typed;
     rejected = chosen = undefined;
     try {
       await client.play(move);
-      typed = "";
+      if (typed === sent) typed = "";
     } catch (err) {
       if (codeOf(err) === Code.PROMPT_GONE) return;
       const unlisted = listed.length > 0 && !listed.some((other) => JSON.stringify(other) === JSON.stringify(move));
@@ -104,7 +105,7 @@
   </form>
 {/snippet}
 
-<div class="generic">
+<div class="generic" data-toasts="below">
   <Header {table} ping={current.connection.ping} autoPlay={own?.autoPlay} toggleAutoPlay={table.waits || table.match || !own ? undefined : () => void client.autoPlay(!own?.autoPlay)} {mute} {talk} />
   <main>
     <Scene {table} {people} {offline} ownClock={timed && !offline}>
@@ -177,7 +178,7 @@
   .generic {
     display: grid;
     grid-template: minmax(42px, auto) minmax(0, 1fr) / minmax(0, 1fr); /* in a low window the header is out of the flow */
-    height: calc(100dvh - var(--strip, 0px));
+    height: calc(var(--screen) - var(--strip, 0px));
   }
   main {
     grid-row: 2;
@@ -187,7 +188,7 @@
   section {
     display: grid;
     gap: var(--s3);
-    max-height: 50dvh;
+    max-height: max(var(--screen) / 2, 240px);
     padding-bottom: var(--s4);
     overflow-y: auto;
   }

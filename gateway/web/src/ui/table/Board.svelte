@@ -142,7 +142,7 @@
 
 <svelte:window onpointerdown={() => sounds.wake()} onkeydown={() => sounds.wake()} />
 
-<div class="table {shape()}">
+<div class="table {shape()}" data-toasts="below left">
   <Header {table} ping={told.connection.ping} {mute} {talk} />
   <main>
     <div class="side" class:timed={!table.untimed}>
@@ -236,7 +236,8 @@
   .table {
     display: grid;
     grid-template-rows: auto minmax(0, 1fr);
-    height: calc(100dvh - var(--strip, 0px));
+    height: calc(var(--screen) - var(--strip, 0px));
+    min-height: min(var(--least, 420px), 100dvh - var(--strip, 0px));
     overflow: hidden;
     touch-action: manipulation;
   }
@@ -359,6 +360,14 @@
       background: var(--preview);
     }
   }
+  @media (min-width: 960px) and (min-height: 600px) {
+    .side {
+      margin-bottom: 120px; /* for toasts */
+    }
+  }
+  .portrait {
+    --least: 510px;
+  }
   .portrait main {
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     align-items: start;
@@ -386,6 +395,7 @@
     padding: 44px 8px 8px;
   }
   .landscape {
+    --least: 310px;
     grid-template-rows: minmax(0, 1fr);
   }
   .landscape .side {
