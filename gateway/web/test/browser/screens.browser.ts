@@ -317,6 +317,9 @@ test.for(["1440x900", "360x640"])("the room form offers only what the cluster ac
   expect(await page.locator("dialog li").allInnerTexts(), "friends outside the room").toEqual([expect.stringMatching(/Xiaomei\s+Playing\s+Invite$/), expect.stringMatching(/Offline$/)]);
   await page.click("dialog li button");
   expect(await page.evaluate("client.asked.at(-1)")).toEqual(["friend.invite", { player: 4n, room: 42817 }]);
+  await page.evaluate("client.set((s) => ({ ...s, room: { ...s.room, members: s.room.members.map((m, i) => ({ ...m, playing: i === 1 })) } }))");
+  await page.locator(".room li", { hasText: "Playing at another table" }).waitFor();
+  expect(await page.innerText(".room footer [role=status]")).toMatch(/^Waiting for/);
 
   await page.goto(`${base}?state=acting#/room`);
   await page.locator("[data-absent-host]").waitFor();

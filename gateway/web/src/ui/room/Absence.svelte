@@ -11,6 +11,7 @@
   import { count, playerName, t as common } from "../texts";
   import { retract } from "../toasts.svelte";
   import { spoken } from "./code";
+  import { enterRoom } from "./enter";
   import { markSeen, wasSeen } from "./seen.svelte";
   import { t } from "./words";
 
@@ -40,7 +41,7 @@
   async function enter(code: number): Promise<void> {
     const dismissShown = dismiss;
     busy = true;
-    const outcome = await client.room("enter", { code });
+    const outcome = await enterRoom(client, code);
     busy = false;
     if (outcome === Code.OK) {
       dismissShown();

@@ -57,6 +57,7 @@ const refusals = new Map([
   [Code.ROOM_GONE, "That room is no longer open."],
   [Code.ROOM_LIST_FULL, "Your network has too many open rooms."],
   [Code.ROOM_UNKNOWN, "That room has closed."],
+  [Code.KICKED, "The host removed you from that room."],
   [Code.ROOM_UNREADY, "Not all players are ready."],
   [Code.TABLE_GONE, "That table has closed."],
   [Code.UNAVAILABLE, "The server is not responding. Please try again later."],
@@ -264,20 +265,22 @@ client.on("leftRoom", (left) => {
   const code = left?.code;
   byId("left").hidden = !left;
   byId("left").textContent = left?.reason === "kicked" ? "The host removed you from the room. " : "You left your room while you were offline. ";
-  if (code) byId("left").append(button("Return to the room", () => enter(() => client.joinRoom(code))));
+  if (code) byId("left").append(button("Return to the room", () => enter(code)));
 });
 
 /**
- * Leaves the queue and enters a room.
- * @param {() => Promise<unknown>} call
+ * Enters a room. A player that is refused stays in the present room or queue.
+ * @param {Parameters<typeof client.joinRoom>[0]} room
  */
-async function enter(call) {
-  if (client.queueStage) await client.cancel();
+async function enter(room) {
+  if (client.queueStage === "joining") await client.cancel(); // the entry would wait behind the join
   showStatus("");
-  await call();
+  await client.joinRoom(room);
 }
 
 async function openRoom() {
+  if (client.queueStage) await client.cancel();
+  showStatus("");
   await client.createRoom({ game: "quiz", bots: true });
   try {
     await client.publishRoom();
@@ -295,7 +298,7 @@ async function showRooms() {
     const items = (list?.rooms ?? []).map((room) => {
       const options = Object.entries(room.settings.rules ?? {}).map(([name, value]) => `, ${name}: ${value}`);
       const item = element("li", `${room.host.name}: ${room.taken} of ${room.settings.seats} seats${options.join("")} `);
-      item.append(button("Join", () => enter(() => client.joinRoom(room))));
+      item.append(button("Join", () => enter(room)));
       item.dataset.code = room.code;
       return item;
     });
@@ -323,7 +326,7 @@ async function watch(id) {
 async function followLink() {
   if (watching) return watch(linkTarget);
   history.replaceState(null, "", "/"); // so that a reload does not enter the room again
-  await enter(() => client.joinRoom(linkTarget));
+  await enter(linkTarget);
 }
 
 async function play() {
@@ -374,7 +377,7 @@ byId("resign").onclick = resign;
 byId("cancel").onclick = () => client.cancel();
 byId("stop").onclick = () => client.setAutoPlay(false);
 byId("here").onclick = () => client.takeOver();
-byId("host").onclick = () => enter(openRoom);
+byId("host").onclick = openRoom;
 byId("ready").onclick = () => client.ready();
 byId("start").onclick = () => client.start();
 byId("leave").onclick = () => client.leaveRoom();
