@@ -8,6 +8,7 @@ import { webSocket } from "../src/net/websocket";
 import { browserTab } from "../src/page/tab";
 import { Code } from "../src/proto/wire";
 import { GameClient } from "./game";
+import { logIn } from "./login";
 
 export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
 export * as protocol from "./protocol";
@@ -44,7 +45,7 @@ export interface ConnectOptions {
   standby?: boolean;
   /** With `standby`: whether the current screen needs the session. One that does not leaves it to any other page. Default: always. */
   needsSession?: () => boolean;
-  /** Milliseconds to wait for the first login. Default: 30,000. */
+  /** Milliseconds to wait for the first login. Default: 30,000, or 90,000 if a gateway has begun to answer. */
   timeout?: number;
   /** Name and version of your program, for the operator's logs. */
   program?: string;
@@ -58,7 +59,7 @@ export interface ConnectOptions {
 export async function connect<View = unknown, Move = unknown>(url: string, options: ConnectOptions = {}): Promise<GameClient<View, Move>> {
   if (!/^(http|ws)s?:\/\//.test(url)) throw new TypeError(`"${url}" is not a gateway URL such as http://127.0.0.1:7700`);
   url = new URL(url.replace(/^ws/, "http")).origin;
-  const { token, idToken, name = "", password, timeout = 30_000, program = "teahouse-client" } = options;
+  const { token, idToken, name = "", password, timeout, program = "teahouse-client" } = options;
   const inPage = typeof location !== "undefined";
   const cookie = options.cookie ?? (inPage && !token);
   const Socket = options.WebSocket ?? WebSocket;
@@ -75,33 +76,12 @@ export async function connect<View = unknown, Move = unknown>(url: string, optio
   const tab = sharesSession ? browserTab(url, options.needsSession) : undefined;
   const core = openClient({ url, program, token, socket, tab, viewDeltas: options.viewDeltas });
 
-  async function login(): Promise<Code> {
-    if (token && !cookie) return core.resume();
-    if (idToken !== undefined) return core.enter("oidc", { idToken });
-    if (password !== undefined) return core.enter("login", { name, password });
-    return cookie && (await core.resume()) === Code.OK ? Code.OK : core.guest(name);
-  }
-
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let unsubscribe: (() => void) | undefined;
+  const hint = inPage && location.origin !== url ? `; does the gateway have --origin ${location.origin}?` : "";
   try {
-    await new Promise<void>((online, failed) => {
-      const hint = inPage && location.origin !== url ? `; does the gateway have --origin ${location.origin}?` : "";
-      timer = setTimeout(() => failed(new Refused(Code.UNAVAILABLE, `no login at ${url} within ${timeout} ms${lastFailure}${hint}`)), timeout);
-      login().then((code) => {
-        if (code !== Code.OK) return failed(new Refused(code, core.state.connection.detail ?? "the login failed"));
-        unsubscribe = core.subscribe(({ connection: { stage, code, detail }, standby }) => {
-          if (stage === "online" || standby) return online();
-          if (stage === "out" || stage === "ended") failed(new Refused(code, detail || "the login failed"));
-        });
-      }, failed);
-    });
+    await logIn(core, { cookie, name, token, idToken, password }, timeout, (ms) => `no login at ${url} within ${ms} ms${lastFailure}${hint}`);
   } catch (err) {
     core.close();
     throw err;
-  } finally {
-    clearTimeout(timer);
-    unsubscribe?.();
   }
   return new GameClient(core);
 }
