@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -215,7 +216,11 @@ func failoverResult(r failover.Result) result {
 		Title: "Tries", Note: "times in milliseconds from the fault", Head: []string{"Victim", "fault", "noticed", "new leader", "all leaders", "longest gap", "longest wait", "in flight", "lost connections", "audit"},
 	}
 	held := r.Held()
+	var doubts report.Doubts
 	for _, t := range append(append([]failover.Try(nil), r.Tries...), r.Repeated...) {
+		t.Turnout.InLine = 0 // the fault is meant to hold players up, but not beyond the try's end
+		doubts.Unplayed = cmp.Or(doubts.Unplayed, t.Turnout.Shortfall())
+		all.GeneratorShort = all.GeneratorShort || t.GeneratorShort
 		all.MovesAcked += t.Moves
 		all.HandsFinished += t.Hands
 		all.Disconnects += t.Disconnects
@@ -255,7 +260,8 @@ func failoverResult(r failover.Result) result {
 			load.Seconds += point.Length
 		}
 	}
-	return result{raw: r, page: p, figures: figures, load: load}
+	doubts.Generator = all.GeneratorLimit()
+	return result{raw: r, page: p, figures: figures, doubts: doubts, load: load}
 }
 
 func optional(ms *float64) string {

@@ -111,6 +111,10 @@ func TestReportsSayWhatWasNotAudited(t *testing.T) {
 
 func TestThresholdsNeedThePlayersToPlay(t *testing.T) {
 	const run = `{"duration_s": 30, "hands_finished": 5, "moves_acked": 9, "audit": {}, "move_latency_ms": {"p99": 5}`
+	failover := writeFile(t, "failover.json", `{"fault": "kill", "tries": [{"turnout": {"asked": 400, "never_seated": 248}}]}`)
+	if _, err := runBench("report", failover, "--threshold", "disconnects=0"); err == nil || !strings.Contains(err.Error(), "248 were never seated") {
+		t.Errorf("failover: %v", err)
+	}
 	good := writeFile(t, "good.json", run+"}")
 	for doubt, want := range map[string]string{`"turnout": {"asked": 400, "in_line": 248}`: "248 were waiting", `"generator_short_of_cpu": true`: "short of CPU"} {
 		bad := writeFile(t, "bad.json", run+","+doubt+"}")

@@ -67,11 +67,11 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			defer func() { err = errors.Join(err, closed(started)) }()
 			cfg.Proof = collected
 			if profile != "" {
-				out, err := record(profile, 0o666)
-				if err != nil {
-					return err
+				out, failed := record(profile, 0o666)
+				if failed != nil {
+					return failed
 				}
-				defer func() { out.finish(started) }()
+				defer func() { err = errors.Join(err, out.finish(started)) }()
 				cfg.Profile = out
 			}
 			if finds {
