@@ -61,7 +61,7 @@ results=()
 for ((i = 1; i <= swarms; i++)); do
   : >"$dir/swarm-$i.log"
   GOGC=200 "$bin/bench" swarm "${state[@]}" --players $((players * i / swarms - players * (i - 1) / swarms)) --arrival-rate 1000 --pace "${pace}ms" \
-    --seed "$i" --from "127.$i.0.0/20" --duration 1h --grace "$grace" --json "$dir/swarm-$i.json" >"$dir/swarm-$i.log" 2>&1 </dev/null &
+    --seed "$i" --from "127.$i.0.0/20" --duration 1h --hurry --grace "$grace" --json "$dir/swarm-$i.json" >"$dir/swarm-$i.log" 2>&1 </dev/null &
   running+=($!) results+=("$dir/swarm-$i.json")
   await $! "$dir/swarm-$i.log" 's left'
 done

@@ -127,6 +127,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	flags.Float64Var(&cfg.ArrivalRate, "arrival-rate", 0, "players per second who log in and start to play on arrival, instead of --spawn-rate")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for think times")
 	flags.DurationVar(&cfg.Grace, "grace", time.Minute, "time allowed to finish the open rounds, at the same move rate; unless it is set, time in which players think or a timed phase runs is added, up to 30m")
+	flags.BoolVar(&cfg.Hurry, "hurry", false, "finish the open rounds as fast as the cluster allows, and fail the audit if one remains; for tests of faults rather than load")
 	flags.StringVar(&moves, "moves", "", "write acknowledged moves to this file, for bench logs")
 	flags.StringVar(&proofs, "proofs", "", "write each seat's fairness proofs to this file, for bench fair")
 	out.jsonFlag(cmd)

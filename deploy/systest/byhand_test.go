@@ -64,7 +64,7 @@ func doKeys(t *testing.T) {
 	}
 	_, out := byHand(t, strings.Join(slices.Concat(blocks[0][:2], []string{
 		`mkdir -m 700 "$DIR/stolen"; cp -p "$DIR"/certs/gateway-1/{ca.crt,tls.crt,tls.key} "$DIR/stolen"`, // only these files, because the gateway writes others there
-		`teahouse-bench swarm --addr "$CLIENTS" --db "$DB" --players 40 --duration 80s --pace 300ms & swarm=$!`,
+		`teahouse-bench swarm --addr "$CLIENTS" --db "$DB" --players 40 --duration 80s --hurry --pace 300ms & swarm=$!`,
 		`start() { exec teahouse-gateway --certs "$1" --listen "${3:-$CLIENTS}" --token-public-file "$DIR/session.pub" --registry "teahouse://$REGISTRY" --registry-token-file "$DIR/registry.token" --log-file "$2"; }`,
 	}, blocks[1][:2], []string{
 		`start "$DIR/stolen" "$DIR/revoked.log" 127.0.0.1:0 & thief=$!`,
@@ -76,7 +76,7 @@ func doKeys(t *testing.T) {
 		`until grep -Eqs 'refused by the peer.*not of this cluster' "$DIR/thief.log"; do sleep 0.2; done; cat "$DIR/thief.log"; kill "$thief"; wait "$thief" || true`,
 		`start "$DIR/certs/gateway-1" "$DIR/again.log" & gateway=$!`,
 		`until grep -qs 'clients are welcome' "$DIR/again.log"; do sleep 0.2; done`,
-		`teahouse-bench swarm --addr "$CLIENTS" --db "$DB" --players 20 --duration 5s`,
+		`teahouse-bench swarm --addr "$CLIENTS" --db "$DB" --players 20 --duration 5s --hurry`,
 		`kill "$gateway" "$node1" "$node2" "$node3"; wait "$gateway" "$node1" "$node2" "$node3"; kill "$registry"; wait "$registry"`,
 	}), "\n"))
 	if clean := regexp.MustCompile(`(?m)^audit +clean$`).FindAllString(out, -1); len(clean) != 2 {

@@ -40,7 +40,7 @@ func TestLastingFaultsOfRealProcesses(t *testing.T) {
 				teahouse-local certificate --dir "$DIR" gateway/gateway-2
 				start teahouse-gateway gateway-2 %[1]s; second=$!
 				%[2]s
-				teahouse-bench swarm --addr "$CLIENTS,%[1]s" --db "$DB" --players 16 --pace 100ms --duration 45s --json "$DIR/swarm.json" & swarm=$!
+				teahouse-bench swarm --addr "$CLIENTS,%[1]s" --db "$DB" --players 16 --pace 100ms --duration 45s --hurry --json "$DIR/swarm.json" & swarm=$!
 				sleep 5
 				%[3]s
 				wait "$swarm"

@@ -31,7 +31,7 @@ grep -q '^Play: ' "$dir/local.log"
 "$dir/bench" attack --state "$state" --players 20 --size 30 --calm 3s --duration 2s
 # Before the kills: they put a node on probation, and scaling waits for its end.
 "$dir/bench" scale --state "$state" --players 40 --pace 20ms --plan 3,4,3 --calm 1s
-"$dir/bench" swarm --state "$state" --players 100 --duration 20s --pace 20ms --proofs "$dir/proofs" &
+"$dir/bench" swarm --state "$state" --players 100 --duration 20s --hurry --pace 20ms --proofs "$dir/proofs" &
 swarm=$!
 sleep 7
 "$dir/local" kill node-2 --state "$state"

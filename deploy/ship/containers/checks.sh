@@ -52,7 +52,7 @@ refused() {
 # start_swarm FLAGS... returns once players are at tables. The variable target has the flags that name the cluster.
 start_swarm() {
   : >"$log/swarm.log"
-  "$input/bin/bench" swarm "${target[@]}" --players 8 --pace 400ms --duration 1h --grace 10m "$@" >"$log/swarm.txt" 2>>"$log/swarm.log" &
+  "$input/bin/bench" swarm "${target[@]}" --players 8 --pace 400ms --duration 1h --hurry --grace 10m "$@" >"$log/swarm.txt" 2>>"$log/swarm.log" &
   swarm=$!
   await swarm_has_begun
 }

@@ -52,7 +52,7 @@ site_is_up() { curl -fsS -m 10 -o /dev/null https://play.example.org/readyz; }
 
 # start_swarm ADDRESS [FLAG...] returns once players are at their tables. They play until stop_swarm.
 start_swarm() {
-  bin/teahouse-bench swarm --addr "$@" --players 8 --pace 200ms --duration 2h --grace 5m >"$log/swarm" 2>&1 &
+  bin/teahouse-bench swarm --addr "$@" --players 8 --pace 200ms --duration 2h --hurry --grace 5m >"$log/swarm" 2>&1 &
   swarm=$!
   eventually grep -qE 'left .* [1-9][0-9]* moves/s' "$log/swarm"
 }
