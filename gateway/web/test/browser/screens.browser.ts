@@ -11,16 +11,18 @@ import { screens } from "../../src/states/screens.ts";
 import { states } from "../../src/states/states.ts";
 import { delimited, unzipped } from "../recorded.ts";
 import { faults, launch, named, open, rounds, sample, shoot, touch, type Look } from "./browser.ts";
+import { checkDrafts, checkUnread } from "./chat.ts";
+import { obscured, obscuredInAnyCase } from "./obscured.ts";
 
 // Every screen and state, without a cluster: see states.html.
 const root = join(import.meta.dirname, "../..");
 const looks: Look[] = [
-  { size: "1440x900", theme: "night", language: "en" },
-  { size: "390x844", theme: "day", language: "zh" },
+  { size: "1280x800", theme: "night", language: "en" },
+  { size: "360x640", theme: "day", language: "zh" },
 ];
 if (rounds > 0) {
-  looks.push({ size: "1440x900", theme: "day", language: "zh" }, { size: "390x844", theme: "night", language: "en" });
-  for (const size of ["320x568", "360x640", "844x390", "667x375", "768x1024", "1024x768", "1280x720", "2560x1440"]) {
+  looks.push({ size: "1440x900", theme: "day", language: "zh" }, { size: "360x640", theme: "night", language: "en" });
+  for (const size of ["320x568", "390x844", "844x390", "667x375", "768x1024", "1024x768", "1280x720", "2560x1440"]) {
     looks.push({ size, theme: "night", language: "en" }, { size, theme: "day", language: "zh" });
   }
 }
@@ -65,11 +67,16 @@ const every: Screen[] = [
   ["lobby-seated", "seated", "#/"],
   ["daily", "lobby", "#/daily", (page) => page.locator("[data-points]").waitFor()],
   ["person", "lobby", "#/person/3", (page) => page.locator("dl").first().waitFor()],
+  ["block", "lobby", "#/person/3", (page) => page.click("[data-does=block]")],
   ["chat", "lobby", "", async (page) => {
     await page.locator("#friends + span + button").click();
     await page.locator("aside nav button").first().click();
     await page.locator("[role=log] .seal").waitFor();
   }],
+  ...["match-next", "match-paused", "match-mahjong"].map((state): Screen => [`${state}-chat`, state, "#/matches/9", async (page) => {
+    await page.click("header [data-does=talk]");
+    await page.locator("[role=log] .text").first().waitFor();
+  }]),
   ["replay", "lobby", "#/replay/11.1?step=74"],
   ["replay-share", "lobby", "#/replay/11.1", async (page) => {
     await page.locator("[data-does=share]").click();
@@ -123,8 +130,25 @@ describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true
     await page.waitForFunction(() => document.querySelector("symbol") ?? !document.querySelector("use"));
     await does?.(page);
     await shoot(page, `${name}-${named(by)}`);
-    expect([...(await faults(page)), ...errors.splice(0)]).toEqual([]);
+    const found = [...(await faults(page)), ...(await obscuredInAnyCase(page, name)), ...errors.splice(0)];
+    expect(found, found.join("\n")).toEqual([]);
   });
+});
+
+test("a table marks unread messages, and no draft is lost or shown in another conversation", async ({ expect }) => {
+  const { page, errors } = await open(browser, { size: "1280x800", theme: "night", language: "en" });
+  await page.setViewportSize({ width: 360, height: 640 });
+  await checkUnread(page, `${base}?state=credit-cards#/table`);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await checkUnread(page, `${base}?state=credit#/table`);
+  await checkDrafts(page);
+  expect(errors).toEqual([]);
+
+  // The check itself finds planted faults.
+  await page.setContent(`<button>A</button><div class="toast" style="position: fixed; inset: 0 0 auto; height: 40px"></div>
+    <p style="margin-top: 50px; width: 20px; overflow: hidden">Unabridged</p><p style="margin-top: 2000px"><button>Reached by scrolling</button></p>`);
+  expect(await obscured(page)).toEqual([/toast.* covers .* A/, /Unabridged is cut/, /A stays under/].map((fault) => expect.stringMatching(fault)));
+  await page.context().close();
 });
 
 test("results show whole names, teams, quitters and auto-play on a narrow screen", async ({ expect }) => {
@@ -368,7 +392,7 @@ test.concurrent.for(sample(looks, 0))("the tutorial, $size, $theme, $language", 
   const look = async (name: string) => {
     await says.waitFor();
     await shoot(page, `tutorial-${name}-${named(by)}`);
-    const all = [...(await faults(page)), ...errors.splice(0)];
+    const all = [...(await faults(page)), ...(await obscured(page)), ...errors.splice(0)];
     if (all.length > 0) found[name] = all;
   };
   const ready = async (selector: string) => {
