@@ -77,6 +77,9 @@ func (s *Service) Announce(ctx context.Context, a game.Announcement) (game.Annou
 	if err != nil {
 		return a, err
 	}
+	s.mu.Lock()
+	s.read = time.Time{} // a player who logs in next has missed the push
+	s.mu.Unlock()
 	s.cfg.Publish(topic.News, &wirepb.Notice{Body: &wirepb.Notice_News{News: newsOf(a)}})
 	return a, nil
 }

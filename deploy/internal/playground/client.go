@@ -152,11 +152,18 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 		c.reply(call, &wirepb.BindingReply{Table: c.binding(r)}, nil)
 	case "queue.join":
 		c.reply(call, &wirepb.JoinReply{Ticket: 1}, nil)
-		if !c.left || r == nil || !r.roundOver() {
+		if c.left && r != nil && r.roundOver() {
+			s.playAgainLocked(ctx)
+		} else {
 			c.matched(r)
-		} else if err := s.playAgainLocked(ctx); err != nil {
-			s.log.add(failure, "Cannot start another round: "+detailOf(err))
 		}
+	case "room.rematch":
+		if r == nil || !r.roundOver() {
+			c.reply(call, nil, game.Errorf(wirepb.Code_NOT_OVER, "the round is still running"))
+			return
+		}
+		c.reply(call, &wirepb.RoomReply{}, nil)
+		s.playAgainLocked(ctx)
 	case "queue.cancel", "queue.withdraw", "table.detach", "table.unwatch":
 		c.reply(call, nil, nil)
 	case "table.leave":

@@ -340,10 +340,12 @@ func (s *session) newRoundLocked(ctx context.Context, setup gamecase.Case) error
 }
 
 // playAgainLocked starts a round with the settings of the last one and a new seed.
-func (s *session) playAgainLocked(ctx context.Context) error {
+func (s *session) playAgainLocked(ctx context.Context) {
 	setup := s.opening
 	setup.Seed = ""
-	return s.newRoundLocked(ctx, setup)
+	if err := s.newRoundLocked(ctx, setup); err != nil {
+		s.log.add(failure, "Cannot start another round: "+detailOf(err))
+	}
 }
 
 // nextHandLocked replaces the table by the next hand of its round.

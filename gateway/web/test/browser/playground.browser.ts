@@ -155,6 +155,13 @@ test("an author fixes a bug and continues from the move before it", async () => 
   await shoot(page, "playground-again");
   expect(await page.innerText("#title")).not.toBe(title);
   expect([await page.innerText("#ending"), await page.innerText("#notice"), await pane("Seat 0").locator("#results li").count()]).toEqual(["", "", 0]);
+
+  // So does Rematch at the built-in table.
+  await page.getByLabel("Your page").uncheck();
+  for (const card of [1, 2, 3]) for (const seat of [0, 1]) await play(seat, card);
+  await pane("Seat 0").locator("[data-does=rematch]").click();
+  await pane("Seat 0").getByRole("button", { name: "1", exact: true }).waitFor();
+  expect(await pane("Seat 0").locator("[data-rematch], .toast").count()).toBe(0);
   expect(errors).toEqual([]);
 });
 
