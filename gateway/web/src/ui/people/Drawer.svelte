@@ -8,7 +8,6 @@
   import { inDialog } from "../keyboard";
   import { address } from "../route.svelte";
   import { moment, playerName } from "../texts";
-  import { youBlocked } from "../texts/calls";
   import Emotes from "./Emotes.svelte";
   import { checkLength } from "./length";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
@@ -38,7 +37,7 @@
 
   const isBlocked = (id: bigint | undefined) => people.blocked.some((b) => b.player === id);
   const nearby = $derived(people.at === atTable ? $client.table?.seats : people.at === inRoom ? $client.room?.members : undefined);
-  const blockNote = $derived(isBlocked(people.at) ? youBlocked() : nearby?.some((p) => isBlocked(p.player)) ? t("blockedHere") : "");
+  const withBlocked = $derived(isBlocked(people.at) || nearby?.some((p) => isBlocked(p.player)));
   const partner = $derived(people.talks.find((k) => k.with === people.at));
   const prompt = $derived(partner ? t("writeTo", { name: playerName(partner.name) }) : t("write"));
 
@@ -113,7 +112,7 @@
   </nav>
   {#if people.at === 0n && people.forgetful && !mute}<p class="quiet note">{t("forgetful")}</p>{/if}
   {#if mute}<p class="bad note" role="status">{mute}</p>
-  {:else if blockNote}<p class="quiet note">{blockNote}</p>{/if}
+  {:else if withBlocked}<p class="quiet note">{t("blockedHere")}</p>{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so keys must reach it) -->
   <div
     class="log"

@@ -50,10 +50,8 @@ export const rematch: Call = {
   [Code.RULES_INVALID]: text("rematchGone"),
 };
 
-export const youBlocked = text("youBlocked");
-
 /** Only the detail says that the player has blocked the recipient. */
-const toPlayer: Call = { [Code.BAD_REQUEST]: (detail) => (detail.endsWith("you have blocked this player") ? youBlocked() : common("BAD_REQUEST")) };
+const toPlayer: Call = { [Code.BAD_REQUEST]: (detail) => (detail.endsWith("you have blocked this player") ? t("youBlocked") : common("BAD_REQUEST")) };
 
 export const friendRequest: Call = { ...toPlayer, [Code.NOT_FOUND]: text("friendNotFound") };
 
