@@ -21,6 +21,6 @@ export const en = {
   sharedPlace: "Shared place {place}",
   ratingSays: "A rating measures playing strength. It starts at 1,000, and rises or falls with the result of each rated round.",
   scoreSays: "Total score adds up the scores of all hands.",
-  pointsSays: "Points are your balance for tables with stakes.",
+  pointsSays: "Points are your balance, which follows your scores.",
   ratingChange: "Rating {change}",
 };

@@ -21,6 +21,6 @@ export const zh = {
   sharedPlace: "并列第 {place} 名",
   ratingSays: "等级分衡量水平高低：从 1,000 起步，随每场计等级分对局的胜负升降。",
   scoreSays: "总得分是各局得分之和。",
-  pointsSays: "积分是你在有底分的牌桌上使用的余额。",
+  pointsSays: "积分是你的余额，随得分增减。",
   ratingChange: "等级分 {change}",
 };
