@@ -7176,7 +7176,7 @@ var init_methods_pb = __esmMin((() => {
 	init_people_pb();
 	init_room_pb();
 	init_table_pb();
-	file_pkg_wire_wirepb_methods = /*@__PURE__*/ fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkitQIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIhEKD1NldHRpbmdzUmVxdWVzdCJ6Cg1TZXR0aW5nc1JlcGx5EgwKBG5hbWUYASABKAkSFAoMY3JlYXRlZF91bml4GAIgASgDEg0KBWNvZGVzGAMgASgNEiQKB2RldmljZXMYBCADKAsyEy50ZWFob3VzZS52MS5EZXZpY2USEAoIZXh0ZXJuYWwYBSABKAgiRAoGRGV2aWNlEgoKAmlkGAEgASgEEgwKBG5hbWUYAiABKAkSEgoKc2luY2VfdW5peBgDIAEoAxIMCgRoZXJlGAQgASgIIi8KDVJlbmFtZVJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCSIbCgtSZW5hbWVSZXBseRIMCgRuYW1lGAEgASgJIjEKD1Bhc3N3b3JkUmVxdWVzdBIQCghwYXNzd29yZBgBIAEoCRIMCgRuZXh0GAIgASgJIg8KDVBhc3N3b3JkUmVwbHkiIAoMQ29kZXNSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJIhsKCkNvZGVzUmVwbHkSDQoFY29kZXMYASADKAkiIAoOU2lnbk91dFJlcXVlc3QSDgoGZGV2aWNlGAEgASgEIg4KDFNpZ25PdXRSZXBseSIhCg1EZWxldGVSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJIg0KC0RlbGV0ZVJlcGx5Ig0KC0JvdHNSZXF1ZXN0IisKCUJvdHNSZXBseRIeCgRib3RzGAEgAygLMhAudGVhaG91c2UudjEuQm90IksKA0JvdBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIUCgxjcmVhdGVkX3VuaXgYAyABKAMSEAoIcHJvZ3JhbXMYBCABKA0iHgoOTWFrZUJvdFJlcXVlc3QSDAoEbmFtZRgBIAEoCSIpCgxNYWtlQm90UmVwbHkSDAoEbmFtZRgBIAEoCRILCgNrZXkYAiABKAkiIAoORHJvcEJvdFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIg4KDERyb3BCb3RSZXBseSIPCg1Mb2dvdXRSZXF1ZXN0Ig0KC0xvZ291dFJlcGx5IlgKC0pvaW5SZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBINCgVxdWV1ZRgCIAEoCRIMCgRtb2RlGAMgASgJEg0KBXN0YWtlGAQgASgNEg0KBWhhbmRzGAUgASgNIloKCUpvaW5SZXBseRIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSDQoFZmxvb3IYAyABKAQSDgoGcG9pbnRzGAQgASgDEg8KB3dhaXRfbXMYBSABKA0iLwoNQ2FuY2VsUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGdGlja2V0GAIgASgEIhwKC0NhbmNlbFJlcGx5Eg0KBXRhYmxlGAEgASgEIhEKD1dpdGhkcmF3UmVxdWVzdCIPCg1XaXRoZHJhd1JlcGx5IhAKDkJpbmRpbmdSZXF1ZXN0In8KDEJpbmRpbmdSZXBseRIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSJwoIcHJvZ3Jlc3MYAyABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzcxInCgh1bnF1ZXVlZBgEIAEoCzIVLnRlYWhvdXNlLnYxLlVucXVldWVkIg0KC0xpc3RSZXF1ZXN0ImMKCUxpc3RSZXBseRImCgZxdWV1ZXMYASADKAsyFi50ZWFob3VzZS52MS5RdWV1ZUluZm8SLgoOY29ycmVzcG9uZGVuY2UYAiADKAsyFi50ZWFob3VzZS52MS5RdWV1ZUluZm8iiQIKCVF1ZXVlSW5mbxIMCgRuYW1lGAEgASgJEiQKBW1vZGVzGAIgAygLMhUudGVhaG91c2UudjEuTW9kZUluZm8SFQoNYm90c19hZnRlcl9tcxgFIAEoDRIOCgZzdGFrZXMYBiADKA0SDQoFaGFuZHMYByADKA0SDQoFYWxvbmUYCCABKAgSDwoHdW50aW1lZBgJIAEoCBIUCgxvcGVuX3RvX2JvdHMYCiABKAgSFgoOc3RhcnRfYWZ0ZXJfbXMYCyABKA0SDwoHdHVybl9tcxgMIAEoDRINCgVyYXRlZBgNIAEoCBIYChByYXRlZF9jaGFsbGVuZ2VzGA4gASgISgQIAxAESgQIBBAFIoIDCghNb2RlSW5mbxIMCgRuYW1lGAEgASgJEgwKBGdhbWUYAiABKAkSDQoFc2VhdHMYAyABKA0SDQoFcnVsZXMYBCABKAwSDwoHd2FpdGluZxgFIAEoDRIPCgdwbGF5aW5nGAYgASgNEiUKB2Zvcm1pbmcYByADKAsyFC50ZWFob3VzZS52MS5Gb3JtaW5nEg0KBWZsb29yGAggASgNEhEKCW1pbl9zZWF0cxgJIAEoDRIMCgRqc29uGAogASgIEg8KB3Njb3JpbmcYCyABKAkSDwoHbm9fYm90cxgMIAEoCBINCgV0aXRsZRgNIAEoCRIMCgRoZWxwGA4gASgJEg0KBWhhbmRzGA8gASgNEg0KBXRlYW1zGBAgAygNEhUKDXVudGltZWRfcm9vbXMYESABKAgSEgoKdGFrZXNfZGF0YRgSIAEoCBITCgtyYXRpbmdfbW9kZRgTIAEoCRISCgpvcGVuX3NlYXRzGBQgASgIEhIKCm9wZW5fZW5kZWQYFSABKAgiWQoHRm9ybWluZxINCgVzdGFrZRgBIAEoDRINCgVoYW5kcxgCIAEoDRIPCgd3YWl0aW5nGAMgASgNEg4KBnBlb3BsZRgEIAEoDRIPCgd3YWl0X21zGAUgASgNIiMKDUF0dGFjaFJlcXVlc3QSEgoKbGFzdF9ldmVudBgBIAEoBCJlCgtBdHRhY2hSZXBseRIMCgRzZWF0GAEgASgNEhMKC25leHRfbnVtYmVyGAIgASgEEhIKCmxhc3RfZXZlbnQYAyABKAQSDQoFbWF0Y2gYBCABKAQSEAoId2F0Y2hpbmcYBSABKAgiDwoNRGV0YWNoUmVxdWVzdCINCgtEZXRhY2hSZXBseSLLAQoLTW92ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnByb21wdBgCIAEoBBIMCgRtb3ZlGAMgASgMEigKCWF1dG9fcGxheRgEIAEoDjIVLnRlYWhvdXNlLnYxLkF1dG9QbGF5Eg0KBW5vbmNlGAUgASgMEgwKBGhhbmQYBiABKA0SDQoFcmVhZHkYByABKA0SDgoGcmVzaWduGAggASgIEigKBmFjdGlvbhgJIAEoDjIYLnRlYWhvdXNlLnYxLlRhYmxlQWN0aW9uIiAKCU1vdmVSZXBseRITCgtuZXh0X251bWJlchgBIAEoBCI5Cg1SZXBvcnRSZXF1ZXN0EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDRIMCgR0ZXh0GAMgASgJIg0KC1JlcG9ydFJlcGx5Ig4KDFdhdGNoUmVxdWVzdCJFCgpXYXRjaFJlcGx5EiUKB3dhdGNoZWQYASABKAsyFC50ZWFob3VzZS52MS5XYXRjaGVkEhAKCGRlbGF5X21zGAIgASgNIhAKDlVud2F0Y2hSZXF1ZXN0Ig4KDFVud2F0Y2hSZXBseSIOCgxMZWF2ZVJlcXVlc3QiDAoKTGVhdmVSZXBseSIQCg5Qcm9maWxlUmVxdWVzdCJqCgxQcm9maWxlUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDgoGcmF0aW5nGAMgASgDEg0KBXNjb3JlGAQgASgDEg0KBWhhbmRzGAUgASgEEg4KBnBvaW50cxgGIAEoAyItCgxIYW5kc1JlcXVlc3QSDQoFbGltaXQYASABKA0SDgoGYmVmb3JlGAIgASgEIjIKCkhhbmRzUmVwbHkSJAoFaGFuZHMYASADKAsyFS50ZWFob3VzZS52MS5IYW5kTGluZSL7AQoISGFuZExpbmUSCgoCaWQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIMCgRzZWF0GAQgASgNEg0KBXNjb3JlGAUgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYBiABKAMSDQoFcXVldWUYByABKAkSDAoEZ2FtZRgIIAEoCRImCglvcHBvbmVudHMYCSADKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFcGxhY2UYCiABKA0SGgoNcmF0aW5nX2NoYW5nZRgLIAEoEkgAiAEBEg0KBW1hdGNoGAwgASgEQhAKDl9yYXRpbmdfY2hhbmdlIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCqMAQoLVGFibGVBY3Rpb24SFgoSQUNUSU9OX1VOU1BFQ0lGSUVEEAASDgoKT0ZGRVJfRFJBVxABEg8KC0FDQ0VQVF9EUkFXEAISEAoMREVDTElORV9EUkFXEAMSCQoFQUJPUlQQBBILCgdTSVRfT1VUEAUSCgoGU0lUX0lOEAYSDgoKTU9WRV9UQUJMRRAHKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [
+	file_pkg_wire_wirepb_methods = /*@__PURE__*/ fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lIosCCghIYW5kTGluZRIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEgwKBHNlYXQYBCABKA0SDQoFc2NvcmUYBSABKAMSGAoQZmluaXNoZWRfdW5peF9tcxgGIAEoAxINCgVxdWV1ZRgHIAEoCRIMCgRnYW1lGAggASgJEiYKCW9wcG9uZW50cxgJIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgVwbGFjZRgKIAEoDRIaCg1yYXRpbmdfY2hhbmdlGAsgASgSSACIAQESDgoGcGxhY2VzGA0gAygNEg0KBW1hdGNoGAwgASgEQhAKDl9yYXRpbmdfY2hhbmdlIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCqMAQoLVGFibGVBY3Rpb24SFgoSQUNUSU9OX1VOU1BFQ0lGSUVEEAASDgoKT0ZGRVJfRFJBVxABEg8KC0FDQ0VQVF9EUkFXEAISEAoMREVDTElORV9EUkFXEAMSCQoFQUJPUlQQBBILCgdTSVRfT1VUEAUSCgoGU0lUX0lOEAYSDgoKTU9WRV9UQUJMRRAHKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [
 		file_pkg_wire_wirepb_people,
 		file_pkg_wire_wirepb_room,
 		file_pkg_wire_wirepb_table
@@ -7989,6 +7989,7 @@ var Rooms = class {
 		this.e.out.changed = true;
 		return queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
 			if (what === "sit" && err === void 0 && queue.announced === announced) queue.table = 0n;
+			if (what === "enter" && err === void 0 && reply?.room?.ticket !== queue.ticket) queue.ticket = 0n;
 			if (reply?.room) this.take(reply.room);
 			if (codeOf(err) === Code.ROOM_UNKNOWN && this.removal?.code === request.code && this.removal) this.removal = {
 				...this.removal,
@@ -8513,6 +8514,14 @@ var Farewell = class extends Error {
 		super(`the gateway said goodbye: ${Code[bye.code] ?? bye.code} ${bye.detail}`);
 		this.bye = bye;
 	}
+	/** Whether the cause is a fault of one connection, such as a frame that a proxy has damaged. */
+	get rejected() {
+		return [
+			Code.BAD_FRAME,
+			Code.FRAME_TOO_LONG,
+			Code.INTERNAL
+		].includes(this.bye.code);
+	}
 };
 /** One player's session across all its connections. */
 var Engine = class {
@@ -8725,7 +8734,8 @@ var Engine = class {
 	comeBack(err) {
 		if (err instanceof Farewell) {
 			const { code, detail, reconnect, afterMs } = err.bye;
-			return reconnect ? { wait: afterMs } : {
+			const curable = this.gen > 0 && err.rejected;
+			return reconnect || curable ? { wait: afterMs } : {
 				wait: 0,
 				final: new Refused(code, `the gateway ended the session: ${detail}`)
 			};
@@ -8755,6 +8765,10 @@ var Engine = class {
 			};
 		}
 		return { wait: 0 };
+	}
+	/** The code of the room in which the last login has found the player; 0 = none. */
+	get roomAtLogin() {
+		return this.login.room;
 	}
 	/** The logged-in player; 0 = none yet. */
 	get player() {
@@ -8840,6 +8854,11 @@ var Engine = class {
 		this.out.done.push(f);
 	}
 };
+/** Reads a gateway's error response; undefined = it is somebody else's. Other servers use `code` and `detail` too, but not `request`. */
+async function problemOf(r) {
+	const body = await r.json().catch(() => void 0);
+	return body?.status === r.status && typeof body.request === "string" && /^[A-Z2-7]{26}$/.test(body.request) ? body : void 0;
+}
 var origin = Date.now();
 var leastJump = 1e3;
 /** Milliseconds on a clock that is never set. It may stand still while the machine sleeps. */
@@ -8896,6 +8915,7 @@ function diagnosed(url, open) {
 init_wire();
 var Api = class {
 	base;
+	timeouts = 0;
 	/** base is an origin such as https://teahouse.example. */
 	constructor(base) {
 		this.base = base;
@@ -8921,8 +8941,9 @@ var Api = class {
 			method: "POST",
 			headers: { Accept: "application/json; login=optional" }
 		});
-		if (reply.status === 204) throw new Refused(Code.NOT_LOGGED_IN, "log in first");
-		return playerOf(reply);
+		if (reply.status !== 204) return playerOf(reply);
+		if (hasRequestId(reply)) throw new Refused(Code.NOT_LOGGED_IN, "log in first");
+		return playerOf(await this.ask("auth/resume", { method: "POST" }));
 	}
 	async logout() {
 		await this.ask("auth/logout", post({}));
@@ -8933,7 +8954,7 @@ var Api = class {
 	}
 	/** What stands at a path, as a message of the protocol. */
 	async read(path) {
-		const reply = await this.ask(path, { headers: { Accept: "application/protobuf" } });
+		const reply = await this.ask(path, { headers: { Accept: protobuf } });
 		return new Uint8Array(await reply.arrayBuffer());
 	}
 	/** What stands at a path, as JSON. */
@@ -8947,30 +8968,45 @@ var Api = class {
 	async login(how, request) {
 		return playerOf(await this.ask(`auth/${how}`, post(request)));
 	}
-	/** Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. */
+	/**
+	* Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. The answer
+	* of a proxy or a captive portal counts as none, whatever it says.
+	*/
 	async ask(path, request) {
 		const lost = request.method === "POST" && (!path.startsWith("auth/") || path === "auth/recover") ? Code.OUTCOME_UNKNOWN : Code.UNAVAILABLE;
+		const silence = this.timeouts % 2 === 0 ? longestSilence : 3 * longestSilence;
 		const failed = (cause) => {
+			if (cause instanceof DOMException && cause.name === "TimeoutError") this.timeouts++;
 			throw new Refused(lost, path, { cause });
 		};
 		const r = await download(`${this.base}/api/v1/${path}`, {
 			...request,
 			credentials: "include",
 			cache: "no-store"
-		}).catch(failed);
-		if (r.ok) return r;
-		const problem = await r.json().catch(() => ({}));
-		const code = Code[problem.code];
-		if (code) throw new Refused(code, problem.detail);
-		if (r.status === 401) throw new Refused(Code.TOKEN_INVALID);
-		if (r.status === 403 && problem.detail) problem.detail;
+		}, silence).catch(failed);
+		this.timeouts = 0;
+		if (hasRequestId(r)) withRequestIds.add(this.base);
+		if (r.status === 204 && path === "auth/resume") return r;
+		if (r.ok) {
+			const type = new Headers(request.headers).get("Accept") === protobuf ? protobuf : "application/json";
+			return r.headers.get("Content-Type")?.startsWith(type) && (hasRequestId(r) || !withRequestIds.has(this.base)) ? r : failed(/* @__PURE__ */ new Error("the answer is not the gateway's"));
+		}
+		const problem = await problemOf(r);
+		const code = Code[problem?.code];
+		if (code) throw new Refused(code, problem?.detail);
+		if (r.status === 403 && problem?.detail) problem.detail;
 		throw new Refused(r.status >= 500 ? lost : Code.UNAVAILABLE, `${path}: ${r.status}`);
 	}
 };
+var protobuf = "application/protobuf";
+/** Whether a response has a gateway's request id, which is 26 characters of base32. A proxy may remove or replace it. */
+var hasRequestId = (r) => /\b[A-Z2-7]{26}\b/.test(r.headers.get("X-Request-Id") ?? "");
+/** The origins from which request ids arrive. There, a success without one is somebody else's. */
+var withRequestIds = /* @__PURE__ */ new Set();
 var longestSilence = 15e3;
-var slowLink = 3;
+var slowLink$1 = 3;
 /** Fetches a whole response, however long that takes while bytes keep arriving. An upload shows no progress, so it gets a slow link's time. */
-async function download(url, request) {
+async function download(url, request, firstSilence) {
 	const abort = new AbortController();
 	let timer;
 	const expectWithin = (ms) => {
@@ -8978,7 +9014,7 @@ async function download(url, request) {
 		timer = setTimeout(() => abort.abort(new DOMException("the gateway is silent", "TimeoutError")), ms);
 	};
 	try {
-		expectWithin(longestSilence + new Blob([request.body ?? ""]).size / slowLink);
+		expectWithin(firstSilence + new Blob([request.body ?? ""]).size / slowLink$1);
 		const r = await fetch(url, {
 			...request,
 			signal: abort.signal
@@ -9000,7 +9036,8 @@ async function download(url, request) {
 	}
 }
 async function playerOf(reply) {
-	const known = await reply.json();
+	const known = await reply.json().catch(() => void 0);
+	if (!known || !/^\d+$/.test(known.player)) throw new Refused(Code.UNAVAILABLE, "the answer is not the gateway's");
 	return {
 		...known,
 		id: BigInt(known.player)
@@ -9442,6 +9479,7 @@ var Line = class {
 		this.socket = open({
 			opened: () => {
 				if (this.over) return;
+				this.timer = setTimeout(() => this.end(/* @__PURE__ */ new Error("the gateway does not answer")), Math.min(greetWithin, timeout));
 				this.send({
 					case: "hello",
 					value: {
@@ -9459,7 +9497,6 @@ var Line = class {
 			progressed: () => this.hear(),
 			closed: (why) => this.end(why)
 		});
-		this.timer = setTimeout(() => this.end(/* @__PURE__ */ new Error("the gateway does not answer")), Math.min(greetWithin, timeout));
 	}
 	/** Sends the call that logs in. */
 	login(call) {
@@ -9639,10 +9676,133 @@ var Line = class {
 		return () => Math.min(this.clock.local(p.timeMs) ?? heard, heard);
 	}
 };
+var usually = 8e3;
+var atMost = 4e4;
+var mostOverdue = 2;
+var measureAfter = 2e3;
+var timedOut = () => /* @__PURE__ */ new Error("the gateway does not answer");
+/** Opens another socket whenever the newest is overdue, and takes the first that opens. The oldest go on, because they have come furthest. */
+function overlapping(open) {
+	return (ears) => {
+		const pending = /* @__PURE__ */ new Set();
+		let newest;
+		let next;
+		let pause = 50;
+		const stops = /* @__PURE__ */ new Map();
+		const forget = (socket) => {
+			clearTimeout(stops.get(socket));
+			stops.delete(socket);
+			pending.delete(socket);
+		};
+		const drop = (socket) => {
+			forget(socket);
+			socket.close();
+		};
+		const settle = () => {
+			clearTimeout(next);
+			pending.forEach(drop);
+		};
+		let winner;
+		const failed = (socket, why) => {
+			if (!pending.has(socket)) return;
+			drop(socket);
+			if (pending.size === 0) {
+				settle();
+				ears.closed(why);
+			} else if (socket === newest) {
+				clearTimeout(next);
+				next = setTimeout(start, pause);
+				pause = Math.min(2 * pause, usually);
+			}
+		};
+		const start = () => {
+			const socket = open({
+				...ears,
+				opened: () => {
+					if (!pending.has(socket)) return;
+					winner = socket;
+					forget(socket);
+					settle();
+					ears.opened();
+				},
+				closed: (why) => socket === winner ? ears.closed(why) : failed(socket, why)
+			});
+			newest = socket;
+			pending.add(socket);
+			stops.set(socket, setTimeout(() => failed(socket, timedOut()), atMost));
+			next = setTimeout(() => {
+				if (pending.size > mostOverdue) drop(socket);
+				start();
+			}, usually);
+		};
+		start();
+		return {
+			send: (data) => (winner ?? newest).send(data),
+			close: () => {
+				settle();
+				winner?.close();
+			}
+		};
+	};
+}
+/**
+* Opens one socket at a time, because a browser holds back a second one to the same server until the first has opened. An HTTP request
+* to the site at `url` measures the link meanwhile, and a slow answer gives the socket more time.
+*/
+function measuring(url, open) {
+	let limit = usually;
+	let asking = false;
+	const measure = async () => {
+		if (asking) return;
+		asking = true;
+		const began = monotonic();
+		const reply = await fetch(`${url}/version`, {
+			cache: "no-store",
+			credentials: "include",
+			signal: AbortSignal.timeout(atMost)
+		}).catch(() => void 0);
+		asking = false;
+		if (reply?.ok) limit = Math.min(Math.max(usually, 5 * (monotonic() - began)), atMost);
+	};
+	return (ears) => {
+		const began = monotonic();
+		const check = () => {
+			if (monotonic() - began < limit) {
+				timer = setTimeout(check, Math.min(measureAfter, began + limit - monotonic()));
+				return;
+			}
+			socket.close();
+			ears.closed(timedOut());
+		};
+		let timer = setTimeout(() => {
+			measure();
+			check();
+		}, measureAfter);
+		const socket = open({
+			...ears,
+			opened: () => {
+				clearTimeout(timer);
+				ears.opened();
+			},
+			closed: (why) => {
+				clearTimeout(timer);
+				ears.closed(why);
+			}
+		});
+		return {
+			send: (data) => socket.send(data),
+			close: () => {
+				clearTimeout(timer);
+				socket.close();
+			}
+		};
+	};
+}
 init_esm();
 init_wire();
 var shortestPause = 50;
 var longestPause = 5e3;
+var forgetRejectionsAfter = 3e4;
 var checkClockEvery = 1e3;
 var longestDoubt = 1500;
 var Session = class {
@@ -9653,11 +9813,14 @@ var Session = class {
 	failures = 0;
 	nextTry = 0;
 	lastEnd;
+	open;
 	line;
 	departure;
 	timer;
 	settling = false;
 	faults = 0;
+	rejections = 0;
+	lastRejection = -Infinity;
 	times = /* @__PURE__ */ new WeakMap();
 	doubtTimer;
 	shownPing = 0;
@@ -9669,6 +9832,7 @@ var Session = class {
 			random: Math.random,
 			...cfg
 		};
+		this.open = cfg.site === void 0 ? overlapping(cfg.open) : measuring(cfg.site, cfg.open);
 		const device = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
 		this.engine = new Engine({
 			name: cfg.name,
@@ -9776,7 +9940,7 @@ var Session = class {
 	}
 	/** Opens a connection; what comes over it counts once it is the session's. */
 	dial(owner) {
-		return new Line((ears) => this.cfg.open(ears, this.failures), {
+		return new Line(this.open, {
 			...owner,
 			answered: (line, reply) => line === this.line && this.stage === "online" ? this.do((e) => e.reply(reply)) : owner.answered(line, reply),
 			ended: (line, why) => line === this.line ? this.lost(line, why) : owner.ended(line, why),
@@ -9833,12 +9997,20 @@ var Session = class {
 			this.stop(final);
 			return;
 		}
-		const pause = wait + this.pause(this.failures++);
+		const least = why instanceof Farewell && why.rejected ? this.afterRejection() : 0;
+		const pause = Math.max(wait, least) + this.pause(this.failures++);
 		this.stage = "connecting";
 		this.nextTry = Date.now() + pause;
 		this.timer = setTimeout(() => this.connect(), pause);
 		this.settle();
 		this.cfg.changed();
+	}
+	/** Counts one more rejection, and returns the minimum wait before reconnecting. */
+	afterRejection() {
+		if (monotonic() - this.lastRejection > forgetRejectionsAfter) this.rejections = 0;
+		this.lastRejection = monotonic();
+		this.rejections++;
+		return Math.min(125 * 2 ** this.rejections, longestPause);
 	}
 	/** A random part of a span that doubles with each failure. */
 	pause(failures) {
@@ -10460,11 +10632,17 @@ function webSocket$1(url, make = (u, p) => new WebSocket(u, p)) {
 		ws.binaryType = "arraybuffer";
 		ws.onopen = () => ears.opened();
 		ws.onmessage = (e) => {
-			if (!(e.data instanceof ArrayBuffer && take(new Uint8Array(e.data)))) ws.close();
+			if (e.data instanceof ArrayBuffer && take(new Uint8Array(e.data))) return;
+			end("the gateway sent a message that cannot be decoded");
+			ws.close();
 		};
-		let failure;
-		ws.onclose = (e) => ears.closed(new Error(e.reason || failure || "the connection broke"));
-		ws.onerror = (e) => failure = e.message;
+		const end = (why) => {
+			if (!ws.onclose) return;
+			ws.onopen = ws.onmessage = ws.onclose = null;
+			ears.closed(new Error(why || "the connection broke"));
+		};
+		ws.onclose = (e) => end(e.reason);
+		ws.onerror = (e) => end(e.message);
 		return {
 			send: (data) => {
 				if (ws.readyState === 1) ws.send(data);
@@ -12226,6 +12404,7 @@ var Playing = class {
 			token: login ? "" : token,
 			cookie: !this.options.socket,
 			open: this.options.socket ?? diagnosed(this.options.url, webSocket$1(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			site: typeof location === "undefined" ? void 0 : this.options.url,
 			changed: () => {
 				if (this.session) this.changed();
 			},
@@ -12329,7 +12508,7 @@ var Playing = class {
 			leftRoom: engine.rooms.removal,
 			missedResult: this.missedResult()
 		});
-		if (engine.rooms.room && this.state.rematchOffer && !before) this.show({ rematchOffer: void 0 });
+		if (!before && !!engine.rooms.room && engine.rooms.room.code !== engine.roomAtLogin && this.state.rematchOffer) this.show({ rematchOffer: void 0 });
 		if (before && !engine.rooms.room) this.notice(engine.rooms.left, "room");
 		if (engine.online) this.load();
 		const wanted = this.match?.table ?? live;
@@ -13092,6 +13271,33 @@ var InventoryChangeRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirep
 * Use `create(InventoryReplySchema)` to create a new message.
 */
 var InventoryReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_inventory, 2);
+/** Reports each announcement once: a new one at once, and those for players who log in after each login. Returns the function that stops it. */
+function followAnnouncements(core, listener) {
+	const reported = /* @__PURE__ */ new Set();
+	let [online, stopped] = [false, false];
+	function report({ id, en, zh }) {
+		if (stopped || reported.has(id)) return;
+		reported.add(id);
+		queueMicrotask(() => listener({
+			id,
+			en: en || zh,
+			zh: zh || en
+		}));
+	}
+	async function list() {
+		(await core.ask("news.list", NewsRequestSchema, {}, NewsReplySchema).catch(() => void 0))?.news.filter(({ atLogin }) => atLogin).reverse().forEach(report);
+	}
+	const stops = [core.listen((told) => {
+		if (told.case === "news") report(told.value);
+	}), core.subscribe(({ connection: { stage } }) => {
+		if (stage === "online" && !online) queueMicrotask(list);
+		online = stage === "online";
+	})];
+	return () => {
+		stopped = true;
+		for (const stop of stops) stop();
+	};
+}
 var numberBits = 40n;
 var shardBits = 24n;
 /** Reads a table's id in either form; 0 = the text is no id. */
@@ -13590,6 +13796,7 @@ var Spectator = class Spectator {
 	#core;
 	#listeners = /* @__PURE__ */ new Set();
 	#said = /* @__PURE__ */ new Set();
+	#blocks = /* @__PURE__ */ new Map();
 	#stops = [];
 	#seen;
 	#delayMs = 0;
@@ -13607,6 +13814,8 @@ var Spectator = class Spectator {
 		if (previous) previous.#stop();
 		const spectator = new Spectator(core, id);
 		current.set(core, spectator);
+		await spectator.#loadBlocks();
+		if (spectator.#closed) return spectator;
 		spectator.#listen();
 		try {
 			await spectator.#ask();
@@ -13616,6 +13825,16 @@ var Spectator = class Spectator {
 		}
 		spectator.#opened = true;
 		return spectator;
+	}
+	/** @internal Applies a change of the player's blocks to the table that is being watched. */
+	static noteBlock(core, player, blocked) {
+		const spectator = current.get(core);
+		if (spectator) spectator.#blocks.set(player, blocked);
+	}
+	/** The cluster sends every message to all spectators. Watching works without the list, so a failure is ignored. */
+	async #loadBlocks() {
+		const reply = await this.#core.ask("chat.blocked", BlockedRequestSchema, {}, BlockedReplySchema).catch(() => void 0);
+		for (const { player } of reply?.players ?? []) if (!this.#blocks.has(player)) this.#blocks.set(player, true);
 	}
 	/** Undefined until the delay has passed for the table's start. */
 	get table() {
@@ -13703,7 +13922,7 @@ var Spectator = class Spectator {
 	}
 	#hear(line) {
 		const message = messageOf(line, "spectators");
-		if (!this.#said.has(message.id)) this.#emit("chat", [message]);
+		if (!this.#said.has(message.id) && !this.#blocks.get(line.player)) this.#emit("chat", [message]);
 		this.#said.add(message.id);
 		if (this.#said.size > 100) this.#said.delete(this.#said.values().next().value);
 		return message;
@@ -13799,6 +14018,7 @@ var GameClient = class {
 	/** Adds a listener and returns the function that removes it. A current view, prompt, turn, result or room is reported at once. */
 	on(name, listener) {
 		if (name === "chat") return this.#onChat(listener);
+		if (name === "announcement") return followAnnouncements(this.core, listener);
 		if (name === "match") this.#playsMatches = true;
 		if (name in noticed) return this.#onNotice(noticed[name], listener);
 		let last = name === "lost" ? read.lost(this.core.state)[0] : void 0;
@@ -14172,7 +14392,7 @@ var GameClient = class {
 		if (!request.room) throw new Refused(Code.NO_ROOM, "the player is in no room");
 		return (await explained("inviteFriend", this.core.ask("friend.invite", InviteRequestSchema, request, InviteReplySchema))).there;
 	}
-	/** Blocks a player's messages, requests and challenges. The player is not told. */
+	/** Blocks messages, requests and challenges in both directions. The other player is not told. */
 	block(player) {
 		return this.#block(player, false);
 	}
@@ -14180,10 +14400,12 @@ var GameClient = class {
 		return this.#block(player, true);
 	}
 	async #block(player, undo) {
+		const id = idOf("player", player);
 		await explained(undo ? "unblock" : "block", this.core.ask("chat.block", BlockRequestSchema, {
-			player: idOf("player", player),
+			player: id,
 			undo
 		}, BlockReplySchema));
+		Spectator.noteBlock(this.core, id, !undo);
 	}
 	/** Lists the players whom this one has blocked. */
 	async blocked() {
@@ -14304,7 +14526,8 @@ var mayBeAbsent = [
 	"capacityWait",
 	"inventoryWait",
 	"autoPlay",
-	"standby"
+	"standby",
+	"maintenance"
 ];
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
 var read = {
@@ -14334,9 +14557,62 @@ var read = {
 	capacityWait: (state) => [capacityWaitOf(state)?.place, capacityWaitOf(state)],
 	inventoryWait: (state) => [awaitsInventory(state) || void 0, awaitsInventory(state)],
 	autoPlay: (state) => [autoPlays(state) || void 0, autoPlays(state)],
+	maintenance: ({ maintenance }) => [maintenance, maintenance],
+	unqueued: ({ unqueued }) => unqueued?.code ? [unqueued.code, unqueued.code] : [],
 	standby: (state) => state.standby ? [`${state.standby.reason}/${state.standby.turns}`, standbyOf(state)] : [],
 	connection: ({ connection }) => [connection.stage, connection]
 };
+init_wire();
+var usualTimeout = 3e4;
+var slowLink = 6e4;
+/** Resolves once the client is online or on standby. `timedOut` words the error of a timeout. */
+async function logIn(core, who, timeout, timedOut) {
+	const over = new AbortController();
+	let timer;
+	let unsubscribe;
+	try {
+		await new Promise((online, failed) => {
+			const giveUp = (ms) => failed(new Refused(Code.UNAVAILABLE, timedOut(ms)));
+			timer = setTimeout(() => {
+				const { player, connection: { stage } } = core.state;
+				if (timeout === void 0 && (player !== void 0 || stage === "greeting" || stage === "resuming")) timer = setTimeout(() => giveUp(9e4), slowLink);
+				else giveUp(timeout ?? usualTimeout);
+			}, timeout ?? usualTimeout);
+			persist(core, who, over.signal).then((code) => {
+				if (code !== Code.OK) return failed(new Refused(code, core.state.connection.detail ?? "the login failed"));
+				unsubscribe = core.subscribe(({ connection: { stage, code, detail }, standby }) => {
+					if (stage === "online" || standby) return online();
+					if (stage === "out" || stage === "ended") failed(new Refused(code, detail || "the login failed"));
+				});
+			}, failed);
+		});
+	} finally {
+		over.abort();
+		clearTimeout(timer);
+		unsubscribe?.();
+	}
+}
+/** Repeats a login over HTTP after passing faults. */
+async function persist(core, who, over) {
+	for (let tries = 0; !over.aborted; tries++) {
+		const code = await attempt(core, who, over);
+		if (code !== Code.UNAVAILABLE && code !== Code.SERVER_FULL) return code;
+		const pause = Math.min(500 * 2 ** tries, 5e3) * (.5 + Math.random() / 2);
+		await new Promise((done) => setTimeout(done, pause));
+	}
+	return Code.UNAVAILABLE;
+}
+async function attempt(core, { cookie, name, token, idToken, password }, over) {
+	if (token && !cookie) return core.resume();
+	if (idToken !== void 0) return core.enter("oidc", { idToken });
+	if (password !== void 0) return core.enter("login", {
+		name,
+		password
+	});
+	if (!cookie) return core.guest(name);
+	const code = await core.resume();
+	return isNobody(code) && !over.aborted ? core.guest(name) : code;
+}
 init_codegenv2();
 /**
 * Describes the file pkg/wire/wirepb/daily.proto.
@@ -14864,7 +15140,7 @@ init_wire();
 async function connect$1(url, options = {}) {
 	if (!/^(http|ws)s?:\/\//.test(url)) throw new TypeError(`"${url}" is not a gateway URL such as http://127.0.0.1:7700`);
 	url = new URL(url.replace(/^ws/, "http")).origin;
-	const { token, idToken, name = "", password, timeout = 3e4, program = "teahouse-client" } = options;
+	const { token, idToken, name = "", password, timeout, program = "teahouse-client" } = options;
 	const inPage = typeof location !== "undefined";
 	const cookie = options.cookie ?? (inPage && !token);
 	const Socket = options.WebSocket ?? WebSocket;
@@ -14886,35 +15162,18 @@ async function connect$1(url, options = {}) {
 		tab,
 		viewDeltas: options.viewDeltas
 	});
-	async function login() {
-		if (token && !cookie) return core.resume();
-		if (idToken !== void 0) return core.enter("oidc", { idToken });
-		if (password !== void 0) return core.enter("login", {
-			name,
-			password
-		});
-		return cookie && await core.resume() === Code.OK ? Code.OK : core.guest(name);
-	}
-	let timer;
-	let unsubscribe;
+	const hint = inPage && location.origin !== url ? `; does the gateway have --origin ${location.origin}?` : "";
 	try {
-		await new Promise((online, failed) => {
-			const hint = inPage && location.origin !== url ? `; does the gateway have --origin ${location.origin}?` : "";
-			timer = setTimeout(() => failed(new Refused(Code.UNAVAILABLE, `no login at ${url} within ${timeout} ms${lastFailure}${hint}`)), timeout);
-			login().then((code) => {
-				if (code !== Code.OK) return failed(new Refused(code, core.state.connection.detail ?? "the login failed"));
-				unsubscribe = core.subscribe(({ connection: { stage, code, detail }, standby }) => {
-					if (stage === "online" || standby) return online();
-					if (stage === "out" || stage === "ended") failed(new Refused(code, detail || "the login failed"));
-				});
-			}, failed);
-		});
+		await logIn(core, {
+			cookie,
+			name,
+			token,
+			idToken,
+			password
+		}, timeout, (ms) => `no login at ${url} within ${ms} ms${lastFailure}${hint}`);
 	} catch (err) {
 		core.close();
 		throw err;
-	} finally {
-		clearTimeout(timer);
-		unsubscribe?.();
 	}
 	return new GameClient(core);
 }

@@ -81,7 +81,7 @@ function u(e) {
 	let n = 1e6, r = 0, i = 0;
 	function a(t, a) {
 		let o = Number(e.slice(t, a));
-		i *= n, r = r * n + o, r >= ie && (i += r / ie | 0, r %= ie);
+		i *= n, r = r * n + o, r >= ae && (i += r / ae | 0, r %= ae);
 	}
 	return a(-24, -18), a(-18, -12), a(-12, -6), a(-6), t ? ne(r, i) : te(r, i);
 }
@@ -92,9 +92,9 @@ function d(e, t) {
 	return r ? "-" + i : i;
 }
 function f(e, t) {
-	if ({lo: e, hi: t} = ee(e, t), t <= 2097151) return String(ie * t + e);
+	if ({lo: e, hi: t} = ee(e, t), t <= 2097151) return String(ae * t + e);
 	let n = e & 16777215, r = (e >>> 24 | t << 8) & 16777215, i = t >> 16 & 65535, a = n + r * 6777216 + i * 6710656, o = r + i * 8147497, s = i * 2, c = 1e7;
-	return a >= c && (o += Math.floor(a / c), a %= c), o >= c && (s += Math.floor(o / c), o %= c), s.toString() + ae(o) + ae(a);
+	return a >= c && (o += Math.floor(a / c), a %= c), o >= c && (s += Math.floor(o / c), o %= c), s.toString() + oe(o) + oe(a);
 }
 function ee(e, t) {
 	return {
@@ -111,7 +111,7 @@ function te(e, t) {
 function ne(e, t) {
 	return t = ~t, e ? e = ~e + 1 : t += 1, te(e, t);
 }
-function p(e, t) {
+function re(e, t) {
 	if (e >>> 0 < 128) t.push(e);
 	else if (e >= 0) {
 		for (; e > 127;) t.push(e & 127 | 128), e >>>= 7;
@@ -121,7 +121,7 @@ function p(e, t) {
 		t.push(1);
 	}
 }
-function re() {
+function ie() {
 	let e = this.buf[this.pos++];
 	if (!(e & 128)) return this.assertBounds(), e;
 	let t = e & 127;
@@ -131,13 +131,13 @@ function re() {
 	if (e & 128) throw Error("invalid varint");
 	return this.assertBounds(), t >>> 0;
 }
-var ie, ae, oe = t((() => {
-	ie = 4294967296, ae = (e) => {
+var ae, oe, se = t((() => {
+	ae = 4294967296, oe = (e) => {
 		let t = String(e);
 		return "0000000".slice(t.length) + t;
 	};
 }));
-function se() {
+function ce() {
 	let e = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(8));
 	if (typeof BigInt == "function" && typeof e.getBigInt64 == "function" && typeof e.getBigUint64 == "function" && typeof e.setBigInt64 == "function" && typeof e.setBigUint64 == "function" && (globalThis.Deno || globalThis.Bun || typeof process != "object" || typeof process.env != "object" || process.env.BUF_BIGINT_DISABLE !== "1")) {
 		let t = BigInt("-9223372036854775808"), n = BigInt("9223372036854775807"), r = BigInt("0"), i = BigInt("18446744073709551615");
@@ -178,16 +178,16 @@ function se() {
 		zero: "0",
 		supported: !1,
 		parse(e) {
-			return typeof e != "string" && (e = e.toString()), ce(e), e;
-		},
-		uParse(e) {
 			return typeof e != "string" && (e = e.toString()), le(e), e;
 		},
+		uParse(e) {
+			return typeof e != "string" && (e = e.toString()), ue(e), e;
+		},
 		enc(e) {
-			return typeof e != "string" && (e = e.toString()), ce(e), u(e);
+			return typeof e != "string" && (e = e.toString()), le(e), u(e);
 		},
 		uEnc(e) {
-			return typeof e != "string" && (e = e.toString()), le(e), u(e);
+			return typeof e != "string" && (e = e.toString()), ue(e), u(e);
 		},
 		dec(e, t) {
 			return d(e, t);
@@ -197,80 +197,80 @@ function se() {
 		}
 	};
 }
-function ce(e) {
+function le(e) {
 	if (!/^-?[0-9]+$/.test(e)) throw Error("invalid int64: " + e);
 }
-function le(e) {
+function ue(e) {
 	if (!/^[0-9]+$/.test(e)) throw Error("invalid uint64: " + e);
 }
-var m, ue = t((() => {
-	oe(), m = /*@__PURE__*/ se();
-})), h, g = t((() => {
+var p, de = t((() => {
+	se(), p = /*@__PURE__*/ ce();
+})), m, h = t((() => {
 	(function(e) {
 		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
-	})(h ||= {});
+	})(m ||= {});
 }));
-function de(e, t) {
+function fe(e, t) {
 	switch (e) {
-		case h.STRING: return "";
-		case h.BOOL: return !1;
-		case h.DOUBLE:
-		case h.FLOAT: return 0;
-		case h.INT64:
-		case h.UINT64:
-		case h.SFIXED64:
-		case h.FIXED64:
-		case h.SINT64: return t ? "0" : m.zero;
-		case h.BYTES: return /* @__PURE__ */ new Uint8Array();
+		case m.STRING: return "";
+		case m.BOOL: return !1;
+		case m.DOUBLE:
+		case m.FLOAT: return 0;
+		case m.INT64:
+		case m.UINT64:
+		case m.SFIXED64:
+		case m.FIXED64:
+		case m.SINT64: return t ? "0" : p.zero;
+		case m.BYTES: return /* @__PURE__ */ new Uint8Array();
 		default: return 0;
 	}
 }
-function fe(e, t) {
+function pe(e, t) {
 	switch (e) {
-		case h.BOOL: return t === !1;
-		case h.STRING: return t === "";
-		case h.BYTES: return t instanceof Uint8Array && !t.byteLength;
-		case h.DOUBLE:
-		case h.FLOAT: return Object.is(t, 0);
+		case m.BOOL: return t === !1;
+		case m.STRING: return t === "";
+		case m.BYTES: return t instanceof Uint8Array && !t.byteLength;
+		case m.DOUBLE:
+		case m.FLOAT: return Object.is(t, 0);
 		default: return t == 0;
 	}
 }
-var pe = t((() => {
-	ue(), g();
+var me = t((() => {
+	de(), h();
 }));
-function me(e, t) {
+function he(e, t) {
 	let n = e[t.localName].case;
 	return n === void 0 ? n : t.fields.find((e) => e.localName === n);
 }
-function he(e, t) {
+function ge(e, t) {
 	let n = t.localName;
 	if (t.oneof) return e[t.oneof.localName].case === n;
-	if (t.presence != Se) return e[n] !== void 0 && Object.prototype.hasOwnProperty.call(e, n);
+	if (t.presence != Ce) return e[n] !== void 0 && Object.prototype.hasOwnProperty.call(e, n);
 	switch (t.fieldKind) {
 		case "list": return e[n].length > 0;
 		case "map": return Object.keys(e[n]).length > 0;
-		case "scalar": return !fe(t.scalar, e[n]);
+		case "scalar": return !pe(t.scalar, e[n]);
 		case "enum": return e[n] !== t.enum.values[0].number;
 	}
 	throw Error("message field with implicit presence");
 }
-function ge(e, t) {
+function _e(e, t) {
 	return Object.prototype.hasOwnProperty.call(e, t) && e[t] !== void 0;
 }
-function _e(e, t) {
+function ve(e, t) {
 	if (t.oneof) {
 		let n = e[t.oneof.localName];
 		return n.case === t.localName ? n.value : void 0;
 	}
 	return e[t.localName];
 }
-function ve(e, t, n) {
+function ye(e, t, n) {
 	t.oneof ? e[t.oneof.localName] = {
 		case: t.localName,
 		value: n
 	} : e[t.localName] = n;
 }
-function ye(e, t, n) {
+function be(e, t, n) {
 	t === "__proto__" ? Object.defineProperty(e, "__proto__", {
 		value: n,
 		writable: !0,
@@ -278,15 +278,15 @@ function ye(e, t, n) {
 		configurable: !0
 	}) : e[t] = n;
 }
-function be(e, t) {
+function xe(e, t) {
 	return Object.prototype.hasOwnProperty.call(e, t) ? e[t] : void 0;
 }
-function xe(e, t) {
+function Se(e, t) {
 	let n = t.localName;
 	if (t.oneof) {
 		let r = t.oneof.localName;
 		e[r].case === n && (e[r] = { case: void 0 });
-	} else if (t.presence != Se) delete e[n];
+	} else if (t.presence != Ce) delete e[n];
 	else switch (t.fieldKind) {
 		case "map":
 			e[n] = {};
@@ -297,53 +297,53 @@ function xe(e, t) {
 		case "enum":
 			e[n] = t.enum.values[0].number;
 			break;
-		case "scalar": e[n] = de(t.scalar, t.longAsString);
+		case "scalar": e[n] = fe(t.scalar, t.longAsString);
 	}
 }
-var Se, _, Ce = t((() => {
-	pe(), Se = 2, _ = Symbol.for("reflect unsafe local");
+var Ce, g, we = t((() => {
+	me(), Ce = 2, g = Symbol.for("reflect unsafe local");
 }));
-function we(e) {
-	for (let t of e.field) ge(t, "jsonName") || (t.jsonName = a(t.name));
-	e.nestedType.forEach(we);
+function Te(e) {
+	for (let t of e.field) _e(t, "jsonName") || (t.jsonName = a(t.name));
+	e.nestedType.forEach(Te);
 }
-var Te = t((() => {
-	c(), Ce();
+var Ee = t((() => {
+	c(), we();
 }));
-function Ee(e, t) {
+function De(e, t) {
 	let n = e.values.find((e) => e.name === t);
 	if (!n) throw Error(`cannot parse ${e} default value: ${t}`);
 	return n.number;
 }
-function De(e, t) {
+function Oe(e, t) {
 	switch (e) {
-		case h.STRING: return t;
-		case h.BYTES: {
-			let n = Oe(t);
-			if (n === !1) throw Error(`cannot parse ${h[e]} default value: ${t}`);
+		case m.STRING: return t;
+		case m.BYTES: {
+			let n = ke(t);
+			if (n === !1) throw Error(`cannot parse ${m[e]} default value: ${t}`);
 			return n;
 		}
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64: return m.parse(t);
-		case h.UINT64:
-		case h.FIXED64: return m.uParse(t);
-		case h.DOUBLE:
-		case h.FLOAT: switch (t) {
+		case m.INT64:
+		case m.SFIXED64:
+		case m.SINT64: return p.parse(t);
+		case m.UINT64:
+		case m.FIXED64: return p.uParse(t);
+		case m.DOUBLE:
+		case m.FLOAT: switch (t) {
 			case "inf": return Infinity;
 			case "-inf": return -Infinity;
 			case "nan": return NaN;
 			default: return parseFloat(t);
 		}
-		case h.BOOL: return t === "true";
-		case h.INT32:
-		case h.UINT32:
-		case h.SINT32:
-		case h.FIXED32:
-		case h.SFIXED32: return parseInt(t, 10);
+		case m.BOOL: return t === "true";
+		case m.INT32:
+		case m.UINT32:
+		case m.SINT32:
+		case m.FIXED32:
+		case m.SFIXED32: return parseInt(t, 10);
 	}
 }
-function Oe(e) {
+function ke(e) {
 	let t = [], n = {
 		tail: e,
 		c: "",
@@ -417,7 +417,7 @@ function Oe(e) {
 				case "U": {
 					let e = n.c, r = n.take(8);
 					if (r === !1) return !1;
-					let i = m.uEnc(e + r), a = /* @__PURE__ */ new Uint8Array(8), o = new DataView(a.buffer);
+					let i = p.uEnc(e + r), a = /* @__PURE__ */ new Uint8Array(8), o = new DataView(a.buffer);
 					o.setInt32(0, i.lo, !0), o.setInt32(4, i.hi, !0), t.push(a[0], a[1], a[2], a[3], a[4], a[5], a[6], a[7]);
 					break;
 				}
@@ -427,26 +427,26 @@ function Oe(e) {
 	}
 	return new Uint8Array(t);
 }
-var ke = t((() => {
-	g(), ue();
+var Ae = t((() => {
+	h(), de();
 }));
-function* Ae(e) {
+function* je(e) {
 	switch (e.kind) {
 		case "file":
-			for (let t of e.messages) yield t, yield* Ae(t);
+			for (let t of e.messages) yield t, yield* je(t);
 			yield* e.enums, yield* e.services, yield* e.extensions;
 			break;
 		case "message":
-			for (let t of e.nestedMessages) yield t, yield* Ae(t);
+			for (let t of e.nestedMessages) yield t, yield* je(t);
 			yield* e.nestedEnums, yield* e.nestedExtensions;
 	}
 }
-var je = t((() => {}));
-function Me(e) {
-	Fe = Object.assign(Object.assign({}, e), { encodeUtf8Into: e.encodeUtf8Into ?? Pe(e.encodeUtf8.bind(e)) });
+var Me = t((() => {}));
+function Ne(e) {
+	Ie = Object.assign(Object.assign({}, e), { encodeUtf8Into: e.encodeUtf8Into ?? Fe(e.encodeUtf8.bind(e)) });
 }
-function Ne() {
-	if (!Fe) {
+function Pe() {
+	if (!Ie) {
 		let e = globalThis;
 		if (!e.TextEncoder || !e.TextDecoder) throw Error("encoding API missing: install TextEncoder and TextDecoder on globalThis");
 		let t = new e.TextEncoder(), n = new e.TextDecoder("utf-8", { ignoreBOM: !0 }), r, i = {
@@ -469,48 +469,48 @@ function Ne() {
 		};
 		t.encodeInto && (i.encodeUtf8Into = t.encodeInto.bind(t));
 		let a = String.prototype.isWellFormed;
-		a && (i.checkUtf8 = (e) => a.call(e)), Me(i);
+		a && (i.checkUtf8 = (e) => a.call(e)), Ne(i);
 	}
-	return Fe;
+	return Ie;
 }
-function Pe(e) {
+function Fe(e) {
 	return (t, n) => {
 		let r = e(t);
 		return n.set(r), { written: r.byteLength };
 	};
 }
-var Fe, Ie = t((() => {}));
-function Le(e) {
+var Ie, Le = t((() => {}));
+function Re(e) {
 	return e < 128 ? 1 : e < 16384 ? 2 : e < 2097152 ? 3 : e < 268435456 ? 4 : 5;
 }
-function Re(e) {
+function ze(e) {
 	if (typeof e == "string") e = Number(e);
 	else if (typeof e != "number") throw Error("invalid int32: " + typeof e);
 	if (!Number.isInteger(e) || e > 2147483647 || e < -2147483648) throw Error("invalid int32: " + e);
 }
-function ze(e) {
+function Be(e) {
 	if (typeof e == "string") e = Number(e);
 	else if (typeof e != "number") throw Error("invalid uint32: " + typeof e);
 	if (!Number.isInteger(e) || e > 4294967295 || e < 0) throw Error("invalid uint32: " + e);
 }
-function Be(e) {
+function Ve(e) {
 	if (typeof e == "string") {
 		let t = e;
 		if (e = Number(e), Number.isNaN(e) && t !== "NaN") throw Error("invalid float32: " + t);
 	} else if (typeof e != "number") throw Error("invalid float32: " + typeof e);
 	if (!Number.isFinite(Math.fround(e)) && Number.isFinite(e)) throw Error("invalid float32: " + e);
 }
-var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
-	oe(), ue(), Ie(), (function(e) {
+var _, He, Ue, We, Ge, Ke, qe, Je, Ye = t((() => {
+	se(), de(), Le(), (function(e) {
 		e[e.Varint = 0] = "Varint", e[e.Bit64 = 1] = "Bit64", e[e.LengthDelimited = 2] = "LengthDelimited", e[e.StartGroup = 3] = "StartGroup", e[e.EndGroup = 4] = "EndGroup", e[e.Bit32 = 5] = "Bit32";
-	})(v ||= {}), Ve = class {
+	})(_ ||= {}), He = class {
 		constructor(e) {
-			this.stackPos = [], this.encodeUtf8Into = e ? Pe(e) : Ne().encodeUtf8Into, this.buffer = We, this.viewCache = Ge, this.pos = 0;
+			this.stackPos = [], this.encodeUtf8Into = e ? Fe(e) : Pe().encodeUtf8Into, this.buffer = Ge, this.viewCache = Ke, this.pos = 0;
 		}
 		ensureCapacity(e) {
 			let t = this.pos + e;
 			if (t > this.buffer.length) {
-				let e = this.buffer.length || He;
+				let e = this.buffer.length || Ue;
 				for (; e < t;) e *= 2;
 				let n = new Uint8Array(e);
 				this.pos > 0 && n.set(this.buffer), this.buffer = n;
@@ -527,13 +527,13 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 			return this.pos = 0, this.stackPos = [], e;
 		}
 		fork() {
-			return this.stackPos.push(this.pos), this.ensureCapacity(Ue), this.buffer[this.pos++] = 0, this;
+			return this.stackPos.push(this.pos), this.ensureCapacity(We), this.buffer[this.pos++] = 0, this;
 		}
 		join() {
 			let e = this.stackPos.pop();
 			if (e === void 0) throw Error("invalid state, fork stack empty");
-			let t = this.pos - e - Ue, n = Le(t);
-			return n > Ue && (this.ensureCapacity(n - Ue), this.buffer.copyWithin(e + n, e + Ue, this.pos)), this.pos = e, this.uint32(t), this.pos += t, this;
+			let t = this.pos - e - We, n = Re(t);
+			return n > We && (this.ensureCapacity(n - We), this.buffer.copyWithin(e + n, e + We, this.pos)), this.pos = e, this.uint32(t), this.pos += t, this;
 		}
 		tag(e, t) {
 			return this.uint32((e << 3 | t) >>> 0);
@@ -542,12 +542,12 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 			return this.ensureCapacity(e.length), this.buffer.set(e, this.pos), this.pos += e.length, this;
 		}
 		uint32(e) {
-			if (ze(e), this.ensureCapacity(5), e < 128) return this.buffer[this.pos++] = e, this;
+			if (Be(e), this.ensureCapacity(5), e < 128) return this.buffer[this.pos++] = e, this;
 			for (; e > 127;) this.buffer[this.pos++] = e & 127 | 128, e >>>= 7;
 			return this.buffer[this.pos++] = e, this;
 		}
 		int32(e) {
-			if (Re(e), e >= 0) return this.uint32(e);
+			if (ze(e), e >= 0) return this.uint32(e);
 			this.ensureCapacity(10);
 			for (let t = 0; t < 9; t++) this.buffer[this.pos++] = e & 127 | 128, e >>= 7;
 			return this.buffer[this.pos++] = 1, this;
@@ -561,7 +561,7 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 		string(e) {
 			typeof e != "string" && (e = String(e));
 			let t = e.length;
-			if (t <= Ke) {
+			if (t <= qe) {
 				this.ensureCapacity(t + 1);
 				let n = this.buffer, r = this.pos;
 				n[r++] = t;
@@ -574,46 +574,46 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 				if (i == t) return this.pos = r, this;
 			}
 			this.ensureCapacity(t * 3 + 5);
-			let n = Le(t), r = this.buffer, i = this.pos, { written: a } = this.encodeUtf8Into(e, r.subarray(i + n)), o = Le(a);
+			let n = Re(t), r = this.buffer, i = this.pos, { written: a } = this.encodeUtf8Into(e, r.subarray(i + n)), o = Re(a);
 			return o != n && r.copyWithin(i + o, i + n, i + n + a), this.uint32(a), this.pos += a, this;
 		}
 		float(e) {
-			return Be(e), this.ensureCapacity(4), this.view().setFloat32(this.pos, e, !0), this.pos += 4, this;
+			return Ve(e), this.ensureCapacity(4), this.view().setFloat32(this.pos, e, !0), this.pos += 4, this;
 		}
 		double(e) {
 			return this.ensureCapacity(8), this.view().setFloat64(this.pos, e, !0), this.pos += 8, this;
 		}
 		fixed32(e) {
-			return ze(e), this.ensureCapacity(4), this.view().setUint32(this.pos, e, !0), this.pos += 4, this;
+			return Be(e), this.ensureCapacity(4), this.view().setUint32(this.pos, e, !0), this.pos += 4, this;
 		}
 		sfixed32(e) {
-			return Re(e), this.ensureCapacity(4), this.view().setInt32(this.pos, e, !0), this.pos += 4, this;
+			return ze(e), this.ensureCapacity(4), this.view().setInt32(this.pos, e, !0), this.pos += 4, this;
 		}
 		sint32(e) {
-			return Re(e), this.uint32((e << 1 ^ e >> 31) >>> 0);
+			return ze(e), this.uint32((e << 1 ^ e >> 31) >>> 0);
 		}
 		sfixed64(e) {
-			let t = m.enc(e);
+			let t = p.enc(e);
 			this.ensureCapacity(8);
 			let n = this.view();
 			return n.setInt32(this.pos, t.lo, !0), n.setInt32(this.pos + 4, t.hi, !0), this.pos += 8, this;
 		}
 		fixed64(e) {
-			let t = m.uEnc(e);
+			let t = p.uEnc(e);
 			this.ensureCapacity(8);
 			let n = this.view();
 			return n.setInt32(this.pos, t.lo, !0), n.setInt32(this.pos + 4, t.hi, !0), this.pos += 8, this;
 		}
 		int64(e) {
-			let t = m.enc(e);
+			let t = p.enc(e);
 			return this.writeVarint64(t.lo, t.hi);
 		}
 		sint64(e) {
-			let t = m.enc(e), n = t.hi >> 31, r = t.lo << 1 ^ n, i = (t.hi << 1 | t.lo >>> 31) ^ n;
+			let t = p.enc(e), n = t.hi >> 31, r = t.lo << 1 ^ n, i = (t.hi << 1 | t.lo >>> 31) ^ n;
 			return this.writeVarint64(r, i);
 		}
 		uint64(e) {
-			let t = m.uEnc(e);
+			let t = p.uEnc(e);
 			return this.writeVarint64(t.lo, t.hi);
 		}
 		writeVarint64(e, t) {
@@ -631,9 +631,9 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 			}
 			return n[r++] = t >>> 31 & 1, this.pos = r, this;
 		}
-	}, He = 128, Ue = 1, We = /* @__PURE__ */ new Uint8Array(), Ge = new DataView(We.buffer), Ke = 32, qe = class {
-		constructor(e, t = Ne().decodeUtf8) {
-			this.decodeUtf8 = t, this.varint64Lo = 0, this.varint64Hi = 0, this.varint64 = l, this.uint32 = re, this.buf = e, this.len = e.length, this.pos = 0, this.view = new DataView(e.buffer, e.byteOffset, e.byteLength);
+	}, Ue = 128, We = 1, Ge = /* @__PURE__ */ new Uint8Array(), Ke = new DataView(Ge.buffer), qe = 32, Je = class {
+		constructor(e, t = Pe().decodeUtf8) {
+			this.decodeUtf8 = t, this.varint64Lo = 0, this.varint64Hi = 0, this.varint64 = l, this.uint32 = ie, this.buf = e, this.len = e.length, this.pos = 0, this.view = new DataView(e.buffer, e.byteOffset, e.byteLength);
 		}
 		tag() {
 			let e = this.pos, t = this.uint32(), n = this.pos - e;
@@ -645,22 +645,22 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 		skip(e, t, n = 100) {
 			let r = this.pos;
 			switch (e) {
-				case v.Varint:
+				case _.Varint:
 					for (; this.buf[this.pos++] & 128;);
 					break;
-				case v.Bit64: this.pos += 4;
-				case v.Bit32:
+				case _.Bit64: this.pos += 4;
+				case _.Bit32:
 					this.pos += 4;
 					break;
-				case v.LengthDelimited:
+				case _.LengthDelimited:
 					let r = this.uint32();
 					this.pos += r;
 					break;
-				case v.StartGroup:
+				case _.StartGroup:
 					if (n <= 0) throw Error("maximum recursion depth reached");
 					for (;;) {
 						let [e, r] = this.tag();
-						if (r === v.EndGroup) {
+						if (r === _.EndGroup) {
 							if (t !== void 0 && e !== t) throw Error("invalid end group tag");
 							break;
 						}
@@ -682,15 +682,15 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 			return e >>> 1 ^ -(e & 1);
 		}
 		int64() {
-			return this.varint64(), m.dec(this.varint64Lo, this.varint64Hi);
+			return this.varint64(), p.dec(this.varint64Lo, this.varint64Hi);
 		}
 		uint64() {
-			return this.varint64(), m.uDec(this.varint64Lo, this.varint64Hi);
+			return this.varint64(), p.uDec(this.varint64Lo, this.varint64Hi);
 		}
 		sint64() {
 			this.varint64();
 			let e = this.varint64Lo, t = this.varint64Hi, n = -(e & 1);
-			return e = (e >>> 1 | (t & 1) << 31) ^ n, t = t >>> 1 ^ n, m.dec(e, t);
+			return e = (e >>> 1 | (t & 1) << 31) ^ n, t = t >>> 1 ^ n, p.dec(e, t);
 		}
 		bool() {
 			let e = this.buf[this.pos];
@@ -703,10 +703,10 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 			return this.view.getInt32((this.pos += 4) - 4, !0);
 		}
 		fixed64() {
-			return m.uDec(this.sfixed32(), this.sfixed32());
+			return p.uDec(this.sfixed32(), this.sfixed32());
 		}
 		sfixed64() {
-			return m.dec(this.sfixed32(), this.sfixed32());
+			return p.dec(this.sfixed32(), this.sfixed32());
 		}
 		float() {
 			return this.view.getFloat32((this.pos += 4) - 4, !0);
@@ -722,7 +722,7 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 			let t = this.uint32(), n = this.pos;
 			this.pos += t, this.assertBounds();
 			let r = this.buf;
-			if (t <= Ke) {
+			if (t <= qe) {
 				let i = Array(t);
 				for (let a = 0; a < t; a++) {
 					let t = r[n + a];
@@ -735,14 +735,14 @@ var v, Ve, He, Ue, We, Ge, Ke, qe, Je = t((() => {
 		}
 	};
 }));
-function Ye(e, t) {
-	return Xe([e, t]);
-}
 function Xe(e, t) {
-	let n = Ze();
+	return Ze([e, t]);
+}
+function Ze(e, t) {
+	let n = Qe();
 	if (!e.length) return n;
 	if ("$typeName" in e[0] && e[0].$typeName == "google.protobuf.FileDescriptorSet") {
-		for (let r of e[0].file) t?.(r), Qe(r, n);
+		for (let r of e[0].file) t?.(r), $e(r, n);
 		return n;
 	}
 	if ("$typeName" in e[0]) {
@@ -757,11 +757,11 @@ function Xe(e, t) {
 			}
 			return t.concat(...t.map(o));
 		}
-		for (let e of [r, ...o(r)].reverse()) t?.(e), Qe(e, n);
+		for (let e of [r, ...o(r)].reverse()) t?.(e), $e(e, n);
 	} else for (let t of e) for (let e of t.files) n.addFile(e);
 	return n;
 }
-function Ze() {
+function Qe() {
 	let e = /* @__PURE__ */ new Map(), t = /* @__PURE__ */ new Map(), n = /* @__PURE__ */ new Map();
 	return {
 		kind: "registry",
@@ -774,7 +774,7 @@ function Ze() {
 			return n.values();
 		},
 		addFile(e, t, r) {
-			if (n.set(e.proto.name, e), !t) for (let t of Ae(e)) this.add(t);
+			if (n.set(e.proto.name, e), !t) for (let t of je(e)) this.add(t);
 			if (r) for (let n of e.dependencies) this.addFile(n, t, r);
 		},
 		add(n) {
@@ -811,14 +811,14 @@ function Ze() {
 		}
 	};
 }
-function Qe(e, t) {
+function $e(e, t) {
 	let n = {
 		kind: "file",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
-		edition: st(e),
+		edition: ct(e),
 		name: e.name.replace(/\.proto$/, ""),
-		dependencies: ct(e, t),
+		dependencies: lt(e, t),
 		enums: [],
 		messages: [],
 		extensions: [],
@@ -831,45 +831,45 @@ function Qe(e, t) {
 			return r.get(e);
 		},
 		add(e) {
-			b(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
+			y(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
 		}
 	};
-	for (let r of e.enumType) tt(r, n, void 0, t);
-	for (let r of e.messageType) nt(r, n, void 0, t, i);
-	for (let r of e.service) rt(r, n, t);
-	$e(n, t);
-	for (let e of r.values()) et(e, t, i);
-	for (let e of n.messages) et(e, t, i), $e(e, t);
+	for (let r of e.enumType) nt(r, n, void 0, t);
+	for (let r of e.messageType) rt(r, n, void 0, t, i);
+	for (let r of e.service) it(r, n, t);
+	et(n, t);
+	for (let e of r.values()) tt(e, t, i);
+	for (let e of n.messages) tt(e, t, i), et(e, t);
 	t.addFile(n, !0);
 }
-function $e(e, t) {
+function et(e, t) {
 	switch (e.kind) {
 		case "file":
 			for (let n of e.proto.extension) {
-				let r = ot(n, e, t);
+				let r = st(n, e, t);
 				e.extensions.push(r), t.add(r);
 			}
 			break;
 		case "message":
 			for (let n of e.proto.extension) {
-				let r = ot(n, e, t);
+				let r = st(n, e, t);
 				e.nestedExtensions.push(r), t.add(r);
 			}
-			for (let n of e.nestedMessages) $e(n, t);
+			for (let n of e.nestedMessages) et(n, t);
 	}
 }
-function et(e, t, n) {
-	let r = e.proto.oneofDecl.map((t) => at(t, e)), i = /* @__PURE__ */ new Set();
+function tt(e, t, n) {
+	let r = e.proto.oneofDecl.map((t) => ot(t, e)), i = /* @__PURE__ */ new Set();
 	for (let a of e.proto.field) {
-		let o = pt(a, r), s = ot(a, e, t, o, n);
+		let o = mt(a, r), s = st(a, e, t, o, n);
 		e.fields.push(s), e.field[s.localName] = s, o === void 0 ? e.members.push(s) : (o.fields.push(s), i.has(o) || (i.add(o), e.members.push(o)));
 	}
 	for (let t of r.filter((e) => i.has(e))) e.oneofs.push(t);
-	for (let r of e.nestedMessages) et(r, t, n);
+	for (let r of e.nestedMessages) tt(r, t, n);
 }
-function tt(e, t, n, r) {
+function nt(e, t, n, r) {
 	var i, a;
-	let s = lt(e.name, e.value), c = {
+	let s = ut(e.name, e.value), c = {
 		kind: "enum",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
@@ -877,7 +877,7 @@ function tt(e, t, n, r) {
 		parent: n,
 		open: !0,
 		name: e.name,
-		typeName: ft(e, n, t),
+		typeName: pt(e, n, t),
 		value: {},
 		values: [],
 		sharedPrefix: s,
@@ -885,7 +885,7 @@ function tt(e, t, n, r) {
 			return `enum ${this.typeName}`;
 		}
 	};
-	c.open = _t(c), r.add(c);
+	c.open = vt(c), r.add(c);
 	for (let t of e.value) {
 		let e = t.name, n = {
 			kind: "enum_value",
@@ -895,7 +895,7 @@ function tt(e, t, n, r) {
 			name: e,
 			localName: o(s == null ? e : e.substring(s.length)),
 			number: t.number,
-			jsonName: ut(t) ?? e,
+			jsonName: dt(t) ?? e,
 			toString() {
 				return `enum value ${c.typeName}.${e}`;
 			}
@@ -904,7 +904,7 @@ function tt(e, t, n, r) {
 	}
 	(n?.nestedEnums ?? t.enums).push(c);
 }
-function nt(e, t, n, r, i) {
+function rt(e, t, n, r, i) {
 	let a = {
 		kind: "message",
 		proto: e,
@@ -912,7 +912,7 @@ function nt(e, t, n, r, i) {
 		file: t,
 		parent: n,
 		name: e.name,
-		typeName: ft(e, n, t),
+		typeName: pt(e, n, t),
 		fields: [],
 		field: {},
 		oneofs: [],
@@ -925,17 +925,17 @@ function nt(e, t, n, r, i) {
 		}
 	};
 	e.options?.mapEntry === !0 ? i.add(a) : ((n?.nestedMessages ?? t.messages).push(a), r.add(a));
-	for (let n of e.enumType) tt(n, t, a, r);
-	for (let n of e.nestedType) nt(n, t, a, r, i);
+	for (let n of e.enumType) nt(n, t, a, r);
+	for (let n of e.nestedType) rt(n, t, a, r, i);
 }
-function rt(e, t, n) {
+function it(e, t, n) {
 	let r = {
 		kind: "service",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
 		file: t,
 		name: e.name,
-		typeName: ft(e, void 0, t),
+		typeName: pt(e, void 0, t),
 		methods: [],
 		method: {},
 		toString() {
@@ -944,15 +944,15 @@ function rt(e, t, n) {
 	};
 	t.services.push(r), n.add(r);
 	for (let t of e.method) {
-		let e = it(t, r, n);
+		let e = at(t, r, n);
 		r.methods.push(e), r.method[e.localName] = e;
 	}
 }
-function it(e, t, n) {
+function at(e, t, n) {
 	let r;
 	r = e.clientStreaming && e.serverStreaming ? "bidi_streaming" : e.clientStreaming ? "client_streaming" : e.serverStreaming ? "server_streaming" : "unary";
-	let i = n.getMessage(y(e.inputType)), a = n.getMessage(y(e.outputType));
-	b(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), b(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
+	let i = n.getMessage(v(e.inputType)), a = n.getMessage(v(e.outputType));
+	y(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), y(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
 	let s = e.name;
 	return {
 		kind: "rpc",
@@ -964,13 +964,13 @@ function it(e, t, n) {
 		methodKind: r,
 		input: i,
 		output: a,
-		idempotency: e.options?.idempotencyLevel ?? Mt,
+		idempotency: e.options?.idempotencyLevel ?? Nt,
 		toString() {
 			return `rpc ${t.typeName}.${s}`;
 		}
 	};
 }
-function at(e, t) {
+function ot(e, t) {
 	return {
 		kind: "oneof",
 		proto: e,
@@ -984,7 +984,7 @@ function at(e, t) {
 		}
 	};
 }
-function ot(e, t, n, r, i) {
+function st(e, t, n, r, i) {
 	let s = i === void 0, c = {
 		kind: "field",
 		proto: e,
@@ -994,8 +994,8 @@ function ot(e, t, n, r, i) {
 		scalar: void 0,
 		message: void 0,
 		enum: void 0,
-		presence: mt(e, r, s, t),
-		utf8Validation: yt(e, t),
+		presence: ht(e, r, s, t),
+		utf8Validation: bt(e, t),
 		listKind: void 0,
 		mapKind: void 0,
 		mapKey: void 0,
@@ -1005,13 +1005,13 @@ function ot(e, t, n, r, i) {
 		getDefaultValue: void 0
 	}, l;
 	if (s) {
-		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = ft(e, i, r);
+		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = pt(e, i, r);
 		c.kind = "extension", c.file = r, c.parent = i, c.oneof = void 0, c.typeName = a, c.jsonName = `[${a}]`, l = () => `extension ${a}`;
-		let o = n.getMessage(y(e.extendee));
-		b(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
+		let o = n.getMessage(v(e.extendee));
+		y(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
 	} else {
 		let n = t;
-		b(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
+		y(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
 	}
 	Object.defineProperty(c, "toString", {
 		value: l,
@@ -1020,60 +1020,60 @@ function ot(e, t, n, r, i) {
 		configurable: !0
 	});
 	let u = e.label, d = e.type, f = e.options?.jstype;
-	if (u === kt) {
-		let r = d == Et ? i?.get(y(e.typeName)) : void 0;
+	if (u === At) {
+		let r = d == Dt ? i?.get(v(e.typeName)) : void 0;
 		if (r) {
 			c.fieldKind = "map";
-			let { key: e, value: t } = gt(r);
+			let { key: e, value: t } = _t(r);
 			return c.mapKey = e.scalar, c.mapKind = t.fieldKind, c.message = t.message, c.delimitedEncoding = !1, c.enum = t.enum, c.scalar = t.scalar, c;
 		}
 		switch (c.fieldKind = "list", d) {
+			case Dt:
 			case Et:
-			case Tt:
-				c.listKind = "message", c.message = n.getMessage(y(e.typeName)), b(c.message), c.delimitedEncoding = vt(e, t);
+				c.listKind = "message", c.message = n.getMessage(v(e.typeName)), y(c.message), c.delimitedEncoding = yt(e, t);
 				break;
-			case Ot:
-				c.listKind = "enum", c.enum = n.getEnum(y(e.typeName)), b(c.enum);
+			case kt:
+				c.listKind = "enum", c.enum = n.getEnum(v(e.typeName)), y(c.enum);
 				break;
-			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == jt;
+			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == Mt;
 		}
-		return c.packed = ht(e, t), c;
+		return c.packed = gt(e, t), c;
 	}
 	switch (d) {
+		case Dt:
 		case Et:
-		case Tt:
-			c.fieldKind = "message", c.message = n.getMessage(y(e.typeName)), b(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = vt(e, t), c.getDefaultValue = () => void 0;
+			c.fieldKind = "message", c.message = n.getMessage(v(e.typeName)), y(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = yt(e, t), c.getDefaultValue = () => void 0;
 			break;
-		case Ot: {
-			let t = n.getEnum(y(e.typeName));
-			b(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(y(e.typeName)), c.getDefaultValue = () => ge(e, "defaultValue") ? Ee(t, e.defaultValue) : void 0;
+		case kt: {
+			let t = n.getEnum(v(e.typeName));
+			y(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(v(e.typeName)), c.getDefaultValue = () => _e(e, "defaultValue") ? De(t, e.defaultValue) : void 0;
 			break;
 		}
-		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == jt, c.getDefaultValue = () => ge(e, "defaultValue") ? De(d, e.defaultValue) : void 0;
+		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == Mt, c.getDefaultValue = () => _e(e, "defaultValue") ? Oe(d, e.defaultValue) : void 0;
 	}
 	return c;
 }
-function st(e) {
+function ct(e) {
 	switch (e.syntax) {
 		case "":
-		case "proto2": return xt;
-		case "proto3": return St;
+		case "proto2": return St;
+		case "proto3": return Ct;
 		case "editions":
-			if (e.edition === Ct) return Bt;
-			if (e.edition in Vt) return e.edition;
+			if (e.edition === wt) return Vt;
+			if (e.edition in Ht) return e.edition;
 			throw Error(`${e.name}: unsupported edition`);
 		default: throw Error(`${e.name}: unsupported syntax "${e.syntax}"`);
 	}
 }
-function ct(e, t) {
+function lt(e, t) {
 	return e.dependency.map((n) => {
 		let r = t.getFile(n);
 		if (!r) throw Error(`Cannot find ${n}, imported by ${e.name}`);
 		return r;
 	});
 }
-function lt(e, t) {
-	let n = dt(e) + "_";
+function ut(e, t) {
+	let n = ft(e) + "_";
 	for (let e of t) {
 		if (!e.name.toLowerCase().startsWith(n)) return;
 		let t = e.name.substring(n.length);
@@ -1081,101 +1081,101 @@ function lt(e, t) {
 	}
 	return n;
 }
-function ut(e) {
+function dt(e) {
 	let t;
 	for (let n of e.options?.$unknown ?? []) {
-		if (n.no !== 998 || n.wireType !== v.LengthDelimited) continue;
-		let e = new qe(new qe(n.data).bytes());
+		if (n.no !== 998 || n.wireType !== _.LengthDelimited) continue;
+		let e = new Je(new Je(n.data).bytes());
 		for (; e.pos < e.len;) {
 			let [n, r] = e.tag();
-			n === 1 && r === v.LengthDelimited ? t = e.string() : e.skip(r, n);
+			n === 1 && r === _.LengthDelimited ? t = e.string() : e.skip(r, n);
 		}
 	}
 	return t;
 }
-function dt(e) {
+function ft(e) {
 	return (e.substring(0, 1) + e.substring(1).replace(/[A-Z]/g, (e) => "_" + e)).toLowerCase();
 }
-function ft(e, t, n) {
+function pt(e, t, n) {
 	let r;
 	return r = t ? `${t.typeName}.${e.name}` : n.proto.package.length > 0 ? `${n.proto.package}.${e.name}` : `${e.name}`, r;
 }
-function y(e) {
+function v(e) {
 	return e.startsWith(".") ? e.substring(1) : e;
 }
-function pt(e, t) {
-	if (!ge(e, "oneofIndex") || e.proto3Optional) return;
+function mt(e, t) {
+	if (!_e(e, "oneofIndex") || e.proto3Optional) return;
 	let n = t[e.oneofIndex];
-	return b(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
+	return y(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
 }
-function mt(e, t, n, r) {
+function ht(e, t, n, r) {
+	if (e.label == jt) return It;
 	if (e.label == At) return Ft;
-	if (e.label == kt) return Pt;
-	if (t || e.proto3Optional || n) return Nt;
-	let i = bt("fieldPresence", {
+	if (t || e.proto3Optional || n) return Pt;
+	let i = xt("fieldPresence", {
 		proto: e,
 		parent: r
 	});
-	return i == Pt && (e.type == Et || e.type == Tt) ? Nt : i;
+	return i == Ft && (e.type == Dt || e.type == Et) ? Pt : i;
 }
-function ht(e, t) {
-	if (e.label != kt) return !1;
+function gt(e, t) {
+	if (e.label != At) return !1;
 	switch (e.type) {
-		case wt:
-		case Dt:
 		case Tt:
-		case Et: return !1;
+		case Ot:
+		case Et:
+		case Dt: return !1;
 	}
 	let n = e.options;
-	return n && ge(n, "packed") ? n.packed : It == bt("repeatedFieldEncoding", {
+	return n && _e(n, "packed") ? n.packed : Lt == xt("repeatedFieldEncoding", {
 		proto: e,
 		parent: t
 	});
 }
-function gt(e) {
+function _t(e) {
 	let t = e.fields.find((e) => e.number === 1), n = e.fields.find((e) => e.number === 2);
-	return b(t && t.fieldKind == "scalar" && t.scalar != h.BYTES && t.scalar != h.FLOAT && t.scalar != h.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
+	return y(t && t.fieldKind == "scalar" && t.scalar != m.BYTES && t.scalar != m.FLOAT && t.scalar != m.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
 		key: t,
 		value: n
 	};
 }
-function _t(e) {
-	return Rt == bt("enumType", {
+function vt(e) {
+	return zt == xt("enumType", {
 		proto: e.proto,
 		parent: e.parent ?? e.file
 	});
 }
-function vt(e, t) {
-	return e.type == Tt || Lt == bt("messageEncoding", {
-		proto: e,
-		parent: t
-	});
-}
 function yt(e, t) {
-	return zt == bt("utf8Validation", {
+	return e.type == Et || Rt == xt("messageEncoding", {
 		proto: e,
 		parent: t
 	});
 }
 function bt(e, t) {
+	return Bt == xt("utf8Validation", {
+		proto: e,
+		parent: t
+	});
+}
+function xt(e, t) {
 	let n = t.proto.options?.features;
 	if (n) {
 		let t = n[e];
 		if (t != 0) return t;
 	}
 	if ("kind" in t) {
-		if (t.kind == "message") return bt(e, t.parent ?? t.file);
-		let n = Vt[t.edition];
+		if (t.kind == "message") return xt(e, t.parent ?? t.file);
+		let n = Ht[t.edition];
 		if (!n) throw Error(`feature default for edition ${t.edition} not found`);
 		return n[e];
 	}
-	return bt(e, t.parent);
+	return xt(e, t.parent);
 }
-function b(e, t) {
+function y(e, t) {
 	if (!e) throw Error(t);
 }
-var xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt, Bt, Vt, Ht = t((() => {
-	g(), ke(), je(), Ce(), c(), Je(), xt = 998, St = 999, Ct = 9999, wt = 9, Tt = 10, Et = 11, Dt = 12, Ot = 14, kt = 3, At = 2, jt = 1, Mt = 0, Nt = 1, Pt = 2, Ft = 3, It = 1, Lt = 2, Rt = 1, zt = 2, Bt = 1002, Vt = {
+var St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt, Bt, Vt, Ht, Ut = t((() => {
+	h(), Ae(), Me(), we(), c(), Ye(), St = 998, Ct = 999, wt = 9999, Tt = 9, Et = 10, Dt = 11, Ot = 12, kt = 14, At = 3, jt = 2, Mt = 1, Nt = 0, Pt = 1, Ft = 2, It = 3, Lt = 1, Rt = 2, zt = 1, Bt = 2, Vt = 1002, Ht = {
 		998: {
 			fieldPresence: 1,
 			enumType: 2,
@@ -1233,11 +1233,11 @@ var xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt, 
 		}
 	};
 }));
-function Ut(e) {
-	let t = Wt(e);
-	return t.messageType.forEach(we), Ye(t, () => void 0).getFile(t.name);
-}
 function Wt(e) {
+	let t = Gt(e);
+	return t.messageType.forEach(Te), Xe(t, () => void 0).getFile(t.name);
+}
+function Gt(e) {
 	return Object.assign(Object.create({
 		syntax: "",
 		edition: 0
@@ -1250,25 +1250,25 @@ function Wt(e) {
 		service: [],
 		extension: []
 	}, e), {
-		messageType: e.messageType.map(Gt),
-		enumType: e.enumType.map(Jt)
+		messageType: e.messageType.map(Kt),
+		enumType: e.enumType.map(Yt)
 	}));
 }
-function Gt(e) {
+function Kt(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.DescriptorProto",
 		name: e.name,
-		field: e.field?.map(Kt) ?? [],
+		field: e.field?.map(qt) ?? [],
 		extension: [],
-		nestedType: e.nestedType?.map(Gt) ?? [],
-		enumType: e.enumType?.map(Jt) ?? [],
+		nestedType: e.nestedType?.map(Kt) ?? [],
+		enumType: e.enumType?.map(Yt) ?? [],
 		extensionRange: e.extensionRange?.map((e) => Object.assign({ $typeName: "google.protobuf.DescriptorProto.ExtensionRange" }, e)) ?? [],
 		oneofDecl: [],
 		reservedRange: [],
 		reservedName: []
 	});
 }
-function Kt(e) {
+function qt(e) {
 	return Object.assign(Object.create({
 		label: 1,
 		typeName: "",
@@ -1277,9 +1277,9 @@ function Kt(e) {
 		oneofIndex: 0,
 		jsonName: "",
 		proto3Optional: !1
-	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? qt(e.options) : void 0 }));
+	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Jt(e.options) : void 0 }));
 }
-function qt(e) {
+function Jt(e) {
 	return Object.assign(Object.create({
 		ctype: 0,
 		packed: !1,
@@ -1296,7 +1296,7 @@ function qt(e) {
 		uninterpretedOption: []
 	}));
 }
-function Jt(e) {
+function Yt(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.EnumDescriptorProto",
 		name: e.name,
@@ -1305,27 +1305,27 @@ function Jt(e) {
 		value: e.value.map((e) => Object.assign({ $typeName: "google.protobuf.EnumValueDescriptorProto" }, e))
 	});
 }
-var Yt = t((() => {
-	Te(), Ht();
+var Xt = t((() => {
+	Ee(), Ut();
 }));
-function Xt(e, t) {
-	return t.parent.typeName == e.$typeName && he(e, t);
+function Zt(e, t) {
+	return t.parent.typeName == e.$typeName && ge(e, t);
 }
-var Zt = t((() => {
-	Ce();
+var Qt = t((() => {
+	we();
 }));
-function Qt(e) {
+function $t(e) {
 	let t = e.length, n = t - (t + 3 >> 2);
 	!(t & 3) && e[t - 1] == "=" && (n -= e[t - 2] == "=" ? 2 : 1);
 	let r = new Uint8Array(n), i = -1;
-	if (nn) try {
-		let n = nn.call(r, e);
+	if (rn) try {
+		let n = rn.call(r, e);
 		n.read == t && (i = n.written);
 	} catch {}
-	return i < 0 && (i = $t(r, e)), i == n ? r : r.subarray(0, i);
+	return i < 0 && (i = en(r, e)), i == n ? r : r.subarray(0, i);
 }
-function $t(e, t) {
-	let n = tn(), r = 0, i = 0, a, o = 0;
+function en(e, t) {
+	let n = nn(), r = 0, i = 0, a, o = 0;
 	for (let s = 0; s < t.length; s++) {
 		if (a = n[t.charCodeAt(s)], a === void 0) switch (t[s]) {
 			case "=": i = 0;
@@ -1351,36 +1351,36 @@ function $t(e, t) {
 	if (i == 1) throw Error("invalid base64 string");
 	return r;
 }
-function en(e) {
-	return rn || (rn = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), an = rn.slice(0, -2).concat("-", "_")), e == "url" ? an : rn;
+function tn(e) {
+	return an || (an = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), on = an.slice(0, -2).concat("-", "_")), e == "url" ? on : an;
 }
-function tn() {
-	if (!on) {
-		on = [];
-		let e = en("std");
-		for (let t = 0; t < e.length; t++) on[e[t].charCodeAt(0)] = t;
-		on[45] = e.indexOf("+"), on[95] = e.indexOf("/");
+function nn() {
+	if (!sn) {
+		sn = [];
+		let e = tn("std");
+		for (let t = 0; t < e.length; t++) sn[e[t].charCodeAt(0)] = t;
+		sn[45] = e.indexOf("+"), sn[95] = e.indexOf("/");
 	}
-	return on;
+	return sn;
 }
-var nn, rn, an, on, sn = t((() => {
-	nn = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
-})), cn, ln = t((() => {
-	cn = class extends Error {
+var rn, an, on, sn, cn = t((() => {
+	rn = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
+})), ln, un = t((() => {
+	ln = class extends Error {
 		constructor(e, t, n = "FieldValueInvalidError") {
 			super(t), this.name = n, this.field = () => e;
 		}
 	};
 }));
-function un(e, t) {
+function dn(e, t) {
 	return typeof e == "object" && e && "$typeName" in e && typeof e.$typeName == "string" ? t === void 0 || t.typeName === e.$typeName : !1;
 }
-var dn = t((() => {}));
-function fn(e) {
+var fn = t((() => {}));
+function pn(e) {
 	return typeof e == "object" && !!e && !Array.isArray(e);
 }
-function pn(e, t) {
-	if (fn(e) && _ in e && "add" in e && "field" in e && typeof e.field == "function") {
+function mn(e, t) {
+	if (pn(e) && g in e && "add" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.listKind == r.listKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1389,8 +1389,8 @@ function pn(e, t) {
 	}
 	return !1;
 }
-function mn(e, t) {
-	if (fn(e) && _ in e && "has" in e && "field" in e && typeof e.field == "function") {
+function hn(e, t) {
+	if (pn(e) && g in e && "has" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.mapKey === r.mapKey && n.mapKind == r.mapKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1399,24 +1399,24 @@ function mn(e, t) {
 	}
 	return !1;
 }
-function hn(e, t) {
-	return fn(e) && _ in e && "desc" in e && fn(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
+function gn(e, t) {
+	return pn(e) && g in e && "desc" in e && pn(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
 }
-var gn = t((() => {
-	Ce();
+var _n = t((() => {
+	we();
 }));
-function _n(e) {
-	return yn(e.$typeName);
-}
 function vn(e) {
-	let t = e.fields[0];
-	return yn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
+	return bn(e.$typeName);
 }
 function yn(e) {
-	return bn.has(e);
+	let t = e.fields[0];
+	return bn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
 }
-var bn, xn = t((() => {
-	bn = /*@__PURE__*/ new Set([
+function bn(e) {
+	return xn.has(e);
+}
+var xn, Sn = t((() => {
+	xn = /*@__PURE__*/ new Set([
 		"google.protobuf.DoubleValue",
 		"google.protobuf.FloatValue",
 		"google.protobuf.Int64Value",
@@ -1428,36 +1428,36 @@ var bn, xn = t((() => {
 		"google.protobuf.BytesValue"
 	]);
 }));
-function x(e, t) {
-	return un(t, e) ? t : Sn(e)(t);
-}
-function Sn(e) {
-	let t = Nn.get(e);
-	return t === void 0 && (t = Cn(e), Nn.set(e, t)), t;
+function b(e, t) {
+	return dn(t, e) ? t : Cn(e)(t);
 }
 function Cn(e) {
-	let t = e.typeName, { properties: n, prototype: r } = wn(e);
+	let t = Pn.get(e);
+	return t === void 0 && (t = wn(e), Pn.set(e, t)), t;
+}
+function wn(e) {
+	let t = e.typeName, { properties: n, prototype: r } = Tn(e);
 	return (e) => {
 		let i;
 		r === void 0 ? i = { $typeName: t } : (i = Object.create(r), i.$typeName = t);
 		for (let t = 0; t < n.length; t++) {
 			let r = n[t], a = r.name, o = e?.[a];
 			switch (r.kind) {
-				case Pn:
+				case Fn:
 					o == null ? r.constant !== void 0 && (i[a] = r.constant) : i[a] = r.convert === void 0 ? o : r.convert(o);
 					break;
-				case Fn:
+				case In:
 					i[a] = r.convert !== void 0 && Array.isArray(o) ? o.map(r.convert) : o ?? [];
 					break;
-				case In:
-					if (r.convert === void 0 || !fn(o)) i[a] = o ?? {};
+				case Ln:
+					if (r.convert === void 0 || !pn(o)) i[a] = o ?? {};
 					else {
 						let e = {}, t = Object.keys(o);
-						for (let n = 0; n < t.length; n++) ye(e, t[n], r.convert(o[t[n]]));
+						for (let n = 0; n < t.length; n++) be(e, t[n], r.convert(o[t[n]]));
 						i[a] = e;
 					}
 					break;
-				case Ln: {
+				case Rn: {
 					let e = o;
 					if (e?.case != null) {
 						let t = r.convert.get(e.case);
@@ -1477,48 +1477,48 @@ function Cn(e) {
 		return i;
 	};
 }
-function wn(e) {
-	let t = [], n = {}, r = On(e);
+function Tn(e) {
+	let t = [], n = {}, r = kn(e);
 	for (let i of e.members) {
 		let e = i.localName;
 		if (i.kind == "oneof") t.push({
 			name: e,
-			kind: Ln,
+			kind: Rn,
 			constant: void 0,
-			convert: Tn(i)
+			convert: En(i)
 		});
 		else switch (i.fieldKind) {
 			case "message":
 				t.push({
 					name: e,
-					kind: Pn,
+					kind: Fn,
 					constant: void 0,
-					convert: En(i)
+					convert: Dn(i)
 				});
 				break;
 			case "list":
 				t.push({
 					name: e,
-					kind: Fn,
+					kind: In,
 					constant: void 0,
-					convert: i.listKind == "message" ? En(i) ?? ((e) => e) : i.scalar == h.BYTES ? Dn : void 0
+					convert: i.listKind == "message" ? Dn(i) ?? ((e) => e) : i.scalar == m.BYTES ? On : void 0
 				});
 				break;
 			case "map":
 				t.push({
 					name: e,
-					kind: In,
+					kind: Ln,
 					constant: void 0,
-					convert: i.mapKind == "message" ? En(i) ?? ((e) => e) : i.scalar == h.BYTES ? Dn : void 0
+					convert: i.mapKind == "message" ? Dn(i) ?? ((e) => e) : i.scalar == m.BYTES ? On : void 0
 				});
 				break;
 			default: {
-				let a = kn(i);
+				let a = An(i);
 				t.push({
 					name: e,
-					kind: Pn,
-					constant: i.presence == Mn ? a : void 0,
-					convert: i.fieldKind == "scalar" && i.scalar == h.BYTES ? Dn : void 0
+					kind: Fn,
+					constant: i.presence == Nn ? a : void 0,
+					convert: i.fieldKind == "scalar" && i.scalar == m.BYTES ? On : void 0
 				}), r && (n[e] = a);
 				break;
 			}
@@ -1529,47 +1529,47 @@ function wn(e) {
 		prototype: r ? n : void 0
 	};
 }
-function Tn(e) {
+function En(e) {
 	let t = /* @__PURE__ */ new Map();
 	for (let n of e.fields) {
 		let e;
-		n.fieldKind == "message" ? e = En(n) : n.fieldKind == "scalar" && n.scalar == h.BYTES && (e = Dn), t.set(n.localName, e ?? ((e) => e));
+		n.fieldKind == "message" ? e = Dn(n) : n.fieldKind == "scalar" && n.scalar == m.BYTES && (e = On), t.set(n.localName, e ?? ((e) => e));
 	}
 	return t;
 }
-function En(e) {
-	if (e.fieldKind == "message" && !e.oneof && vn(e.message)) return e.message.fields[0].scalar == h.BYTES ? Dn : void 0;
+function Dn(e) {
+	if (e.fieldKind == "message" && !e.oneof && yn(e.message)) return e.message.fields[0].scalar == m.BYTES ? On : void 0;
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName !== "google.protobuf.Value") return;
 	let t = e.message, n;
-	return (e) => !fn(e) || un(e, t) ? e : (n ??= Sn(t), n(e));
-}
-function Dn(e) {
-	return Array.isArray(e) ? new Uint8Array(e) : e;
+	return (e) => !pn(e) || dn(e, t) ? e : (n ??= Cn(t), n(e));
 }
 function On(e) {
-	switch (e.file.edition) {
-		case An: return !1;
-		case jn: return !0;
-		default: return e.fields.some((e) => e.presence != Mn && e.fieldKind != "message" && !e.oneof);
-	}
+	return Array.isArray(e) ? new Uint8Array(e) : e;
 }
 function kn(e) {
-	let t = e.getDefaultValue();
-	return t === void 0 ? e.fieldKind == "scalar" ? de(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
+	switch (e.file.edition) {
+		case jn: return !1;
+		case Mn: return !0;
+		default: return e.fields.some((e) => e.presence != Nn && e.fieldKind != "message" && !e.oneof);
+	}
 }
-var An, jn, Mn, Nn, Pn, Fn, In, Ln, Rn = t((() => {
-	dn(), g(), pe(), gn(), Ce(), xn(), An = 999, jn = 998, Mn = 2, Nn = /* @__PURE__ */ new WeakMap(), Pn = 0, Fn = 1, In = 2, Ln = 3;
+function An(e) {
+	let t = e.getDefaultValue();
+	return t === void 0 ? e.fieldKind == "scalar" ? fe(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
+}
+var jn, Mn, Nn, Pn, Fn, In, Ln, Rn, zn = t((() => {
+	fn(), h(), me(), _n(), we(), Sn(), jn = 999, Mn = 998, Nn = 2, Pn = /* @__PURE__ */ new WeakMap(), Fn = 0, In = 1, Ln = 2, Rn = 3;
 }));
-function zn(e) {
-	if (Bn(e)) return {
-		toMessage: (e) => Vn(e),
-		toLocal: (e) => Hn(e)
+function Bn(e) {
+	if (Vn(e)) return {
+		toMessage: (e) => Hn(e),
+		toLocal: (e) => Un(e)
 	};
-	if (e.fieldKind == "message" && !e.oneof && vn(e.message)) {
+	if (e.fieldKind == "message" && !e.oneof && yn(e.message)) {
 		let t = e.message, n = t.fields[0].localName;
 		return {
 			toMessage: (e) => {
-				let r = x(t);
+				let r = b(t);
 				return e !== void 0 && (r[n] = e), r;
 			},
 			toLocal: (e) => e[n]
@@ -1577,36 +1577,36 @@ function zn(e) {
 	}
 	let t = e.message;
 	return {
-		toMessage: (e) => e === void 0 ? x(t) : e,
+		toMessage: (e) => e === void 0 ? b(t) : e,
 		toLocal: (e) => e
 	};
 }
-function Bn(e) {
+function Vn(e) {
 	return e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value";
 }
-function Vn(e) {
+function Hn(e) {
 	let t = {
 		$typeName: "google.protobuf.Struct",
 		fields: {}
 	};
-	if (fn(e)) for (let n of Object.keys(e)) ye(t.fields, n, Wn(e[n]));
-	return t;
-}
-function Hn(e) {
-	let t = {};
-	for (let n of Object.keys(e.fields)) ye(t, n, Un(e.fields[n]));
+	if (pn(e)) for (let n of Object.keys(e)) be(t.fields, n, Gn(e[n]));
 	return t;
 }
 function Un(e) {
+	let t = {};
+	for (let n of Object.keys(e.fields)) be(t, n, Wn(e.fields[n]));
+	return t;
+}
+function Wn(e) {
 	switch (e.kind.case) {
-		case "structValue": return Hn(e.kind.value);
-		case "listValue": return e.kind.value.values.map(Un);
+		case "structValue": return Un(e.kind.value);
+		case "listValue": return e.kind.value.values.map(Wn);
 		case "nullValue":
 		case void 0: return null;
 		default: return e.kind.value;
 	}
 }
-function Wn(e) {
+function Gn(e) {
 	let t = {
 		$typeName: "google.protobuf.Value",
 		kind: { case: void 0 }
@@ -1632,42 +1632,42 @@ function Wn(e) {
 			break;
 		case "object": if (e === null) t.kind = {
 			case: "nullValue",
-			value: Gn
+			value: Kn
 		};
 		else if (Array.isArray(e)) {
 			let n = {
 				$typeName: "google.protobuf.ListValue",
 				values: []
 			};
-			if (Array.isArray(e)) for (let t of e) n.values.push(Wn(t));
+			if (Array.isArray(e)) for (let t of e) n.values.push(Gn(t));
 			t.kind = {
 				case: "listValue",
 				value: n
 			};
 		} else t.kind = {
 			case: "structValue",
-			value: Vn(e)
+			value: Hn(e)
 		};
 	}
 	return t;
 }
-var Gn, Kn = t((() => {
-	Rn(), gn(), Ce(), xn(), Gn = 0;
+var Kn, qn = t((() => {
+	zn(), _n(), we(), Sn(), Kn = 0;
 }));
-function qn(e) {
-	return e ? Object.assign(Object.assign({}, lr), e) : lr;
-}
-function S(e, t, n) {
-	let r = new Ve();
-	return Jn(e)(r, qn(n), t), r.finish();
-}
 function Jn(e) {
-	let t = ur.get(e);
-	return t === void 0 && (t = Yn(e)), t;
+	return e ? Object.assign(Object.assign({}, ur), e) : ur;
+}
+function x(e, t, n) {
+	let r = new He();
+	return Yn(e)(r, Jn(n), t), r.finish();
 }
 function Yn(e) {
+	let t = dr.get(e);
+	return t === void 0 && (t = Xn(e)), t;
+}
+function Xn(e) {
 	let t = e.typeName, n = e.fields.concat().sort((e, t) => e.number - t.number), r = n[0], i = [], a = (e, n, a) => {
-		if (a.$typeName !== t && r !== void 0) throw new cn(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
+		if (a.$typeName !== t && r !== void 0) throw new ln(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
 		for (let t = 0; t < i.length; t++) i[t](e, n, a);
 		let o = a.$unknown;
 		if (o !== void 0 && n.writeUnknownFields) for (let t = 0; t < o.length; t++) {
@@ -1675,21 +1675,21 @@ function Yn(e) {
 			e.tag(n, r).raw(i);
 		}
 	};
-	ur.set(e, a);
-	for (let e of n) i.push(Xn(e));
+	dr.set(e, a);
+	for (let e of n) i.push(Zn(e));
 	return a;
 }
-function Xn(e) {
+function Zn(e) {
 	switch (e.fieldKind) {
 		case "message":
 		case "scalar":
-		case "enum": return Zn(e);
-		case "list": return $n(e);
-		case "map": return er(e);
+		case "enum": return Qn(e);
+		case "list": return er(e);
+		case "map": return tr(e);
 	}
 }
-function Zn(e) {
-	let t = Qn(e), n = e.localName;
+function Qn(e) {
+	let t = $n(e), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i, a) => {
@@ -1697,8 +1697,8 @@ function Zn(e) {
 			o.case === n && t(e, i, o.value);
 		};
 	}
-	if (e.presence != sr) {
-		let r = e.presence == cr ? `cannot encode ${e} to binary: required field not set` : void 0;
+	if (e.presence != cr) {
+		let r = e.presence == lr ? `cannot encode ${e} to binary: required field not set` : void 0;
 		return (e, i, a) => {
 			let o = a[n];
 			if (o !== void 0 && Object.prototype.hasOwnProperty.call(a, n)) t(e, i, o);
@@ -1713,20 +1713,20 @@ function Zn(e) {
 		};
 	}
 	switch (e.scalar) {
-		case h.BOOL: return (e, r, i) => {
+		case m.BOOL: return (e, r, i) => {
 			let a = i[n];
 			a !== !1 && t(e, r, a);
 		};
-		case h.STRING: return (e, r, i) => {
+		case m.STRING: return (e, r, i) => {
 			let a = i[n];
 			a !== "" && t(e, r, a);
 		};
-		case h.BYTES: return (e, r, i) => {
+		case m.BYTES: return (e, r, i) => {
 			let a = i[n];
 			(!(a instanceof Uint8Array) || a.byteLength > 0) && t(e, r, a);
 		};
-		case h.DOUBLE:
-		case h.FLOAT: return (e, r, i) => {
+		case m.DOUBLE:
+		case m.FLOAT: return (e, r, i) => {
 			let a = i[n];
 			Object.is(a, 0) || t(e, r, a);
 		};
@@ -1736,28 +1736,28 @@ function Zn(e) {
 		};
 	}
 }
-function Qn(e) {
+function $n(e) {
 	switch (e.fieldKind) {
 		case "message": {
-			let { toMessage: t } = zn(e), n = ar(e);
+			let { toMessage: t } = Bn(e), n = or(e);
 			return (e, r, i) => {
 				n(e, r, t(i));
 			};
 		}
 		case "scalar":
 		case "enum": {
-			let t = e.fieldKind == "enum" ? h.INT32 : e.scalar, n = e.number, r = or(t), i = rr(t, e.parent.typeName, e.name);
+			let t = e.fieldKind == "enum" ? m.INT32 : e.scalar, n = e.number, r = sr(t), i = ir(t, e.parent.typeName, e.name);
 			return (e, t, a) => {
 				e.tag(n, r), i(e, a);
 			};
 		}
 	}
 }
-function $n(e) {
+function er(e) {
 	let t = e.localName, n = e.number;
 	switch (e.listKind) {
 		case "message": {
-			let { toMessage: n } = zn(e), r = ar(e);
+			let { toMessage: n } = Bn(e), r = or(e);
 			return (e, i, a) => {
 				let o = a[t];
 				for (let t = 0; t < o.length; t++) r(e, i, n(o[t]));
@@ -1765,16 +1765,16 @@ function $n(e) {
 		}
 		case "scalar":
 		case "enum": {
-			let r = e.listKind == "enum" ? h.INT32 : e.scalar, i = rr(r, e.parent.typeName, e.name);
+			let r = e.listKind == "enum" ? m.INT32 : e.scalar, i = ir(r, e.parent.typeName, e.name);
 			if (e.packed) return (e, r, a) => {
 				let o = a[t];
 				if (o.length != 0) {
-					e.tag(n, v.LengthDelimited).fork();
+					e.tag(n, _.LengthDelimited).fork();
 					for (let t = 0; t < o.length; t++) i(e, o[t]);
 					e.join();
 				}
 			};
-			let a = or(r);
+			let a = sr(r);
 			return (e, r, o) => {
 				let s = o[t];
 				for (let t = 0; t < s.length; t++) e.tag(n, a), i(e, s[t]);
@@ -1782,50 +1782,50 @@ function $n(e) {
 		}
 	}
 }
-function er(e) {
-	let t = e.localName, n = e.number, r = tr(e);
+function tr(e) {
+	let t = e.localName, n = e.number, r = nr(e);
 	if (e.mapKind == "message") {
-		let { toMessage: i } = zn(e), a = Jn(e.message);
+		let { toMessage: i } = Bn(e), a = Yn(e.message);
 		return (e, o, s) => {
 			let c = s[t], l = Object.keys(c);
 			for (let t = 0; t < l.length; t++) {
 				let s = l[t];
-				e.tag(n, v.LengthDelimited).fork(), r(e, s), e.tag(2, v.LengthDelimited).fork(), a(e, o, i(c[s])), e.join(), e.join();
+				e.tag(n, _.LengthDelimited).fork(), r(e, s), e.tag(2, _.LengthDelimited).fork(), a(e, o, i(c[s])), e.join(), e.join();
 			}
 		};
 	}
-	let i = e.mapKind == "enum" ? h.INT32 : e.scalar, a = or(i), o = rr(i, e.parent.typeName, e.name);
+	let i = e.mapKind == "enum" ? m.INT32 : e.scalar, a = sr(i), o = ir(i, e.parent.typeName, e.name);
 	return (e, i, s) => {
 		let c = s[t], l = Object.keys(c);
 		for (let t = 0; t < l.length; t++) {
 			let i = l[t];
-			e.tag(n, v.LengthDelimited).fork(), r(e, i), e.tag(2, a), o(e, c[i]), e.join();
+			e.tag(n, _.LengthDelimited).fork(), r(e, i), e.tag(2, a), o(e, c[i]), e.join();
 		}
 	};
 }
-function tr(e) {
-	let t = or(e.mapKey), n = rr(e.mapKey, e.parent.typeName, e.name), r = nr(e.mapKey);
+function nr(e) {
+	let t = sr(e.mapKey), n = ir(e.mapKey, e.parent.typeName, e.name), r = rr(e.mapKey);
 	return (e, i) => {
 		e.tag(1, t), n(e, r(i));
 	};
 }
-function nr(e) {
+function rr(e) {
 	switch (e) {
-		case h.STRING: return (e) => e;
-		case h.BOOL: return (e) => e === "true" || e !== "false" && e;
-		case h.UINT64:
-		case h.FIXED64: return (e) => {
+		case m.STRING: return (e) => e;
+		case m.BOOL: return (e) => e === "true" || e !== "false" && e;
+		case m.UINT64:
+		case m.FIXED64: return (e) => {
 			try {
-				return m.uParse(e);
+				return p.uParse(e);
 			} catch {
 				return e;
 			}
 		};
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64: return (e) => {
+		case m.INT64:
+		case m.SFIXED64:
+		case m.SINT64: return (e) => {
 			try {
-				return m.parse(e);
+				return p.parse(e);
 			} catch {
 				return e;
 			}
@@ -1836,8 +1836,8 @@ function nr(e) {
 		};
 	}
 }
-function rr(e, t, n) {
-	let r = ir(e);
+function ir(e, t, n) {
+	let r = ar(e);
 	return (e, i) => {
 		try {
 			r(e, i);
@@ -1846,103 +1846,103 @@ function rr(e, t, n) {
 		}
 	};
 }
-function ir(e) {
-	switch (e) {
-		case h.STRING: return (e, t) => e.string(t);
-		case h.BOOL: return (e, t) => e.bool(t);
-		case h.DOUBLE: return (e, t) => e.double(t);
-		case h.FLOAT: return (e, t) => e.float(t);
-		case h.INT32: return (e, t) => e.int32(t);
-		case h.INT64: return (e, t) => e.int64(t);
-		case h.UINT64: return (e, t) => e.uint64(t);
-		case h.FIXED64: return (e, t) => e.fixed64(t);
-		case h.BYTES: return (e, t) => e.bytes(t);
-		case h.FIXED32: return (e, t) => e.fixed32(t);
-		case h.SFIXED32: return (e, t) => e.sfixed32(t);
-		case h.SFIXED64: return (e, t) => e.sfixed64(t);
-		case h.SINT64: return (e, t) => e.sint64(t);
-		case h.UINT32: return (e, t) => e.uint32(t);
-		case h.SINT32: return (e, t) => e.sint32(t);
-	}
-}
 function ar(e) {
-	let t = e.number, n = Jn(e.message);
-	return e.delimitedEncoding ? (e, r, i) => {
-		e.tag(t, v.StartGroup), n(e, r, i), e.tag(t, v.EndGroup);
-	} : (e, r, i) => {
-		e.tag(t, v.LengthDelimited).fork(), n(e, r, i), e.join();
-	};
+	switch (e) {
+		case m.STRING: return (e, t) => e.string(t);
+		case m.BOOL: return (e, t) => e.bool(t);
+		case m.DOUBLE: return (e, t) => e.double(t);
+		case m.FLOAT: return (e, t) => e.float(t);
+		case m.INT32: return (e, t) => e.int32(t);
+		case m.INT64: return (e, t) => e.int64(t);
+		case m.UINT64: return (e, t) => e.uint64(t);
+		case m.FIXED64: return (e, t) => e.fixed64(t);
+		case m.BYTES: return (e, t) => e.bytes(t);
+		case m.FIXED32: return (e, t) => e.fixed32(t);
+		case m.SFIXED32: return (e, t) => e.sfixed32(t);
+		case m.SFIXED64: return (e, t) => e.sfixed64(t);
+		case m.SINT64: return (e, t) => e.sint64(t);
+		case m.UINT32: return (e, t) => e.uint32(t);
+		case m.SINT32: return (e, t) => e.sint32(t);
+	}
 }
 function or(e) {
+	let t = e.number, n = Yn(e.message);
+	return e.delimitedEncoding ? (e, r, i) => {
+		e.tag(t, _.StartGroup), n(e, r, i), e.tag(t, _.EndGroup);
+	} : (e, r, i) => {
+		e.tag(t, _.LengthDelimited).fork(), n(e, r, i), e.join();
+	};
+}
+function sr(e) {
 	switch (e) {
-		case h.BYTES:
-		case h.STRING: return v.LengthDelimited;
-		case h.DOUBLE:
-		case h.FIXED64:
-		case h.SFIXED64: return v.Bit64;
-		case h.FIXED32:
-		case h.SFIXED32:
-		case h.FLOAT: return v.Bit32;
-		default: return v.Varint;
+		case m.BYTES:
+		case m.STRING: return _.LengthDelimited;
+		case m.DOUBLE:
+		case m.FIXED64:
+		case m.SFIXED64: return _.Bit64;
+		case m.FIXED32:
+		case m.SFIXED32:
+		case m.FLOAT: return _.Bit32;
+		default: return _.Varint;
 	}
 }
-var sr, cr, lr, ur, dr = t((() => {
-	Je(), g(), ln(), Kn(), ue(), sr = 2, cr = 3, lr = { writeUnknownFields: !0 }, ur = /* @__PURE__ */ new WeakMap();
+var cr, lr, ur, dr, fr = t((() => {
+	Ye(), h(), un(), qn(), de(), cr = 2, lr = 3, ur = { writeUnknownFields: !0 }, dr = /* @__PURE__ */ new WeakMap();
 }));
-function fr(e, t) {
-	let n = e.fieldKind == "list" ? pn(t, e) : e.fieldKind == "map" ? mn(t, e) : hr(e, t);
+function pr(e, t) {
+	let n = e.fieldKind == "list" ? mn(t, e) : e.fieldKind == "map" ? hn(t, e) : gr(e, t);
 	if (n === !0) return;
 	let r;
 	switch (e.fieldKind) {
 		case "list":
-			r = `expected ${br(e)}, got ${vr(t)}`;
+			r = `expected ${xr(e)}, got ${yr(t)}`;
 			break;
 		case "map":
-			r = `expected ${xr(e)}, got ${vr(t)}`;
+			r = `expected ${Sr(e)}, got ${yr(t)}`;
 			break;
-		default: r = _r(e, t, n);
+		default: r = vr(e, t, n);
 	}
-	return new cn(e, r);
-}
-function pr(e, t, n) {
-	let r = hr(e, n);
-	if (r !== !0) return new cn(e, `list item #${t + 1}: ${_r(e, n, r)}`);
+	return new ln(e, r);
 }
 function mr(e, t, n) {
-	let r = gr(e.mapKey)(t);
-	if (r !== !0) return new cn(e, `invalid map key: ${_r({ scalar: e.mapKey }, t, r)}`);
-	let i = hr(e, n);
-	if (i !== !0) return new cn(e, `map entry ${vr(t)}: ${_r(e, n, i)}`);
+	let r = gr(e, n);
+	if (r !== !0) return new ln(e, `list item #${t + 1}: ${vr(e, n, r)}`);
 }
-function hr(e, t) {
-	return e.scalar === void 0 ? e.enum === void 0 ? hn(t, e.message) : e.enum.open ? gr(h.INT32)(t) : e.enum.values.some((e) => e.number === t) : gr(e.scalar)(t);
+function hr(e, t, n) {
+	let r = _r(e.mapKey)(t);
+	if (r !== !0) return new ln(e, `invalid map key: ${vr({ scalar: e.mapKey }, t, r)}`);
+	let i = gr(e, n);
+	if (i !== !0) return new ln(e, `map entry ${yr(t)}: ${vr(e, n, i)}`);
 }
-function gr(e) {
+function gr(e, t) {
+	return e.scalar === void 0 ? e.enum === void 0 ? gn(t, e.message) : e.enum.open ? _r(m.INT32)(t) : e.enum.values.some((e) => e.number === t) : _r(e.scalar)(t);
+}
+function _r(e) {
 	switch (e) {
-		case h.DOUBLE: return (e) => typeof e == "number";
-		case h.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
-		case h.INT32:
-		case h.SFIXED32:
-		case h.SINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 2147483647 || e < -2147483648 ? `${e.toFixed()} out of range` : !0;
-		case h.FIXED32:
-		case h.UINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 4294967295 || e < 0 ? `${e.toFixed()} out of range` : !0;
-		case h.BOOL: return (e) => typeof e == "boolean";
-		case h.STRING: return (e) => typeof e == "string" ? Ne().checkUtf8(e) || "invalid UTF8" : !1;
-		case h.BYTES: return (e) => e instanceof Uint8Array;
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64: return (e) => {
+		case m.DOUBLE: return (e) => typeof e == "number";
+		case m.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
+		case m.INT32:
+		case m.SFIXED32:
+		case m.SINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 2147483647 || e < -2147483648 ? `${e.toFixed()} out of range` : !0;
+		case m.FIXED32:
+		case m.UINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 4294967295 || e < 0 ? `${e.toFixed()} out of range` : !0;
+		case m.BOOL: return (e) => typeof e == "boolean";
+		case m.STRING: return (e) => typeof e == "string" ? Pe().checkUtf8(e) || "invalid UTF8" : !1;
+		case m.BYTES: return (e) => e instanceof Uint8Array;
+		case m.INT64:
+		case m.SFIXED64:
+		case m.SINT64: return (e) => {
 			if (typeof e == "bigint" || typeof e == "number" || typeof e == "string" && e.length > 0) try {
-				return m.parse(e), !0;
+				return p.parse(e), !0;
 			} catch {
 				return `${e} out of range`;
 			}
 			return !1;
 		};
-		case h.FIXED64:
-		case h.UINT64: return (e) => {
+		case m.FIXED64:
+		case m.UINT64: return (e) => {
 			if (typeof e == "bigint" || typeof e == "number" || typeof e == "string" && e.length > 0) try {
-				return m.uParse(e), !0;
+				return p.uParse(e), !0;
 			} catch {
 				return `${e} out of range`;
 			}
@@ -1950,12 +1950,12 @@ function gr(e) {
 		};
 	}
 }
-function _r(e, t, n) {
-	return n = typeof n == "string" ? `: ${n}` : `, got ${vr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${yr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${Sr(e.scalar)}` + n;
+function vr(e, t, n) {
+	return n = typeof n == "string" ? `: ${n}` : `, got ${yr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${br(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${Cr(e.scalar)}` + n;
 }
-function vr(e) {
+function yr(e) {
 	switch (typeof e) {
-		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : pn(e) ? br(e.field()) : mn(e) ? xr(e.field()) : hn(e) ? yr(e.desc) : un(e) ? `message ${e.$typeName}` : "object";
+		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : mn(e) ? xr(e.field()) : hn(e) ? Sr(e.field()) : gn(e) ? br(e.desc) : dn(e) ? `message ${e.$typeName}` : "object";
 		case "string": return e.length > 30 ? "string" : `"${e.split("\"").join("\\\"")}"`;
 		case "boolean": return String(e);
 		case "number": return String(e);
@@ -1963,174 +1963,174 @@ function vr(e) {
 		default: return typeof e;
 	}
 }
-function yr(e) {
+function br(e) {
 	return `ReflectMessage (${e.typeName})`;
 }
-function br(e) {
+function xr(e) {
 	switch (e.listKind) {
 		case "message": return `ReflectList (${e.message.toString()})`;
 		case "enum": return `ReflectList (${e.enum.toString()})`;
-		case "scalar": return `ReflectList (${h[e.scalar]})`;
-	}
-}
-function xr(e) {
-	switch (e.mapKind) {
-		case "message": return `ReflectMap (${h[e.mapKey]}, ${e.message.toString()})`;
-		case "enum": return `ReflectMap (${h[e.mapKey]}, ${e.enum.toString()})`;
-		case "scalar": return `ReflectMap (${h[e.mapKey]}, ${h[e.scalar]})`;
+		case "scalar": return `ReflectList (${m[e.scalar]})`;
 	}
 }
 function Sr(e) {
-	switch (e) {
-		case h.STRING: return "string";
-		case h.BOOL: return "boolean";
-		case h.INT64:
-		case h.SINT64:
-		case h.SFIXED64: return "bigint (int64)";
-		case h.UINT64:
-		case h.FIXED64: return "bigint (uint64)";
-		case h.BYTES: return "Uint8Array";
-		case h.DOUBLE: return "number (float64)";
-		case h.FLOAT: return "number (float32)";
-		case h.FIXED32:
-		case h.UINT32: return "number (uint32)";
-		case h.INT32:
-		case h.SFIXED32:
-		case h.SINT32: return "number (int32)";
+	switch (e.mapKind) {
+		case "message": return `ReflectMap (${m[e.mapKey]}, ${e.message.toString()})`;
+		case "enum": return `ReflectMap (${m[e.mapKey]}, ${e.enum.toString()})`;
+		case "scalar": return `ReflectMap (${m[e.mapKey]}, ${m[e.scalar]})`;
 	}
 }
-var Cr = t((() => {
-	g(), dn(), ln(), gn(), Je(), Ie(), ue();
-}));
-function wr(e, t, n = !0) {
-	return new Lr(e, t, n);
+function Cr(e) {
+	switch (e) {
+		case m.STRING: return "string";
+		case m.BOOL: return "boolean";
+		case m.INT64:
+		case m.SINT64:
+		case m.SFIXED64: return "bigint (int64)";
+		case m.UINT64:
+		case m.FIXED64: return "bigint (uint64)";
+		case m.BYTES: return "Uint8Array";
+		case m.DOUBLE: return "number (float64)";
+		case m.FLOAT: return "number (float32)";
+		case m.FIXED32:
+		case m.UINT32: return "number (uint32)";
+		case m.INT32:
+		case m.SFIXED32:
+		case m.SINT32: return "number (int32)";
+	}
 }
-function Tr(e, t) {
-	if (t.parent.typeName !== e.$typeName) throw new cn(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
+var wr = t((() => {
+	h(), fn(), un(), _n(), Ye(), Le(), de();
+}));
+function Tr(e, t, n = !0) {
+	return new Rr(e, t, n);
 }
 function Er(e, t) {
-	return hn(t) ? _n(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? Hn(t.message) : t.message : t;
+	if (t.parent.typeName !== e.$typeName) throw new ln(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
 }
-function Dr(e, t, n) {
-	return t !== void 0 && (vn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
+function Dr(e, t) {
+	return gn(t) ? vn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? Un(t.message) : t.message : t;
+}
+function Or(e, t, n) {
+	return t !== void 0 && (yn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
 		$typeName: e.message.typeName,
-		value: Pr(e.message.fields[0], t)
-	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && fn(t) && (t = Vn(t))), new Lr(e.message, t, n);
+		value: Fr(e.message.fields[0], t)
+	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && pn(t) && (t = Hn(t))), new Rr(e.message, t, n);
 }
-function Or(e, t) {
-	return e.listKind == "message" ? Er(e, t) : Fr(e, t);
+function kr(e, t) {
+	return e.listKind == "message" ? Dr(e, t) : Ir(e, t);
 }
-function kr(e, t, n) {
-	return e.listKind == "message" ? Dr(e, t, n) : Pr(e, t);
+function Ar(e, t, n) {
+	return e.listKind == "message" ? Or(e, t, n) : Fr(e, t);
 }
-function Ar(e, t) {
-	return e.mapKind == "message" ? Er(e, t) : Fr(e, t);
+function jr(e, t) {
+	return e.mapKind == "message" ? Dr(e, t) : Ir(e, t);
 }
-function jr(e, t, n) {
-	return e.mapKind == "message" ? Dr(e, t, n) : t;
+function Mr(e, t, n) {
+	return e.mapKind == "message" ? Or(e, t, n) : t;
 }
-function Mr(e) {
+function Nr(e) {
 	return typeof e == "string" || typeof e == "number" ? e : String(e);
 }
-function Nr(e, t) {
+function Pr(e, t) {
 	switch (t) {
-		case h.STRING: return e;
-		case h.INT32:
-		case h.FIXED32:
-		case h.UINT32:
-		case h.SFIXED32:
-		case h.SINT32: {
+		case m.STRING: return e;
+		case m.INT32:
+		case m.FIXED32:
+		case m.UINT32:
+		case m.SFIXED32:
+		case m.SINT32: {
 			let t = Number.parseInt(e);
 			if (Number.isFinite(t)) return t;
 			break;
 		}
-		case h.BOOL:
+		case m.BOOL:
 			switch (e) {
 				case "true": return !0;
 				case "false": return !1;
 			}
 			break;
-		case h.UINT64:
-		case h.FIXED64:
+		case m.UINT64:
+		case m.FIXED64:
 			try {
-				return m.uParse(e);
+				return p.uParse(e);
 			} catch {}
 			break;
 		default: try {
-			return m.parse(e);
+			return p.parse(e);
 		} catch {}
 	}
 	return e;
 }
-function Pr(e, t) {
-	switch (e.scalar) {
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64:
-			"longAsString" in e && e.longAsString && typeof t == "string" && (t = m.parse(t));
-			break;
-		case h.FIXED64:
-		case h.UINT64: "longAsString" in e && e.longAsString && typeof t == "string" && (t = m.uParse(t));
-	}
-	return t;
-}
 function Fr(e, t) {
 	switch (e.scalar) {
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64:
-			"longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.parse(t));
+		case m.INT64:
+		case m.SFIXED64:
+		case m.SINT64:
+			"longAsString" in e && e.longAsString && typeof t == "string" && (t = p.parse(t));
 			break;
-		case h.FIXED64:
-		case h.UINT64: "longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.uParse(t));
+		case m.FIXED64:
+		case m.UINT64: "longAsString" in e && e.longAsString && typeof t == "string" && (t = p.uParse(t));
 	}
 	return t;
 }
-var Ir, Lr, Rr, zr, Br = t((() => {
-	g(), Cr(), ln(), Ce(), Rn(), xn(), pe(), ue(), gn(), Kn(), Ir = /* @__PURE__ */ new WeakMap(), Lr = class {
+function Ir(e, t) {
+	switch (e.scalar) {
+		case m.INT64:
+		case m.SFIXED64:
+		case m.SINT64:
+			"longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = p.parse(t));
+			break;
+		case m.FIXED64:
+		case m.UINT64: "longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = p.uParse(t));
+	}
+	return t;
+}
+var Lr, Rr, zr, Br, Vr = t((() => {
+	h(), wr(), un(), we(), zn(), Sn(), me(), de(), _n(), qn(), Lr = /* @__PURE__ */ new WeakMap(), Rr = class {
 		get sortedFields() {
-			let e = Ir.get(this.desc);
+			let e = Lr.get(this.desc);
 			if (e) return e;
 			let t = this.desc.fields.concat().sort((e, t) => e.number - t.number);
-			return Ir.set(this.desc, t), t;
+			return Lr.set(this.desc, t), t;
 		}
 		constructor(e, t, n = !0) {
-			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[_] = t ?? x(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
+			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[g] = t ?? b(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
 		}
 		findNumber(e) {
 			return this._fieldsByNumber ||= new Map(this.desc.fields.map((e) => [e.number, e])), this._fieldsByNumber.get(e);
 		}
 		oneofCase(e) {
-			return Tr(this.message, e), me(this.message, e);
+			return Er(this.message, e), he(this.message, e);
 		}
 		isSet(e) {
-			return Tr(this.message, e), he(this.message, e);
+			return Er(this.message, e), ge(this.message, e);
 		}
 		clear(e) {
-			Tr(this.message, e), xe(this.message, e);
+			Er(this.message, e), Se(this.message, e);
 		}
 		get(e) {
-			Tr(this.message, e);
-			let t = _e(this.message, e);
+			Er(this.message, e);
+			let t = ve(this.message, e);
 			switch (e.fieldKind) {
 				case "list":
 					let n = this.lists.get(e);
-					return n && n[_] === t || this.lists.set(e, n = new Rr(e, t, this.check)), n;
+					return n && n[g] === t || this.lists.set(e, n = new zr(e, t, this.check)), n;
 				case "map":
 					let r = this.maps.get(e);
-					return r && r[_] === t || this.maps.set(e, r = new zr(e, t, this.check)), r;
-				case "message": return Dr(e, t, this.check);
-				case "scalar": return t === void 0 ? de(e.scalar, !1) : Pr(e, t);
+					return r && r[g] === t || this.maps.set(e, r = new Br(e, t, this.check)), r;
+				case "message": return Or(e, t, this.check);
+				case "scalar": return t === void 0 ? fe(e.scalar, !1) : Fr(e, t);
 				case "enum": return t ?? e.enum.values[0].number;
 			}
 		}
 		set(e, t) {
-			if (Tr(this.message, e), this.check) {
-				let n = fr(e, t);
+			if (Er(this.message, e), this.check) {
+				let n = pr(e, t);
 				if (n) throw n;
 			}
 			let n;
-			n = e.fieldKind == "message" ? Er(e, t) : mn(t) || pn(t) ? t[_] : Fr(e, t), ve(this.message, e, n);
+			n = e.fieldKind == "message" ? Dr(e, t) : hn(t) || mn(t) ? t[g] : Ir(e, t), ye(this.message, e, n);
 		}
 		getUnknown() {
 			return this.message.$unknown;
@@ -2138,7 +2138,7 @@ var Ir, Lr, Rr, zr, Br = t((() => {
 		setUnknown(e) {
 			this.message.$unknown = e;
 		}
-	}, Rr = class {
+	}, zr = class {
 		field() {
 			return this._field;
 		}
@@ -2146,26 +2146,26 @@ var Ir, Lr, Rr, zr, Br = t((() => {
 			return this._arr.length;
 		}
 		constructor(e, t, n) {
-			this._field = e, this._arr = this[_] = t, this.check = n;
+			this._field = e, this._arr = this[g] = t, this.check = n;
 		}
 		get(e) {
 			let t = this._arr[e];
-			return t === void 0 ? void 0 : kr(this._field, t, this.check);
+			return t === void 0 ? void 0 : Ar(this._field, t, this.check);
 		}
 		set(e, t) {
-			if (e < 0 || e >= this._arr.length) throw new cn(this._field, `list item #${e + 1}: out of range`);
+			if (e < 0 || e >= this._arr.length) throw new ln(this._field, `list item #${e + 1}: out of range`);
 			if (this.check) {
-				let n = pr(this._field, e, t);
+				let n = mr(this._field, e, t);
 				if (n) throw n;
 			}
-			this._arr[e] = Or(this._field, t);
+			this._arr[e] = kr(this._field, t);
 		}
 		add(e) {
 			if (this.check) {
-				let t = pr(this._field, this._arr.length, e);
+				let t = mr(this._field, this._arr.length, e);
 				if (t) throw t;
 			}
-			this._arr.push(Or(this._field, e));
+			this._arr.push(kr(this._field, e));
 		}
 		clear() {
 			this._arr.splice(0, this._arr.length);
@@ -2177,44 +2177,44 @@ var Ir, Lr, Rr, zr, Br = t((() => {
 			return this._arr.keys();
 		}
 		*values() {
-			for (let e of this._arr) yield kr(this._field, e, this.check);
+			for (let e of this._arr) yield Ar(this._field, e, this.check);
 		}
 		*entries() {
-			for (let e = 0; e < this._arr.length; e++) yield [e, kr(this._field, this._arr[e], this.check)];
+			for (let e = 0; e < this._arr.length; e++) yield [e, Ar(this._field, this._arr[e], this.check)];
 		}
-	}, zr = class {
+	}, Br = class {
 		constructor(e, t, n = !0) {
-			this.obj = this[_] = t ?? {}, this.check = n, this._field = e;
+			this.obj = this[g] = t ?? {}, this.check = n, this._field = e;
 		}
 		field() {
 			return this._field;
 		}
 		set(e, t) {
 			if (this.check) {
-				let n = mr(this._field, e, t);
+				let n = hr(this._field, e, t);
 				if (n) throw n;
 			}
-			return ye(this.obj, Mr(e), Ar(this._field, t)), this;
+			return be(this.obj, Nr(e), jr(this._field, t)), this;
 		}
 		delete(e) {
-			let t = Mr(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
+			let t = Nr(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
 			return n && delete this.obj[t], n;
 		}
 		clear() {
 			for (let e of Object.keys(this.obj)) delete this.obj[e];
 		}
 		get(e) {
-			let t = be(this.obj, Mr(e));
-			return t !== void 0 && (t = jr(this._field, t, this.check)), t;
+			let t = xe(this.obj, Nr(e));
+			return t !== void 0 && (t = Mr(this._field, t, this.check)), t;
 		}
 		has(e) {
-			return Object.prototype.hasOwnProperty.call(this.obj, Mr(e));
+			return Object.prototype.hasOwnProperty.call(this.obj, Nr(e));
 		}
 		*keys() {
-			for (let e of Object.keys(this.obj)) yield Nr(e, this._field.mapKey);
+			for (let e of Object.keys(this.obj)) yield Pr(e, this._field.mapKey);
 		}
 		*entries() {
-			for (let e of Object.entries(this.obj)) yield [Nr(e[0], this._field.mapKey), jr(this._field, e[1], this.check)];
+			for (let e of Object.entries(this.obj)) yield [Pr(e[0], this._field.mapKey), Mr(this._field, e[1], this.check)];
 		}
 		[Symbol.iterator]() {
 			return this.entries();
@@ -2223,49 +2223,49 @@ var Ir, Lr, Rr, zr, Br = t((() => {
 			return Object.keys(this.obj).length;
 		}
 		*values() {
-			for (let e of Object.values(this.obj)) yield jr(this._field, e, this.check);
+			for (let e of Object.values(this.obj)) yield Mr(this._field, e, this.check);
 		}
 		forEach(e, t) {
 			for (let n of this.entries()) e.call(t, n[1], n[0], this);
 		}
 	};
 }));
-function Vr(e, t) {
-	return Hr(wr(e, t)).message;
+function Hr(e, t) {
+	return Ur(Tr(e, t)).message;
 }
-function Hr(e) {
-	let t = wr(e.desc);
+function Ur(e) {
+	let t = Tr(e.desc);
 	for (let n of e.fields) if (e.isSet(n)) switch (n.fieldKind) {
 		case "list":
 			let r = t.get(n);
-			for (let t of e.get(n)) r.add(Ur(n, t));
+			for (let t of e.get(n)) r.add(Wr(n, t));
 			break;
 		case "map":
 			let i = t.get(n);
-			for (let t of e.get(n).entries()) i.set(t[0], Ur(n, t[1]));
+			for (let t of e.get(n).entries()) i.set(t[0], Wr(n, t[1]));
 			break;
-		default: t.set(n, Ur(n, e.get(n)));
+		default: t.set(n, Wr(n, e.get(n)));
 	}
 	let n = e.getUnknown();
 	return n && n.length > 0 && t.setUnknown([...n]), t;
 }
-function Ur(e, t) {
-	return e.message !== void 0 && hn(t) ? Hr(t) : e.scalar == h.BYTES && t instanceof Uint8Array ? t.slice() : t;
+function Wr(e, t) {
+	return e.message !== void 0 && gn(t) ? Ur(t) : e.scalar == m.BYTES && t instanceof Uint8Array ? t.slice() : t;
 }
-var Wr = t((() => {
-	g(), Br(), gn();
+var Gr = t((() => {
+	h(), Vr(), _n();
 }));
-function C(e, t, ...n) {
+function S(e, t, ...n) {
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]);
 }
-var Gr = t((() => {}));
-function w(e, t, ...n) {
+var Kr = t((() => {}));
+function C(e, t, ...n) {
 	if (n.length == 0) return e.enums[t];
 	let r = n.pop();
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]).nestedEnums[r];
 }
-var Kr = t((() => {})), qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui, di, fi, pi, mi, hi, gi = t((() => {
-	Yt(), Gr(), qr = /*@__PURE__*/ Ut({
+var qr = t((() => {})), Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui, di, fi, pi, mi, hi, gi, _i = t((() => {
+	Xt(), Kr(), Jr = /*@__PURE__*/ Wt({
 		name: "google/protobuf/descriptor.proto",
 		package: "google.protobuf",
 		messageType: [
@@ -4317,74 +4317,74 @@ var Kr = t((() => {})), qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, 
 				}
 			]
 		}]
-	}), Jr = /*@__PURE__*/ C(qr, 1), (function(e) {
+	}), Yr = /*@__PURE__*/ S(Jr, 1), (function(e) {
 		e[e.DECLARATION = 0] = "DECLARATION", e[e.UNVERIFIED = 1] = "UNVERIFIED";
-	})(Yr ||= {}), (function(e) {
-		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
 	})(Xr ||= {}), (function(e) {
-		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
+		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
 	})(Zr ||= {}), (function(e) {
-		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
+		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
 	})(Qr ||= {}), (function(e) {
-		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
+		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
 	})($r ||= {}), (function(e) {
-		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
+		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
 	})(ei ||= {}), (function(e) {
-		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
+		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
 	})(ti ||= {}), (function(e) {
-		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
+		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
 	})(ni ||= {}), (function(e) {
-		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
+		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
 	})(ri ||= {}), (function(e) {
-		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
+		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
 	})(ii ||= {}), (function(e) {
-		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
+		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
 	})(ai ||= {}), (function(e) {
-		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
+		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
 	})(oi ||= {}), (function(e) {
-		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
+		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
 	})(si ||= {}), (function(e) {
-		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
+		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
 	})(ci ||= {}), (function(e) {
-		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
+		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
 	})(li ||= {}), (function(e) {
-		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
+		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
 	})(ui ||= {}), (function(e) {
-		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
+		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
 	})(di ||= {}), (function(e) {
-		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
+		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
 	})(fi ||= {}), (function(e) {
-		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
+		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
 	})(pi ||= {}), (function(e) {
-		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
+		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
 	})(mi ||= {}), (function(e) {
+		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
+	})(hi ||= {}), (function(e) {
 		e[e.VISIBILITY_UNSET = 0] = "VISIBILITY_UNSET", e[e.VISIBILITY_LOCAL = 1] = "VISIBILITY_LOCAL", e[e.VISIBILITY_EXPORT = 2] = "VISIBILITY_EXPORT";
-	})(hi ||= {});
-})), _i = t((() => {})), vi = t((() => {}));
-function yi(e) {
+	})(gi ||= {});
+})), vi = t((() => {})), yi = t((() => {}));
+function bi(e) {
 	return Object.assign(Object.assign({
 		readUnknownFields: !0,
 		recursionLimit: 100
 	}, e), { depth: 0 });
 }
-function T(e, t, n) {
-	let r = x(e);
-	return bi(e).read(r, new qe(t), yi(n), t.byteLength), r;
-}
-function bi(e) {
-	let t = Mi.get(e);
-	return t === void 0 && (t = xi(e)), t;
+function w(e, t, n) {
+	let r = b(e);
+	return xi(e).read(r, new Je(t), bi(n), t.byteLength), r;
 }
 function xi(e) {
+	let t = Ni.get(e);
+	return t === void 0 && (t = Si(e)), t;
+}
+function Si(e) {
 	let t = String(e), n = /* @__PURE__ */ new Map(), r = {
-		read: Si(t, n),
-		readGroup: Ci(t, n)
+		read: Ci(t, n),
+		readGroup: wi(t, n)
 	};
-	Mi.set(e, r);
-	for (let t of e.fields) n.set(t.number, wi(t));
+	Ni.set(e, r);
+	for (let t of e.fields) n.set(t.number, Ti(t));
 	return r;
 }
-function Si(e, t) {
+function Ci(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o = r.pos + a, s = n.$unknown ?? [];
@@ -4402,11 +4402,11 @@ function Si(e, t) {
 		s.length > 0 && (n.$unknown = s), i.depth--;
 	};
 }
-function Ci(e, t) {
+function wi(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o, s, c = n.$unknown ?? [];
-		for (; r.pos < r.len && ([o, s] = r.tag(), s != v.EndGroup);) {
+		for (; r.pos < r.len && ([o, s] = r.tag(), s != _.EndGroup);) {
 			let e = t.get(o);
 			if (e === void 0) {
 				let e = r.skip(s, o, i.recursionLimit - i.depth);
@@ -4417,21 +4417,21 @@ function Ci(e, t) {
 				});
 			} else e(n, r, i, s);
 		}
-		if (s != v.EndGroup || o !== a) throw Error("invalid end group tag");
+		if (s != _.EndGroup || o !== a) throw Error("invalid end group tag");
 		c.length > 0 && (n.$unknown = c), i.depth--;
 	};
 }
-function wi(e) {
+function Ti(e) {
 	switch (e.fieldKind) {
-		case "scalar": return Ti(e);
-		case "enum": return Ei(e);
-		case "message": return Di(e);
-		case "list": return ki(e);
-		case "map": return Ai(e);
+		case "scalar": return Ei(e);
+		case "enum": return Di(e);
+		case "message": return Oi(e);
+		case "list": return Ai(e);
+		case "map": return ji(e);
 	}
 }
-function Ti(e) {
-	let t = ji(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
+function Ei(e) {
+	let t = Mi(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i) => {
@@ -4445,7 +4445,7 @@ function Ti(e) {
 		e[n] = t(r);
 	};
 }
-function Ei(e) {
+function Di(e) {
 	let t = e.localName, n = e.oneof?.localName;
 	if (e.enum.open) return n === void 0 ? (e, n) => {
 		e[t] = n.int32();
@@ -4464,7 +4464,7 @@ function Ei(e) {
 		};
 		else if (o.readUnknownFields) {
 			let t = [];
-			p(c, t);
+			re(c, t);
 			let n = e.$unknown ?? [];
 			n.push({
 				no: i,
@@ -4474,8 +4474,8 @@ function Ei(e) {
 		}
 	};
 }
-function Di(e) {
-	let t = e.localName, { toMessage: n, toLocal: r } = zn(e), i = Oi(e);
+function Oi(e) {
+	let t = e.localName, { toMessage: n, toLocal: r } = Bn(e), i = ki(e);
 	if (e.oneof) {
 		let a = e.oneof.localName;
 		return (e, o, s) => {
@@ -4491,40 +4491,40 @@ function Di(e) {
 		i(s, a, o), e[t] = r(s);
 	};
 }
-function Oi(e) {
-	let t = bi(e.message);
+function ki(e) {
+	let t = xi(e.message);
 	if (e.delimitedEncoding) {
 		let n = e.number;
 		return (e, r, i) => t.readGroup(e, r, i, n);
 	}
 	return (e, n, r) => t.read(e, n, r, n.uint32());
 }
-function ki(e) {
+function Ai(e) {
 	let t = e.localName;
 	if (e.listKind == "message") {
-		let { toMessage: n, toLocal: r } = zn(e), i = Oi(e);
+		let { toMessage: n, toLocal: r } = Bn(e), i = ki(e);
 		return (e, a, o) => {
 			let s = n(void 0);
 			i(s, a, o), e[t].push(r(s));
 		};
 	}
-	let n = e.listKind == "enum" ? h.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = ji(n, e.utf8Validation, r), a = n != h.STRING && n != h.BYTES;
+	let n = e.listKind == "enum" ? m.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = Mi(n, e.utf8Validation, r), a = n != m.STRING && n != m.BYTES;
 	return (e, n, r, o) => {
 		let s = e[t];
-		if (o == v.LengthDelimited && a) {
+		if (o == _.LengthDelimited && a) {
 			let e = n.uint32() + n.pos;
 			for (; n.pos < e;) s.push(i(n));
 		} else s.push(i(n));
 	};
 }
-function Ai(e) {
-	let t = e.localName, n = ji(e.mapKey, e.utf8Validation, !1), r = de(e.mapKey, !1), i, a;
+function ji(e) {
+	let t = e.localName, n = Mi(e.mapKey, e.utf8Validation, !1), r = fe(e.mapKey, !1), i, a;
 	switch (e.mapKind) {
 		case "scalar": {
-			let t = e.scalar, n = ji(t, e.utf8Validation, !1);
-			if (i = (e) => n(e), t == h.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
+			let t = e.scalar, n = Mi(t, e.utf8Validation, !1);
+			if (i = (e) => n(e), t == m.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
 			else {
-				let e = de(t, !1);
+				let e = fe(t, !1);
 				a = () => e;
 			}
 			break;
@@ -4535,7 +4535,7 @@ function Ai(e) {
 			break;
 		}
 		case "message": {
-			let { toMessage: t, toLocal: n } = zn(e), r = bi(e.message).read;
+			let { toMessage: t, toLocal: n } = Bn(e), r = xi(e.message).read;
 			i = (e, i, a) => {
 				let o = t(a);
 				return r(o, e, i, e.uint32()), n(o);
@@ -4557,114 +4557,114 @@ function Ai(e) {
 				default: o.skip(t, e, s.recursionLimit - s.depth);
 			}
 		}
-		l === void 0 && (l = r), u === void 0 && (u = a()), ye(c, l, u);
+		l === void 0 && (l = r), u === void 0 && (u = a()), be(c, l, u);
 	};
 }
-function ji(e, t, n) {
+function Mi(e, t, n) {
 	switch (e) {
-		case h.STRING: return (e) => e.string(t);
-		case h.BOOL: return (e) => e.bool();
-		case h.DOUBLE: return (e) => e.double();
-		case h.FLOAT: return (e) => e.float();
-		case h.INT32: return (e) => e.int32();
-		case h.INT64: return n ? (e) => String(e.int64()) : (e) => e.int64();
-		case h.UINT64: return n ? (e) => String(e.uint64()) : (e) => e.uint64();
-		case h.FIXED64: return n ? (e) => String(e.fixed64()) : (e) => e.fixed64();
-		case h.BYTES: return (e) => e.bytes();
-		case h.FIXED32: return (e) => e.fixed32();
-		case h.SFIXED32: return (e) => e.sfixed32();
-		case h.SFIXED64: return n ? (e) => String(e.sfixed64()) : (e) => e.sfixed64();
-		case h.SINT64: return n ? (e) => String(e.sint64()) : (e) => e.sint64();
-		case h.UINT32: return (e) => e.uint32();
-		case h.SINT32: return (e) => e.sint32();
+		case m.STRING: return (e) => e.string(t);
+		case m.BOOL: return (e) => e.bool();
+		case m.DOUBLE: return (e) => e.double();
+		case m.FLOAT: return (e) => e.float();
+		case m.INT32: return (e) => e.int32();
+		case m.INT64: return n ? (e) => String(e.int64()) : (e) => e.int64();
+		case m.UINT64: return n ? (e) => String(e.uint64()) : (e) => e.uint64();
+		case m.FIXED64: return n ? (e) => String(e.fixed64()) : (e) => e.fixed64();
+		case m.BYTES: return (e) => e.bytes();
+		case m.FIXED32: return (e) => e.fixed32();
+		case m.SFIXED32: return (e) => e.sfixed32();
+		case m.SFIXED64: return n ? (e) => String(e.sfixed64()) : (e) => e.sfixed64();
+		case m.SINT64: return n ? (e) => String(e.sint64()) : (e) => e.sint64();
+		case m.UINT32: return (e) => e.uint32();
+		case m.SINT32: return (e) => e.sint32();
 	}
 }
-var Mi, Ni = t((() => {
-	g(), pe(), Ce(), Kn(), Rn(), Je(), oe(), Mi = /* @__PURE__ */ new WeakMap();
+var Ni, Pi = t((() => {
+	h(), me(), we(), qn(), zn(), Ye(), se(), Ni = /* @__PURE__ */ new WeakMap();
 }));
-function E(e, t) {
-	let n = T(Jr, Qt(e));
-	return n.messageType.forEach(we), n.dependency = t?.map((e) => e.proto.name) ?? [], Ye(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
+function T(e, t) {
+	let n = w(Yr, $t(e));
+	return n.messageType.forEach(Te), n.dependency = t?.map((e) => e.proto.name) ?? [], Xe(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
 }
-var Pi = t((() => {
-	sn(), gi(), Ht(), Te(), Ni();
+var Fi = t((() => {
+	cn(), _i(), Ut(), Ee(), Pi();
 }));
-function Fi(e, t, ...n) {
+function Ii(e, t, ...n) {
 	if (n.length > 0) throw Error();
 	return e.services[t];
 }
-var Ii = t((() => {})), Li = t((() => {})), Ri = t((() => {})), zi = t((() => {})), D = t((() => {
-	Yt(), _i(), Kr(), vi(), Pi(), Gr(), Ii(), Li(), Ri(), zi(), Ht();
-})), O, Bi, Vi, Hi, Ui, Wi, Gi, Ki, qi, Ji, Yi, Xi, Zi, Qi, $i, ea, ta, na, ra, ia, aa, oa, sa, ca, la = t((() => {
-	D(), O = /*@__PURE__*/ E("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSLOAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBARIYCgt0YWJsZV9tb3ZlcxgGIAEoCEgDiAEBQg4KDF92aWV3X2RlbHRhc0INCgtfanNvbl92aWV3c0IOCgxfb3Blbl90YWJsZXNCDgoMX3RhYmxlX21vdmVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Bi = /*@__PURE__*/ C(O, 0), Vi = /*@__PURE__*/ C(O, 1), Hi = /*@__PURE__*/ C(O, 2), Ui = /*@__PURE__*/ C(O, 3), Wi = /*@__PURE__*/ C(O, 4), Gi = /*@__PURE__*/ C(O, 5), Ki = /*@__PURE__*/ C(O, 6), qi = /*@__PURE__*/ C(O, 7), Ji = /* @__PURE__ */ function(e) {
+var Li = t((() => {})), Ri = t((() => {})), zi = t((() => {})), Bi = t((() => {})), E = t((() => {
+	Xt(), vi(), qr(), yi(), Fi(), Kr(), Li(), Ri(), zi(), Bi(), Ut();
+})), D, Vi, Hi, Ui, Wi, Gi, Ki, qi, Ji, Yi, Xi, Zi, Qi, $i, ea, ta, na, ra, ia, aa, oa, sa, ca, la, ua = t((() => {
+	E(), D = /*@__PURE__*/ T("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSLOAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBARIYCgt0YWJsZV9tb3ZlcxgGIAEoCEgDiAEBQg4KDF92aWV3X2RlbHRhc0INCgtfanNvbl92aWV3c0IOCgxfb3Blbl90YWJsZXNCDgoMX3RhYmxlX21vdmVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Vi = /*@__PURE__*/ S(D, 0), Hi = /*@__PURE__*/ S(D, 1), Ui = /*@__PURE__*/ S(D, 2), Wi = /*@__PURE__*/ S(D, 3), Gi = /*@__PURE__*/ S(D, 4), Ki = /*@__PURE__*/ S(D, 5), qi = /*@__PURE__*/ S(D, 6), Ji = /*@__PURE__*/ S(D, 7), Yi = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.EVENT = 1] = "EVENT", e[e.SNAPSHOT = 2] = "SNAPSHOT", e[e.NOTICE = 3] = "NOTICE", e;
-	}({}), Yi = /*@__PURE__*/ w(O, 7, 0), Xi = /* @__PURE__ */ function(e) {
+	}({}), Xi = /*@__PURE__*/ C(D, 7, 0), Zi = /* @__PURE__ */ function(e) {
 		return e[e.PLAIN = 0] = "PLAIN", e[e.BASE = 1] = "BASE", e[e.DELTA = 2] = "DELTA", e;
-	}({}), Zi = /*@__PURE__*/ w(O, 7, 1), Qi = /*@__PURE__*/ C(O, 8), $i = /*@__PURE__*/ C(O, 9), ea = /*@__PURE__*/ C(O, 10), ta = /*@__PURE__*/ C(O, 11), na = /*@__PURE__*/ w(O, 0), ra = /* @__PURE__ */ function(e) {
+	}({}), Qi = /*@__PURE__*/ C(D, 7, 1), $i = /*@__PURE__*/ S(D, 8), ea = /*@__PURE__*/ S(D, 9), ta = /*@__PURE__*/ S(D, 10), na = /*@__PURE__*/ S(D, 11), ra = /*@__PURE__*/ C(D, 0), ia = /* @__PURE__ */ function(e) {
 		return e[e.WHERE_UNSPECIFIED = 0] = "WHERE_UNSPECIFIED", e[e.IN_BYE = 1] = "IN_BYE", e[e.IN_REPLY = 2] = "IN_REPLY", e[e.IN_LOGIN = 3] = "IN_LOGIN", e[e.IN_SESSION = 4] = "IN_SESSION", e[e.IN_PUSH = 5] = "IN_PUSH", e[e.BETWEEN_NODES = 6] = "BETWEEN_NODES", e;
-	}({}), ia = /*@__PURE__*/ w(O, 1), aa = /* @__PURE__ */ function(e) {
+	}({}), aa = /*@__PURE__*/ C(D, 1), oa = /* @__PURE__ */ function(e) {
 		return e[e.SCOPE_UNSPECIFIED = 0] = "SCOPE_UNSPECIFIED", e[e.SESSION = 1] = "SESSION", e[e.TABLE = 2] = "TABLE", e[e.CLUSTER = 3] = "CLUSTER", e;
-	}({}), oa = /*@__PURE__*/ w(O, 2), sa = /* @__PURE__ */ function(e) {
+	}({}), sa = /*@__PURE__*/ C(D, 2), ca = /* @__PURE__ */ function(e) {
 		return e[e.NO_TILE = 0] = "NO_TILE", e[e.TILE_ID = 1] = "TILE_ID", e[e.TILE_KIND = 2] = "TILE_KIND", e;
-	}({}), ca = /*@__PURE__*/ w(O, 3);
-})), k, ua, da, fa, pa, ma, ha, ga, _a, va, ya, ba = t((() => {
-	D(), k = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), ua = /*@__PURE__*/ C(k, 0), da = /*@__PURE__*/ C(k, 1), fa = /* @__PURE__ */ function(e) {
+	}({}), la = /*@__PURE__*/ C(D, 3);
+})), O, da, fa, pa, ma, ha, ga, _a, va, ya, ba, xa = t((() => {
+	E(), O = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), da = /*@__PURE__*/ S(O, 0), fa = /*@__PURE__*/ S(O, 1), pa = /* @__PURE__ */ function(e) {
 		return e[e.NONE = 0] = "NONE", e[e.ASKED = 1] = "ASKED", e[e.ASKS = 2] = "ASKS", e[e.FRIENDS = 3] = "FRIENDS", e;
-	}({}), pa = /*@__PURE__*/ w(k, 1, 0), ma = /* @__PURE__ */ function(e) {
+	}({}), ma = /*@__PURE__*/ C(O, 1, 0), ha = /* @__PURE__ */ function(e) {
 		return e[e.AWAY = 0] = "AWAY", e[e.ONLINE = 1] = "ONLINE", e[e.WAITING = 2] = "WAITING", e[e.PLAYING = 3] = "PLAYING", e;
-	}({}), ha = /*@__PURE__*/ w(k, 1, 1), ga = /*@__PURE__*/ C(k, 2), _a = /*@__PURE__*/ C(k, 3), va = /*@__PURE__*/ C(k, 4), ya = /*@__PURE__*/ C(k, 5);
-})), A, xa, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha, Ua, Wa, Ga, Ka, qa, Ja = t((() => {
-	D(), la(), ba(), A = /*@__PURE__*/ E("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEIhEKD1Jvb21TaG93UmVxdWVzdCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [O, k]), xa = /*@__PURE__*/ C(A, 0), Sa = /*@__PURE__*/ C(A, 1), Ca = /*@__PURE__*/ C(A, 2), wa = /*@__PURE__*/ C(A, 3), Ta = /*@__PURE__*/ C(A, 4), Ea = /*@__PURE__*/ C(A, 5), Da = /*@__PURE__*/ C(A, 6), Oa = /*@__PURE__*/ C(A, 7), ka = /*@__PURE__*/ C(A, 8), Aa = /*@__PURE__*/ C(A, 9), ja = /*@__PURE__*/ C(A, 10), Ma = /*@__PURE__*/ C(A, 11), Na = /*@__PURE__*/ C(A, 12), Pa = /*@__PURE__*/ C(A, 13), Fa = /*@__PURE__*/ C(A, 14), Ia = /*@__PURE__*/ C(A, 15), La = /*@__PURE__*/ C(A, 16), Ra = /*@__PURE__*/ C(A, 17), za = /*@__PURE__*/ C(A, 18), Ba = /*@__PURE__*/ C(A, 19), Va = /*@__PURE__*/ C(A, 20), Ha = /*@__PURE__*/ C(A, 21), Ua = /*@__PURE__*/ C(A, 22), Wa = /*@__PURE__*/ C(A, 23), Ga = /*@__PURE__*/ C(A, 24), Ka = /*@__PURE__*/ C(A, 25), qa = /*@__PURE__*/ C(A, 26);
-})), j, Ya, Xa, Za, Qa, $a, eo, to = t((() => {
-	D(), j = /*@__PURE__*/ E("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ya = /*@__PURE__*/ C(j, 0), Xa = /* @__PURE__ */ function(e) {
+	}({}), ga = /*@__PURE__*/ C(O, 1, 1), _a = /*@__PURE__*/ S(O, 2), va = /*@__PURE__*/ S(O, 3), ya = /*@__PURE__*/ S(O, 4), ba = /*@__PURE__*/ S(O, 5);
+})), k, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha, Ua, Wa, Ga, Ka, qa, Ja, Ya = t((() => {
+	E(), ua(), xa(), k = /*@__PURE__*/ T("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEIhEKD1Jvb21TaG93UmVxdWVzdCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [D, O]), Sa = /*@__PURE__*/ S(k, 0), Ca = /*@__PURE__*/ S(k, 1), wa = /*@__PURE__*/ S(k, 2), Ta = /*@__PURE__*/ S(k, 3), Ea = /*@__PURE__*/ S(k, 4), Da = /*@__PURE__*/ S(k, 5), Oa = /*@__PURE__*/ S(k, 6), ka = /*@__PURE__*/ S(k, 7), Aa = /*@__PURE__*/ S(k, 8), ja = /*@__PURE__*/ S(k, 9), Ma = /*@__PURE__*/ S(k, 10), Na = /*@__PURE__*/ S(k, 11), Pa = /*@__PURE__*/ S(k, 12), Fa = /*@__PURE__*/ S(k, 13), Ia = /*@__PURE__*/ S(k, 14), La = /*@__PURE__*/ S(k, 15), Ra = /*@__PURE__*/ S(k, 16), za = /*@__PURE__*/ S(k, 17), Ba = /*@__PURE__*/ S(k, 18), Va = /*@__PURE__*/ S(k, 19), Ha = /*@__PURE__*/ S(k, 20), Ua = /*@__PURE__*/ S(k, 21), Wa = /*@__PURE__*/ S(k, 22), Ga = /*@__PURE__*/ S(k, 23), Ka = /*@__PURE__*/ S(k, 24), qa = /*@__PURE__*/ S(k, 25), Ja = /*@__PURE__*/ S(k, 26);
+})), A, Xa, Za, Qa, $a, eo, to, no = t((() => {
+	E(), A = /*@__PURE__*/ T("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Xa = /*@__PURE__*/ S(A, 0), Za = /* @__PURE__ */ function(e) {
 		return e[e.EMOTE_UNSPECIFIED = 0] = "EMOTE_UNSPECIFIED", e[e.PRAISE = 1] = "PRAISE", e[e.THANKS = 2] = "THANKS", e[e.HURRY = 3] = "HURRY", e[e.TEA = 4] = "TEA", e[e.LAUGH = 5] = "LAUGH", e[e.PITY = 6] = "PITY", e;
-	}({}), Za = /*@__PURE__*/ w(j, 0, 0), Qa = /*@__PURE__*/ C(j, 1), $a = /*@__PURE__*/ C(j, 2), eo = /*@__PURE__*/ C(j, 3);
-})), M, no, ro, N, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, vo, yo, bo, xo, So, Co, wo, To, Eo, Do, Oo, ko, Ao, jo, Mo, No, Po, Fo, Io, Lo, Ro, zo, Bo, Vo, Ho, Uo, Wo, Go, Ko, qo, Jo, Yo, Xo, Zo, Qo, $o, es, ts, ns, rs, is, as, os, ss, cs, ls, us, ds = t((() => {
-	D(), to(), la(), ba(), Ja(), M = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgipQEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0iZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIhsKClVucGxheWFibGUSDQoFdGFibGUYASABKAQiygEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNEgwKBGZ1bGwYCSABKAgSDQoFcGxhY2UYCiABKA0SEQoJdW5zZXR0bGVkGAsgASgIIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIr0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIuCgtlbmRfZGVsYXllZBgWIAEoCzIXLnRlYWhvdXNlLnYxLkVuZERlbGF5ZWRIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5IvICCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNEhEKCXVud2F0Y2hlZBgaIAEoCCI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiZwoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDEgwKBHRlYW0YBSABKA0SDQoFY2hhaXIYBiABKA0iKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIsABCgdTZWF0aW5nEiQKBXNlYXRzGAEgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDgoGdG90YWxzGAIgAygDEhEKBHNlYXQYAyABKA1IAIgBARIQCghyZXNlYXRlZBgEIAEoCBIqCgpieXN0YW5kZXJzGAUgAygLMhYudGVhaG91c2UudjEuQnlzdGFuZGVyEg8KB3Rvb19mZXcYBiABKAgSFAoMbW92ZV9vZmZlcmVkGAcgASgIQgcKBV9zZWF0IlEKCUJ5c3RhbmRlchIjCgRpbmZvGAEgASgLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFdG90YWwYAiABKAMSEAoIc2l0c19vdXQYAyABKAgiWwoKU2VhdFN0YXR1cxIMCgRzZWF0GAEgASgNEhAKCGZpbmlzaGVkGAIgASgIEgwKBGxlZnQYAyABKAgSEAoIc2l0c19vdXQYBCABKAgSDQoFbW92ZWQYBSABKAgiRAoJRHJhd09mZmVyEg0KBXNlYXRzGAEgAygNEhgKC2RlY2xpbmVkX2J5GAIgASgNSACIAQFCDgoMX2RlY2xpbmVkX2J5IiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhYKBlBhdXNlZBIMCgRvdmVyGAEgASgIIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0iiwEKBFR1cm4SDQoFc2VhdHMYASADKA0SEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDRImCgZjbG9ja3MYBCADKAsyFi50ZWFob3VzZS52MS5TZWF0Q2xvY2sSEAoIcGhhc2VfbXMYBSABKA0SFAoMcmVjb25uZWN0aW5nGAYgAygNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIgwKCkVuZERlbGF5ZWQiKwoLSGFuZFN0YXJ0ZWQSDAoEaGFuZBgBIAEoDRIOCgZkZWFsZXIYAiABKA0iTgoGUHJvbXB0EhAKCGxpbWl0X21zGAEgASgNEgwKBGdhbWUYAiABKAwSEgoKcmVzZXJ2ZV9tcxgDIAEoDRIQCghvcHRpb25hbBgEIAEoCCKzAQoPQXV0b1BsYXlDaGFuZ2VkEgwKBHNlYXQYASABKA0SCgoCb24YAiABKAgSMwoGcmVhc29uGAMgASgOMiMudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkLlJlYXNvbiJRCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASCQoFQVNLRUQQARIICgRBV0FZEAISDAoIVElNRU9VVFMQAxIMCghBTlNXRVJFRBAEImUKCUhhbmRFbmRlZBIMCgRoYW5kGAEgASgNEg4KBnNjb3JlcxgCIAMoAxIOCgZ0b3RhbHMYAyADKAMSDAoEZ2FtZRgEIAEoDBINCgVyYW5rcxgFIAMoDRINCgVkcmF3bhgGIAEoCCIbCgtIYW5kU2V0dGxlZBIMCgRoYW5kGAEgASgNIrYCCgpSb3VuZEVuZGVkEg4KBnRvdGFscxgBIAMoAxIOCgZ2b2lkZWQYAiABKAgSJwoIcmV2ZWFsZWQYAyADKAsyFS50ZWFob3VzZS52MS5SZXZlYWxlZBIOCgZwbGFjZXMYBCADKA0SDgoGcmVhc29uGAUgASgJEiMKBmVuZGluZxgGIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIMCgR2aWV3GAcgASgMEg8KB3VucmF0ZWQYCCABKAgSDQoFZHJhd24YCSABKAgSDwoHYWJvcnRlZBgKIAEoCBIWCg51bnJhdGVkX3JlYXNvbhgLIAEoCRIUCgxsb3N0X29uX3RpbWUYDCADKA0SLQoMc2VhdF9yZXN1bHRzGA0gAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJ/CgpTZWF0UmVzdWx0EhAKCHJlc2lnbmVkGAEgASgIEhEKCWZvcmZlaXRlZBgCIAEoCBINCgVtb3ZlcxgDIAEoDRISCgphdXRvX21vdmVzGAQgASgNEikKBnJhdGluZxgFIAEoCzIZLnRlYWhvdXNlLnYxLlJhdGluZ0NoYW5nZSItCgxSYXRpbmdDaGFuZ2USDgoGYmVmb3JlGAEgASgDEg0KBWFmdGVyGAIgASgDIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIioKCFJlbGVhc2VkEg4KBnJlYXNvbhgBIAEoCRIOCgZ0aWNrZXQYAiABKAQiKQoIVW5zZWF0ZWQSDQoFdGFibGUYASABKAQSDgoGcmVhc29uGAIgASgJIvMHCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIEiUKB3NlYXRpbmcYGyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nEikKCHN0YXR1c2VzGBwgAygLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1cxIqCgpkcmF3X29mZmVyGB0gASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVyEg0KBWRyYXduGB4gASgIEg8KB2Fib3J0ZWQYHyABKAgSKwoIcHJldmlvdXMYICABKAsyGS50ZWFob3VzZS52MS5QcmV2aW91c0hhbmQSJgoHcmVsZWFzZRghIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkEhYKDnVucmF0ZWRfcmVhc29uGCIgASgJEhQKDGxvc3Rfb25fdGltZRgjIAMoDRIrCghmaW5pc2hlZBgkIAEoCzIZLnRlYWhvdXNlLnYxLkZpbmlzaGVkSGFuZBItCgxzZWF0X3Jlc3VsdHMYJSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0EhMKC2VuZF9kZWxheWVkGCYgASgIIkYKDEZpbmlzaGVkSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIPCgdzZXR0bGVkGAIgASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCJDCgxQcmV2aW91c0hhbmQSJQoFZW5kZWQYASABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQSDAoEdmlldxgCIAEoDCpPCgNPdXQSEwoPT1VUX1VOU1BFQ0lGSUVEEAASEAoMT1VUX1JFU0lHTkVEEAESDwoLT1VUX1RJTUVPVVQQAhIQCgxPVVRfRklOSVNIRUQQAypyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
-		j,
+	}({}), Qa = /*@__PURE__*/ C(A, 0, 0), $a = /*@__PURE__*/ S(A, 1), eo = /*@__PURE__*/ S(A, 2), to = /*@__PURE__*/ S(A, 3);
+})), j, ro, io, M, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, vo, yo, bo, xo, So, Co, wo, To, Eo, Do, Oo, ko, Ao, jo, Mo, No, Po, Fo, Io, Lo, Ro, zo, Bo, Vo, Ho, Uo, Wo, Go, Ko, qo, Jo, Yo, Xo, Zo, Qo, $o, es, ts, ns, rs, is, as, os, ss, cs, ls, us, ds, fs = t((() => {
+	E(), no(), ua(), xa(), Ya(), j = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgipQEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0iZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIhsKClVucGxheWFibGUSDQoFdGFibGUYASABKAQiygEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNEgwKBGZ1bGwYCSABKAgSDQoFcGxhY2UYCiABKA0SEQoJdW5zZXR0bGVkGAsgASgIIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIr0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIuCgtlbmRfZGVsYXllZBgWIAEoCzIXLnRlYWhvdXNlLnYxLkVuZERlbGF5ZWRIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5IvICCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNEhEKCXVud2F0Y2hlZBgaIAEoCCI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiZwoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDEgwKBHRlYW0YBSABKA0SDQoFY2hhaXIYBiABKA0iKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIsABCgdTZWF0aW5nEiQKBXNlYXRzGAEgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDgoGdG90YWxzGAIgAygDEhEKBHNlYXQYAyABKA1IAIgBARIQCghyZXNlYXRlZBgEIAEoCBIqCgpieXN0YW5kZXJzGAUgAygLMhYudGVhaG91c2UudjEuQnlzdGFuZGVyEg8KB3Rvb19mZXcYBiABKAgSFAoMbW92ZV9vZmZlcmVkGAcgASgIQgcKBV9zZWF0IlEKCUJ5c3RhbmRlchIjCgRpbmZvGAEgASgLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFdG90YWwYAiABKAMSEAoIc2l0c19vdXQYAyABKAgiWwoKU2VhdFN0YXR1cxIMCgRzZWF0GAEgASgNEhAKCGZpbmlzaGVkGAIgASgIEgwKBGxlZnQYAyABKAgSEAoIc2l0c19vdXQYBCABKAgSDQoFbW92ZWQYBSABKAgiRAoJRHJhd09mZmVyEg0KBXNlYXRzGAEgAygNEhgKC2RlY2xpbmVkX2J5GAIgASgNSACIAQFCDgoMX2RlY2xpbmVkX2J5IiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhYKBlBhdXNlZBIMCgRvdmVyGAEgASgIIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0iiwEKBFR1cm4SDQoFc2VhdHMYASADKA0SEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDRImCgZjbG9ja3MYBCADKAsyFi50ZWFob3VzZS52MS5TZWF0Q2xvY2sSEAoIcGhhc2VfbXMYBSABKA0SFAoMcmVjb25uZWN0aW5nGAYgAygNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIgwKCkVuZERlbGF5ZWQiKwoLSGFuZFN0YXJ0ZWQSDAoEaGFuZBgBIAEoDRIOCgZkZWFsZXIYAiABKA0iTgoGUHJvbXB0EhAKCGxpbWl0X21zGAEgASgNEgwKBGdhbWUYAiABKAwSEgoKcmVzZXJ2ZV9tcxgDIAEoDRIQCghvcHRpb25hbBgEIAEoCCKzAQoPQXV0b1BsYXlDaGFuZ2VkEgwKBHNlYXQYASABKA0SCgoCb24YAiABKAgSMwoGcmVhc29uGAMgASgOMiMudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkLlJlYXNvbiJRCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASCQoFQVNLRUQQARIICgRBV0FZEAISDAoIVElNRU9VVFMQAxIMCghBTlNXRVJFRBAEImUKCUhhbmRFbmRlZBIMCgRoYW5kGAEgASgNEg4KBnNjb3JlcxgCIAMoAxIOCgZ0b3RhbHMYAyADKAMSDAoEZ2FtZRgEIAEoDBINCgVyYW5rcxgFIAMoDRINCgVkcmF3bhgGIAEoCCIbCgtIYW5kU2V0dGxlZBIMCgRoYW5kGAEgASgNIrYCCgpSb3VuZEVuZGVkEg4KBnRvdGFscxgBIAMoAxIOCgZ2b2lkZWQYAiABKAgSJwoIcmV2ZWFsZWQYAyADKAsyFS50ZWFob3VzZS52MS5SZXZlYWxlZBIOCgZwbGFjZXMYBCADKA0SDgoGcmVhc29uGAUgASgJEiMKBmVuZGluZxgGIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIMCgR2aWV3GAcgASgMEg8KB3VucmF0ZWQYCCABKAgSDQoFZHJhd24YCSABKAgSDwoHYWJvcnRlZBgKIAEoCBIWCg51bnJhdGVkX3JlYXNvbhgLIAEoCRIUCgxsb3N0X29uX3RpbWUYDCADKA0SLQoMc2VhdF9yZXN1bHRzGA0gAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJ/CgpTZWF0UmVzdWx0EhAKCHJlc2lnbmVkGAEgASgIEhEKCWZvcmZlaXRlZBgCIAEoCBINCgVtb3ZlcxgDIAEoDRISCgphdXRvX21vdmVzGAQgASgNEikKBnJhdGluZxgFIAEoCzIZLnRlYWhvdXNlLnYxLlJhdGluZ0NoYW5nZSItCgxSYXRpbmdDaGFuZ2USDgoGYmVmb3JlGAEgASgDEg0KBWFmdGVyGAIgASgDIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIioKCFJlbGVhc2VkEg4KBnJlYXNvbhgBIAEoCRIOCgZ0aWNrZXQYAiABKAQiKQoIVW5zZWF0ZWQSDQoFdGFibGUYASABKAQSDgoGcmVhc29uGAIgASgJIvMHCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIEiUKB3NlYXRpbmcYGyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nEikKCHN0YXR1c2VzGBwgAygLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1cxIqCgpkcmF3X29mZmVyGB0gASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVyEg0KBWRyYXduGB4gASgIEg8KB2Fib3J0ZWQYHyABKAgSKwoIcHJldmlvdXMYICABKAsyGS50ZWFob3VzZS52MS5QcmV2aW91c0hhbmQSJgoHcmVsZWFzZRghIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkEhYKDnVucmF0ZWRfcmVhc29uGCIgASgJEhQKDGxvc3Rfb25fdGltZRgjIAMoDRIrCghmaW5pc2hlZBgkIAEoCzIZLnRlYWhvdXNlLnYxLkZpbmlzaGVkSGFuZBItCgxzZWF0X3Jlc3VsdHMYJSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0EhMKC2VuZF9kZWxheWVkGCYgASgIIkYKDEZpbmlzaGVkSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIPCgdzZXR0bGVkGAIgASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCJDCgxQcmV2aW91c0hhbmQSJQoFZW5kZWQYASABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQSDAoEdmlldxgCIAEoDCpPCgNPdXQSEwoPT1VUX1VOU1BFQ0lGSUVEEAASEAoMT1VUX1JFU0lHTkVEEAESDwoLT1VUX1RJTUVPVVQQAhIQCgxPVVRfRklOSVNIRUQQAypyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
+		A,
+		D,
+		O,
+		k
+	]), ro = /*@__PURE__*/ S(j, 0), io = /*@__PURE__*/ S(j, 1), M = /* @__PURE__ */ function(e) {
+		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
+	}({}), ao = /*@__PURE__*/ C(j, 1, 0), oo = /*@__PURE__*/ S(j, 2), so = /*@__PURE__*/ S(j, 3), co = /* @__PURE__ */ function(e) {
+		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
+	}({}), lo = /*@__PURE__*/ C(j, 3, 0), uo = /*@__PURE__*/ S(j, 4), fo = /*@__PURE__*/ S(j, 5), po = /*@__PURE__*/ S(j, 6), mo = /*@__PURE__*/ S(j, 7), ho = /*@__PURE__*/ S(j, 8), go = /*@__PURE__*/ S(j, 9), _o = /*@__PURE__*/ S(j, 10), vo = /*@__PURE__*/ S(j, 11), yo = /*@__PURE__*/ S(j, 12), bo = /*@__PURE__*/ S(j, 13), xo = /*@__PURE__*/ S(j, 14), So = /*@__PURE__*/ S(j, 15), Co = /*@__PURE__*/ S(j, 16), wo = /*@__PURE__*/ S(j, 17), To = /*@__PURE__*/ S(j, 18), Eo = /*@__PURE__*/ S(j, 19), Do = /*@__PURE__*/ S(j, 20), Oo = /*@__PURE__*/ S(j, 21), ko = /*@__PURE__*/ S(j, 22), Ao = /*@__PURE__*/ S(j, 23), jo = /*@__PURE__*/ S(j, 24), Mo = /*@__PURE__*/ S(j, 25), No = /*@__PURE__*/ S(j, 26), Po = /*@__PURE__*/ S(j, 27), Fo = /*@__PURE__*/ S(j, 28), Io = /*@__PURE__*/ S(j, 29), Lo = /*@__PURE__*/ S(j, 30), Ro = /*@__PURE__*/ S(j, 31), zo = /*@__PURE__*/ S(j, 32), Bo = /*@__PURE__*/ S(j, 33), Vo = /*@__PURE__*/ S(j, 34), Ho = /*@__PURE__*/ S(j, 35), Uo = /*@__PURE__*/ S(j, 36), Wo = /*@__PURE__*/ S(j, 37), Go = /*@__PURE__*/ S(j, 38), Ko = /*@__PURE__*/ S(j, 39), qo = /*@__PURE__*/ S(j, 40), Jo = /* @__PURE__ */ function(e) {
+		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
+	}({}), Yo = /*@__PURE__*/ C(j, 40, 0), Xo = /*@__PURE__*/ S(j, 41), Zo = /*@__PURE__*/ S(j, 42), Qo = /*@__PURE__*/ S(j, 43), $o = /*@__PURE__*/ S(j, 44), es = /*@__PURE__*/ S(j, 45), ts = /*@__PURE__*/ S(j, 46), ns = /*@__PURE__*/ S(j, 47), rs = /*@__PURE__*/ S(j, 48), is = /*@__PURE__*/ S(j, 49), as = /*@__PURE__*/ S(j, 50), os = /*@__PURE__*/ S(j, 51), ss = /*@__PURE__*/ S(j, 52), cs = /* @__PURE__ */ function(e) {
+		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
+	}({}), ls = /*@__PURE__*/ C(j, 0), us = /* @__PURE__ */ function(e) {
+		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
+	}({}), ds = /*@__PURE__*/ C(j, 1);
+})), N, ps, ms, hs, gs, _s, vs, ys, bs, xs, Ss, Cs, ws, Ts, Es, Ds, Os, ks, As, js, Ms, Ns, Ps, Fs, Is, Ls, Rs, zs, Bs, Vs, Hs, Us, Ws, Gs, Ks, qs, Js, Ys, Xs, Zs, Qs, $s, ec, tc, nc, rc, ic, ac, oc, sc, cc, lc, uc, dc, fc, pc, mc, hc, gc, _c, vc, yc, bc, xc, Sc, Cc, wc, Tc, Ec, Dc, Oc, kc, Ac, jc, Mc, Nc, Pc, Fc, P, Ic, Lc, Rc, zc, Bc, Vc = t((() => {
+	E(), xa(), Ya(), fs(), N = /*@__PURE__*/ T("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lIosCCghIYW5kTGluZRIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEgwKBHNlYXQYBCABKA0SDQoFc2NvcmUYBSABKAMSGAoQZmluaXNoZWRfdW5peF9tcxgGIAEoAxINCgVxdWV1ZRgHIAEoCRIMCgRnYW1lGAggASgJEiYKCW9wcG9uZW50cxgJIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgVwbGFjZRgKIAEoDRIaCg1yYXRpbmdfY2hhbmdlGAsgASgSSACIAQESDgoGcGxhY2VzGA0gAygNEg0KBW1hdGNoGAwgASgEQhAKDl9yYXRpbmdfY2hhbmdlIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCqMAQoLVGFibGVBY3Rpb24SFgoSQUNUSU9OX1VOU1BFQ0lGSUVEEAASDgoKT0ZGRVJfRFJBVxABEg8KC0FDQ0VQVF9EUkFXEAISEAoMREVDTElORV9EUkFXEAMSCQoFQUJPUlQQBBILCgdTSVRfT1VUEAUSCgoGU0lUX0lOEAYSDgoKTU9WRV9UQUJMRRAHKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [
 		O,
 		k,
-		A
-	]), no = /*@__PURE__*/ C(M, 0), ro = /*@__PURE__*/ C(M, 1), N = /* @__PURE__ */ function(e) {
-		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
-	}({}), io = /*@__PURE__*/ w(M, 1, 0), ao = /*@__PURE__*/ C(M, 2), oo = /*@__PURE__*/ C(M, 3), so = /* @__PURE__ */ function(e) {
-		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
-	}({}), co = /*@__PURE__*/ w(M, 3, 0), lo = /*@__PURE__*/ C(M, 4), uo = /*@__PURE__*/ C(M, 5), fo = /*@__PURE__*/ C(M, 6), po = /*@__PURE__*/ C(M, 7), mo = /*@__PURE__*/ C(M, 8), ho = /*@__PURE__*/ C(M, 9), go = /*@__PURE__*/ C(M, 10), _o = /*@__PURE__*/ C(M, 11), vo = /*@__PURE__*/ C(M, 12), yo = /*@__PURE__*/ C(M, 13), bo = /*@__PURE__*/ C(M, 14), xo = /*@__PURE__*/ C(M, 15), So = /*@__PURE__*/ C(M, 16), Co = /*@__PURE__*/ C(M, 17), wo = /*@__PURE__*/ C(M, 18), To = /*@__PURE__*/ C(M, 19), Eo = /*@__PURE__*/ C(M, 20), Do = /*@__PURE__*/ C(M, 21), Oo = /*@__PURE__*/ C(M, 22), ko = /*@__PURE__*/ C(M, 23), Ao = /*@__PURE__*/ C(M, 24), jo = /*@__PURE__*/ C(M, 25), Mo = /*@__PURE__*/ C(M, 26), No = /*@__PURE__*/ C(M, 27), Po = /*@__PURE__*/ C(M, 28), Fo = /*@__PURE__*/ C(M, 29), Io = /*@__PURE__*/ C(M, 30), Lo = /*@__PURE__*/ C(M, 31), Ro = /*@__PURE__*/ C(M, 32), zo = /*@__PURE__*/ C(M, 33), Bo = /*@__PURE__*/ C(M, 34), Vo = /*@__PURE__*/ C(M, 35), Ho = /*@__PURE__*/ C(M, 36), Uo = /*@__PURE__*/ C(M, 37), Wo = /*@__PURE__*/ C(M, 38), Go = /*@__PURE__*/ C(M, 39), Ko = /*@__PURE__*/ C(M, 40), qo = /* @__PURE__ */ function(e) {
-		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
-	}({}), Jo = /*@__PURE__*/ w(M, 40, 0), Yo = /*@__PURE__*/ C(M, 41), Xo = /*@__PURE__*/ C(M, 42), Zo = /*@__PURE__*/ C(M, 43), Qo = /*@__PURE__*/ C(M, 44), $o = /*@__PURE__*/ C(M, 45), es = /*@__PURE__*/ C(M, 46), ts = /*@__PURE__*/ C(M, 47), ns = /*@__PURE__*/ C(M, 48), rs = /*@__PURE__*/ C(M, 49), is = /*@__PURE__*/ C(M, 50), as = /*@__PURE__*/ C(M, 51), os = /*@__PURE__*/ C(M, 52), ss = /* @__PURE__ */ function(e) {
-		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
-	}({}), cs = /*@__PURE__*/ w(M, 0), ls = /* @__PURE__ */ function(e) {
-		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
-	}({}), us = /*@__PURE__*/ w(M, 1);
-})), P, fs, ps, ms, hs, gs, _s, vs, ys, bs, xs, Ss, Cs, ws, Ts, Es, Ds, Os, ks, As, js, Ms, Ns, Ps, Fs, Is, Ls, Rs, zs, Bs, Vs, Hs, Us, Ws, Gs, Ks, qs, Js, Ys, Xs, Zs, Qs, $s, ec, tc, nc, rc, ic, ac, oc, sc, cc, lc, uc, dc, fc, pc, mc, hc, gc, _c, vc, yc, bc, xc, Sc, Cc, wc, Tc, Ec, Dc, Oc, kc, Ac, jc, Mc, Nc, Pc, F, Fc, Ic, Lc, Rc, zc, Bc = t((() => {
-	D(), ba(), Ja(), ds(), P = /*@__PURE__*/ E("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAkitQIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQiDAoKSHR0cFJlc3VtZSI+CgxIdHRwUmVnaXN0ZXISDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiiAEKCUh0dHBMb2dpbhIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRITCgZhY2Nlc3MYAyABKAlIAIgBARIbCg5hY2Nlc3Nfc2Vjb25kcxgEIAEoDUgBiAEBEg0KBWd1ZXN0GAUgASgIQgkKB19hY2Nlc3NCEQoPX2FjY2Vzc19zZWNvbmRzIhEKD1NldHRpbmdzUmVxdWVzdCJ6Cg1TZXR0aW5nc1JlcGx5EgwKBG5hbWUYASABKAkSFAoMY3JlYXRlZF91bml4GAIgASgDEg0KBWNvZGVzGAMgASgNEiQKB2RldmljZXMYBCADKAsyEy50ZWFob3VzZS52MS5EZXZpY2USEAoIZXh0ZXJuYWwYBSABKAgiRAoGRGV2aWNlEgoKAmlkGAEgASgEEgwKBG5hbWUYAiABKAkSEgoKc2luY2VfdW5peBgDIAEoAxIMCgRoZXJlGAQgASgIIi8KDVJlbmFtZVJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCSIbCgtSZW5hbWVSZXBseRIMCgRuYW1lGAEgASgJIjEKD1Bhc3N3b3JkUmVxdWVzdBIQCghwYXNzd29yZBgBIAEoCRIMCgRuZXh0GAIgASgJIg8KDVBhc3N3b3JkUmVwbHkiIAoMQ29kZXNSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJIhsKCkNvZGVzUmVwbHkSDQoFY29kZXMYASADKAkiIAoOU2lnbk91dFJlcXVlc3QSDgoGZGV2aWNlGAEgASgEIg4KDFNpZ25PdXRSZXBseSIhCg1EZWxldGVSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJIg0KC0RlbGV0ZVJlcGx5Ig0KC0JvdHNSZXF1ZXN0IisKCUJvdHNSZXBseRIeCgRib3RzGAEgAygLMhAudGVhaG91c2UudjEuQm90IksKA0JvdBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIUCgxjcmVhdGVkX3VuaXgYAyABKAMSEAoIcHJvZ3JhbXMYBCABKA0iHgoOTWFrZUJvdFJlcXVlc3QSDAoEbmFtZRgBIAEoCSIpCgxNYWtlQm90UmVwbHkSDAoEbmFtZRgBIAEoCRILCgNrZXkYAiABKAkiIAoORHJvcEJvdFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIg4KDERyb3BCb3RSZXBseSIPCg1Mb2dvdXRSZXF1ZXN0Ig0KC0xvZ291dFJlcGx5IlgKC0pvaW5SZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBINCgVxdWV1ZRgCIAEoCRIMCgRtb2RlGAMgASgJEg0KBXN0YWtlGAQgASgNEg0KBWhhbmRzGAUgASgNIloKCUpvaW5SZXBseRIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSDQoFZmxvb3IYAyABKAQSDgoGcG9pbnRzGAQgASgDEg8KB3dhaXRfbXMYBSABKA0iLwoNQ2FuY2VsUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGdGlja2V0GAIgASgEIhwKC0NhbmNlbFJlcGx5Eg0KBXRhYmxlGAEgASgEIhEKD1dpdGhkcmF3UmVxdWVzdCIPCg1XaXRoZHJhd1JlcGx5IhAKDkJpbmRpbmdSZXF1ZXN0In8KDEJpbmRpbmdSZXBseRIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSJwoIcHJvZ3Jlc3MYAyABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzcxInCgh1bnF1ZXVlZBgEIAEoCzIVLnRlYWhvdXNlLnYxLlVucXVldWVkIg0KC0xpc3RSZXF1ZXN0ImMKCUxpc3RSZXBseRImCgZxdWV1ZXMYASADKAsyFi50ZWFob3VzZS52MS5RdWV1ZUluZm8SLgoOY29ycmVzcG9uZGVuY2UYAiADKAsyFi50ZWFob3VzZS52MS5RdWV1ZUluZm8iiQIKCVF1ZXVlSW5mbxIMCgRuYW1lGAEgASgJEiQKBW1vZGVzGAIgAygLMhUudGVhaG91c2UudjEuTW9kZUluZm8SFQoNYm90c19hZnRlcl9tcxgFIAEoDRIOCgZzdGFrZXMYBiADKA0SDQoFaGFuZHMYByADKA0SDQoFYWxvbmUYCCABKAgSDwoHdW50aW1lZBgJIAEoCBIUCgxvcGVuX3RvX2JvdHMYCiABKAgSFgoOc3RhcnRfYWZ0ZXJfbXMYCyABKA0SDwoHdHVybl9tcxgMIAEoDRINCgVyYXRlZBgNIAEoCBIYChByYXRlZF9jaGFsbGVuZ2VzGA4gASgISgQIAxAESgQIBBAFIoIDCghNb2RlSW5mbxIMCgRuYW1lGAEgASgJEgwKBGdhbWUYAiABKAkSDQoFc2VhdHMYAyABKA0SDQoFcnVsZXMYBCABKAwSDwoHd2FpdGluZxgFIAEoDRIPCgdwbGF5aW5nGAYgASgNEiUKB2Zvcm1pbmcYByADKAsyFC50ZWFob3VzZS52MS5Gb3JtaW5nEg0KBWZsb29yGAggASgNEhEKCW1pbl9zZWF0cxgJIAEoDRIMCgRqc29uGAogASgIEg8KB3Njb3JpbmcYCyABKAkSDwoHbm9fYm90cxgMIAEoCBINCgV0aXRsZRgNIAEoCRIMCgRoZWxwGA4gASgJEg0KBWhhbmRzGA8gASgNEg0KBXRlYW1zGBAgAygNEhUKDXVudGltZWRfcm9vbXMYESABKAgSEgoKdGFrZXNfZGF0YRgSIAEoCBITCgtyYXRpbmdfbW9kZRgTIAEoCRISCgpvcGVuX3NlYXRzGBQgASgIEhIKCm9wZW5fZW5kZWQYFSABKAgiWQoHRm9ybWluZxINCgVzdGFrZRgBIAEoDRINCgVoYW5kcxgCIAEoDRIPCgd3YWl0aW5nGAMgASgNEg4KBnBlb3BsZRgEIAEoDRIPCgd3YWl0X21zGAUgASgNIiMKDUF0dGFjaFJlcXVlc3QSEgoKbGFzdF9ldmVudBgBIAEoBCJlCgtBdHRhY2hSZXBseRIMCgRzZWF0GAEgASgNEhMKC25leHRfbnVtYmVyGAIgASgEEhIKCmxhc3RfZXZlbnQYAyABKAQSDQoFbWF0Y2gYBCABKAQSEAoId2F0Y2hpbmcYBSABKAgiDwoNRGV0YWNoUmVxdWVzdCINCgtEZXRhY2hSZXBseSLLAQoLTW92ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnByb21wdBgCIAEoBBIMCgRtb3ZlGAMgASgMEigKCWF1dG9fcGxheRgEIAEoDjIVLnRlYWhvdXNlLnYxLkF1dG9QbGF5Eg0KBW5vbmNlGAUgASgMEgwKBGhhbmQYBiABKA0SDQoFcmVhZHkYByABKA0SDgoGcmVzaWduGAggASgIEigKBmFjdGlvbhgJIAEoDjIYLnRlYWhvdXNlLnYxLlRhYmxlQWN0aW9uIiAKCU1vdmVSZXBseRITCgtuZXh0X251bWJlchgBIAEoBCI5Cg1SZXBvcnRSZXF1ZXN0EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDRIMCgR0ZXh0GAMgASgJIg0KC1JlcG9ydFJlcGx5Ig4KDFdhdGNoUmVxdWVzdCJFCgpXYXRjaFJlcGx5EiUKB3dhdGNoZWQYASABKAsyFC50ZWFob3VzZS52MS5XYXRjaGVkEhAKCGRlbGF5X21zGAIgASgNIhAKDlVud2F0Y2hSZXF1ZXN0Ig4KDFVud2F0Y2hSZXBseSIOCgxMZWF2ZVJlcXVlc3QiDAoKTGVhdmVSZXBseSIQCg5Qcm9maWxlUmVxdWVzdCJqCgxQcm9maWxlUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDgoGcmF0aW5nGAMgASgDEg0KBXNjb3JlGAQgASgDEg0KBWhhbmRzGAUgASgEEg4KBnBvaW50cxgGIAEoAyItCgxIYW5kc1JlcXVlc3QSDQoFbGltaXQYASABKA0SDgoGYmVmb3JlGAIgASgEIjIKCkhhbmRzUmVwbHkSJAoFaGFuZHMYASADKAsyFS50ZWFob3VzZS52MS5IYW5kTGluZSL7AQoISGFuZExpbmUSCgoCaWQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIMCgRzZWF0GAQgASgNEg0KBXNjb3JlGAUgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYBiABKAMSDQoFcXVldWUYByABKAkSDAoEZ2FtZRgIIAEoCRImCglvcHBvbmVudHMYCSADKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFcGxhY2UYCiABKA0SGgoNcmF0aW5nX2NoYW5nZRgLIAEoEkgAiAEBEg0KBW1hdGNoGAwgASgEQhAKDl9yYXRpbmdfY2hhbmdlIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCqMAQoLVGFibGVBY3Rpb24SFgoSQUNUSU9OX1VOU1BFQ0lGSUVEEAASDgoKT0ZGRVJfRFJBVxABEg8KC0FDQ0VQVF9EUkFXEAISEAoMREVDTElORV9EUkFXEAMSCQoFQUJPUlQQBBILCgdTSVRfT1VUEAUSCgoGU0lUX0lOEAYSDgoKTU9WRV9UQUJMRRAHKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [
-		k,
-		A,
-		M
-	]), fs = /*@__PURE__*/ C(P, 0), ps = /*@__PURE__*/ C(P, 1), ms = /*@__PURE__*/ C(P, 2), hs = /*@__PURE__*/ C(P, 3), gs = /*@__PURE__*/ C(P, 4), _s = /*@__PURE__*/ C(P, 5), vs = /*@__PURE__*/ C(P, 6), ys = /*@__PURE__*/ C(P, 7), bs = /*@__PURE__*/ C(P, 8), xs = /*@__PURE__*/ C(P, 9), Ss = /*@__PURE__*/ C(P, 10), Cs = /*@__PURE__*/ C(P, 11), ws = /*@__PURE__*/ C(P, 12), Ts = /*@__PURE__*/ C(P, 13), Es = /*@__PURE__*/ C(P, 14), Ds = /*@__PURE__*/ C(P, 15), Os = /*@__PURE__*/ C(P, 16), ks = /*@__PURE__*/ C(P, 17), As = /*@__PURE__*/ C(P, 18), js = /*@__PURE__*/ C(P, 19), Ms = /*@__PURE__*/ C(P, 20), Ns = /*@__PURE__*/ C(P, 21), Ps = /*@__PURE__*/ C(P, 22), Fs = /*@__PURE__*/ C(P, 23), Is = /*@__PURE__*/ C(P, 24), Ls = /*@__PURE__*/ C(P, 25), Rs = /*@__PURE__*/ C(P, 26), zs = /*@__PURE__*/ C(P, 27), Bs = /*@__PURE__*/ C(P, 28), Vs = /*@__PURE__*/ C(P, 29), Hs = /*@__PURE__*/ C(P, 30), Us = /*@__PURE__*/ C(P, 31), Ws = /*@__PURE__*/ C(P, 32), Gs = /*@__PURE__*/ C(P, 33), Ks = /*@__PURE__*/ C(P, 34), qs = /*@__PURE__*/ C(P, 35), Js = /*@__PURE__*/ C(P, 36), Ys = /*@__PURE__*/ C(P, 37), Xs = /*@__PURE__*/ C(P, 38), Zs = /*@__PURE__*/ C(P, 39), Qs = /*@__PURE__*/ C(P, 40), $s = /*@__PURE__*/ C(P, 41), ec = /*@__PURE__*/ C(P, 42), tc = /*@__PURE__*/ C(P, 43), nc = /*@__PURE__*/ C(P, 44), rc = /*@__PURE__*/ C(P, 45), ic = /*@__PURE__*/ C(P, 46), ac = /*@__PURE__*/ C(P, 47), oc = /*@__PURE__*/ C(P, 48), sc = /*@__PURE__*/ C(P, 49), cc = /*@__PURE__*/ C(P, 50), lc = /*@__PURE__*/ C(P, 51), uc = /*@__PURE__*/ C(P, 52), dc = /*@__PURE__*/ C(P, 53), fc = /*@__PURE__*/ C(P, 54), pc = /*@__PURE__*/ C(P, 55), mc = /*@__PURE__*/ C(P, 56), hc = /*@__PURE__*/ C(P, 57), gc = /*@__PURE__*/ C(P, 58), _c = /*@__PURE__*/ C(P, 59), vc = /*@__PURE__*/ C(P, 60), yc = /*@__PURE__*/ C(P, 61), bc = /*@__PURE__*/ C(P, 62), xc = /*@__PURE__*/ C(P, 63), Sc = /*@__PURE__*/ C(P, 64), Cc = /*@__PURE__*/ C(P, 65), wc = /*@__PURE__*/ C(P, 66), Tc = /*@__PURE__*/ C(P, 67), Ec = /*@__PURE__*/ C(P, 68), Dc = /*@__PURE__*/ C(P, 69), Oc = /*@__PURE__*/ C(P, 70), kc = /*@__PURE__*/ C(P, 71), Ac = /*@__PURE__*/ C(P, 72), jc = /*@__PURE__*/ C(P, 73), Mc = /*@__PURE__*/ C(P, 74), Nc = /*@__PURE__*/ C(P, 75), Pc = /*@__PURE__*/ C(P, 76), F = /* @__PURE__ */ function(e) {
+		j
+	]), ps = /*@__PURE__*/ S(N, 0), ms = /*@__PURE__*/ S(N, 1), hs = /*@__PURE__*/ S(N, 2), gs = /*@__PURE__*/ S(N, 3), _s = /*@__PURE__*/ S(N, 4), vs = /*@__PURE__*/ S(N, 5), ys = /*@__PURE__*/ S(N, 6), bs = /*@__PURE__*/ S(N, 7), xs = /*@__PURE__*/ S(N, 8), Ss = /*@__PURE__*/ S(N, 9), Cs = /*@__PURE__*/ S(N, 10), ws = /*@__PURE__*/ S(N, 11), Ts = /*@__PURE__*/ S(N, 12), Es = /*@__PURE__*/ S(N, 13), Ds = /*@__PURE__*/ S(N, 14), Os = /*@__PURE__*/ S(N, 15), ks = /*@__PURE__*/ S(N, 16), As = /*@__PURE__*/ S(N, 17), js = /*@__PURE__*/ S(N, 18), Ms = /*@__PURE__*/ S(N, 19), Ns = /*@__PURE__*/ S(N, 20), Ps = /*@__PURE__*/ S(N, 21), Fs = /*@__PURE__*/ S(N, 22), Is = /*@__PURE__*/ S(N, 23), Ls = /*@__PURE__*/ S(N, 24), Rs = /*@__PURE__*/ S(N, 25), zs = /*@__PURE__*/ S(N, 26), Bs = /*@__PURE__*/ S(N, 27), Vs = /*@__PURE__*/ S(N, 28), Hs = /*@__PURE__*/ S(N, 29), Us = /*@__PURE__*/ S(N, 30), Ws = /*@__PURE__*/ S(N, 31), Gs = /*@__PURE__*/ S(N, 32), Ks = /*@__PURE__*/ S(N, 33), qs = /*@__PURE__*/ S(N, 34), Js = /*@__PURE__*/ S(N, 35), Ys = /*@__PURE__*/ S(N, 36), Xs = /*@__PURE__*/ S(N, 37), Zs = /*@__PURE__*/ S(N, 38), Qs = /*@__PURE__*/ S(N, 39), $s = /*@__PURE__*/ S(N, 40), ec = /*@__PURE__*/ S(N, 41), tc = /*@__PURE__*/ S(N, 42), nc = /*@__PURE__*/ S(N, 43), rc = /*@__PURE__*/ S(N, 44), ic = /*@__PURE__*/ S(N, 45), ac = /*@__PURE__*/ S(N, 46), oc = /*@__PURE__*/ S(N, 47), sc = /*@__PURE__*/ S(N, 48), cc = /*@__PURE__*/ S(N, 49), lc = /*@__PURE__*/ S(N, 50), uc = /*@__PURE__*/ S(N, 51), dc = /*@__PURE__*/ S(N, 52), fc = /*@__PURE__*/ S(N, 53), pc = /*@__PURE__*/ S(N, 54), mc = /*@__PURE__*/ S(N, 55), hc = /*@__PURE__*/ S(N, 56), gc = /*@__PURE__*/ S(N, 57), _c = /*@__PURE__*/ S(N, 58), vc = /*@__PURE__*/ S(N, 59), yc = /*@__PURE__*/ S(N, 60), bc = /*@__PURE__*/ S(N, 61), xc = /*@__PURE__*/ S(N, 62), Sc = /*@__PURE__*/ S(N, 63), Cc = /*@__PURE__*/ S(N, 64), wc = /*@__PURE__*/ S(N, 65), Tc = /*@__PURE__*/ S(N, 66), Ec = /*@__PURE__*/ S(N, 67), Dc = /*@__PURE__*/ S(N, 68), Oc = /*@__PURE__*/ S(N, 69), kc = /*@__PURE__*/ S(N, 70), Ac = /*@__PURE__*/ S(N, 71), jc = /*@__PURE__*/ S(N, 72), Mc = /*@__PURE__*/ S(N, 73), Nc = /*@__PURE__*/ S(N, 74), Pc = /*@__PURE__*/ S(N, 75), Fc = /*@__PURE__*/ S(N, 76), P = /* @__PURE__ */ function(e) {
 		return e[e.ACTION_UNSPECIFIED = 0] = "ACTION_UNSPECIFIED", e[e.OFFER_DRAW = 1] = "OFFER_DRAW", e[e.ACCEPT_DRAW = 2] = "ACCEPT_DRAW", e[e.DECLINE_DRAW = 3] = "DECLINE_DRAW", e[e.ABORT = 4] = "ABORT", e[e.SIT_OUT = 5] = "SIT_OUT", e[e.SIT_IN = 6] = "SIT_IN", e[e.MOVE_TABLE = 7] = "MOVE_TABLE", e;
-	}({}), Fc = /*@__PURE__*/ w(P, 0), Ic = /* @__PURE__ */ function(e) {
+	}({}), Ic = /*@__PURE__*/ C(N, 0), Lc = /* @__PURE__ */ function(e) {
 		return e[e.AUTO_UNCHANGED = 0] = "AUTO_UNCHANGED", e[e.AUTO_ON = 1] = "AUTO_ON", e[e.AUTO_OFF = 2] = "AUTO_OFF", e;
-	}({}), Lc = /*@__PURE__*/ w(P, 1), Rc = /*@__PURE__*/ Fi(P, 0), zc = /*@__PURE__*/ Fi(P, 1);
-})), Vc, Hc, Uc, Wc, Gc, Kc, qc = t((() => {
-	D(), Vc = /*@__PURE__*/ E("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEi6gEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDBIWCg5jb21taXR0ZWRfc2VlZBgJIAEoDBIOCgZub25jZXMYCiADKAwiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ilQIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwiegoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQBxIMCghSRVNUT1JFRBAIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Hc = /*@__PURE__*/ C(Vc, 0), Uc = /*@__PURE__*/ C(Vc, 1), Wc = /*@__PURE__*/ C(Vc, 2), Gc = /* @__PURE__ */ function(e) {
+	}({}), Rc = /*@__PURE__*/ C(N, 1), zc = /*@__PURE__*/ Ii(N, 0), Bc = /*@__PURE__*/ Ii(N, 1);
+})), Hc, Uc, Wc, Gc, Kc, qc, Jc = t((() => {
+	E(), Hc = /*@__PURE__*/ T("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEi6gEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDBIWCg5jb21taXR0ZWRfc2VlZBgJIAEoDBIOCgZub25jZXMYCiADKAwiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ilQIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwiegoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQBxIMCghSRVNUT1JFRBAIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Uc = /*@__PURE__*/ S(Hc, 0), Wc = /*@__PURE__*/ S(Hc, 1), Gc = /*@__PURE__*/ S(Hc, 2), Kc = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.MOVE = 1] = "MOVE", e[e.TIMER = 2] = "TIMER", e[e.BOT = 3] = "BOT", e[e.ATTACH = 4] = "ATTACH", e[e.DETACH = 5] = "DETACH", e[e.TOOK_OVER = 6] = "TOOK_OVER", e[e.OTHER = 7] = "OTHER", e[e.RESTORED = 8] = "RESTORED", e;
-	}({}), Kc = /*@__PURE__*/ w(Vc, 2, 0);
-})), I = t((() => {
-	i(), la(), Bc(), Ja(), ds(), qc();
+	}({}), qc = /*@__PURE__*/ C(Hc, 2, 0);
+})), F = t((() => {
+	i(), ua(), Vc(), Ya(), fs(), Jc();
 }));
-I();
-var L = class extends Error {
+F();
+var I = class extends Error {
 	code;
 	detail;
 	constructor(e, t = "", n) {
 		super(`${r[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
 	}
-}, Jc = class extends Error {};
-function R(e) {
-	return e instanceof L ? e.code : r.OK;
+}, Yc = class extends Error {};
+function L(e) {
+	return e instanceof I ? e.code : r.OK;
 }
-var Yc = /* @__PURE__ */ new Set([
+var Xc = /* @__PURE__ */ new Set([
 	r.NOT_SENT,
 	r.BUSY,
 	r.MOVE_IN_FLIGHT,
@@ -4678,7 +4678,7 @@ var Yc = /* @__PURE__ */ new Set([
 	r.SESSION_FORGOTTEN,
 	r.TOO_OFTEN
 ]);
-function Xc(e) {
+function Zc(e) {
 	return [
 		r.NOT_LOGGED_IN,
 		r.TOKEN_INVALID,
@@ -4686,10 +4686,10 @@ function Xc(e) {
 		r.LOGGED_OUT
 	].includes(e);
 }
-var Zc = (e) => e === r.OUTCOME_UNKNOWN;
+var R = (e) => e === r.OUTCOME_UNKNOWN;
 function Qc(e) {
-	let t = R(e);
-	return Zc(t) || Yc.has(t);
+	let t = L(e);
+	return R(t) || Xc.has(t);
 }
 function $c(e) {
 	let t = e.seats[e.seat];
@@ -4752,9 +4752,9 @@ function sl(e, t, n) {
 	};
 }
 var cl = t((() => {})), ll = t((() => {})), ul = t((() => {})), dl = t((() => {})), fl = t((() => {})), pl = t((() => {})), z = t((() => {
-	cl(), dn(), Rn(), Wr(), g(), ll(), Zt(), Ht(), dr(), Ni(), ul(), dl(), fl(), Rn(), Br(), pe(), Je(), xn(), ue(), pl();
+	cl(), fn(), zn(), Gr(), h(), ll(), Qt(), Ut(), fr(), Pi(), ul(), dl(), fl(), zn(), Vr(), me(), Ye(), Sn(), de(), pl();
 }));
-z(), I();
+z(), F();
 var ml = class {
 	e;
 	next = 0n;
@@ -4800,9 +4800,9 @@ var ml = class {
 		this.table === e && (this.table = 0n, this.ticket = t, this.e.changed());
 	}
 	join(e, t) {
-		let n = Vr(Qs, e), i = this.table;
-		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, S(Qs, n)), $s, (e, n, a) => {
-			let o = R(n);
+		let n = Hr($s, e), i = this.table;
+		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, x($s, n)), ec, (e, n, a) => {
+			let o = L(n);
 			n === void 0 || o === r.ALREADY_QUEUED ? (this.table === i && this.announced !== a?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = a?.ticket ?? 0n, this.lost = !1) : o === r.AT_TABLE && this.bound(a?.table ?? 0n), e && (o === r.ALREADY_QUEUED || o === r.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, a));
 		});
 	}
@@ -4810,17 +4810,17 @@ var ml = class {
 		return this.lane.some((e) => e.joins);
 	}
 	withdraw(e) {
-		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), rc, () => {});
+		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), ic, () => {});
 	}
 	cancel(e, t) {
 		let n = e === 0n ? this.lane.filter((e) => e.joins).reverse() : [];
 		for (let e of n) this.withdraw(e);
 		let i;
-		return this.command("queue.cancel", (t) => S(ec, x(ec, {
+		return this.command("queue.cancel", (t) => x(tc, b(tc, {
 			number: t,
 			ticket: i ??= e || this.ticket
-		})), tc, (e, i, a) => {
-			let o = R(i);
+		})), nc, (e, i, a) => {
+			let o = L(i);
 			o === r.AT_TABLE ? this.bound(a?.table ?? 0n) : (i === void 0 || o === r.NO_TICKET) && (this.ticket = 0n), (e || n.some((e) => e.withdrawn)) && o === r.NO_TICKET && (i = void 0), this.e.out.changed = !0, this.e.later(() => t(i));
 		});
 	}
@@ -4834,13 +4834,13 @@ var ml = class {
 			ready: () => this.e.online,
 			payload: () => (i !== this.e.gen && (i = this.e.gen, a = this.next++, o ||= s, s = !1), t(a)),
 			open: (e) => {
-				s ||= Zc(R(e));
+				s ||= R(L(e));
 			},
 			done: (e, t) => r(o, e, t)
 		});
 	}
 }, hl = /* @__PURE__ */ "challenge.show,match.list,match.result,inventory.get,auth.options,queue.binding,queue.list,table.hints,account.profile,account.hands,board.show,chat.lines,chat.said,chat.talks,chat.blocked,friend.list,player.profile,news.list,account.settings,bot.list,archive.hand,archive.events,archive.analyse,archive.again,archive.links,archive.shared,daily.get,ladder.show,bench.echo,room.list,room.invitation,room.show".split(",");
-I();
+F();
 var gl = [
 	r.INTERNAL,
 	r.UNKNOWN_METHOD,
@@ -4863,15 +4863,15 @@ var gl = [
 	r.RULES_INVALID
 ], vl = (e) => !hl.includes(e) && e !== "table.attach" && e !== "table.watch";
 function yl(e, t, n = !1) {
-	let i = R(t), a = e === "table.leave" && i === r.TABLE_GONE;
-	if (!vl(e) || Zc(i) || a) return t;
+	let i = L(t), a = e === "table.leave" && i === r.TABLE_GONE;
+	if (!vl(e) || R(i) || a) return t;
 	let o = !n && _l.includes(i);
 	return Qc(t) || gl.includes(i) || o ? bl(e, t) : t;
 }
 function bl(e, t) {
-	return new L(r.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
+	return new I(r.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
 }
-z(), I();
+z(), F();
 var xl = 5, Sl = 500, Cl = 250, wl = class {
 	e;
 	q;
@@ -4901,10 +4901,10 @@ var xl = 5, Sl = 500, Cl = 250, wl = class {
 			if (!r || e.held && !this.sent) return;
 			n = t.payload();
 		} catch (e) {
-			this.unknown ? this.end(bl(t.method, e)) : this.end(e instanceof L ? e : new L(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
+			this.unknown ? this.end(bl(t.method, e)) : this.end(e instanceof I ? e : new I(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 			return;
 		}
-		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(x(Gi, {
+		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(b(Ki, {
 			id: this.id,
 			method: t.method,
 			table: t.table,
@@ -4923,7 +4923,7 @@ var xl = 5, Sl = 500, Cl = 250, wl = class {
 	answered(e) {
 		let t, n;
 		try {
-			(e.code === r.OK || e.payload.length > 0) && (t = T(this.q.reply, e.payload)), e.code !== r.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
+			(e.code === r.OK || e.payload.length > 0) && (t = w(this.q.reply, e.payload)), e.code !== r.OK && (n = new I(e.code, `${this.q.method}: ${e.detail}`));
 		} catch (e) {
 			n = Error(`reply to ${this.q.method}`, { cause: e });
 		}
@@ -4934,14 +4934,14 @@ var xl = 5, Sl = 500, Cl = 250, wl = class {
 	}
 	outcome(e, t, n) {
 		if (this.flying = !1, this.q.once || !Qc(e)) {
-			this.replied = n && (e === void 0 || R(e) !== r.OK);
+			this.replied = n && (e === void 0 || L(e) !== r.OK);
 			let i = !!this.q.lane;
 			this.end(this.unknown ? yl(this.q.method, e, i) : e, t);
 			return;
 		}
-		if (this.unknown ||= Zc(R(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
+		if (this.unknown ||= R(L(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
 		let i = Math.min(xl * 2 ** Math.min(this.tries, 10), Sl);
-		if (this.tries++, this.e.out.changed = !0, R(e) === r.TOO_OFTEN) i = Math.max(i, Cl);
+		if (this.tries++, this.e.out.changed = !0, L(e) === r.TOO_OFTEN) i = Math.max(i, Cl);
 		else if (this.tries === 1) {
 			this.advance();
 			return;
@@ -4963,7 +4963,7 @@ var xl = 5, Sl = 500, Cl = 250, wl = class {
 		return this.withdrawing = !0, this.endIfWithdrawn(), this.flying;
 	}
 	endIfWithdrawn() {
-		return this.withdrawn = this.withdrawing && !this.flying && !this.unknown, this.withdrawn && this.end(new L(r.NO_TICKET, `${this.q.method}: canceled before it had a ticket`)), this.withdrawn;
+		return this.withdrawn = this.withdrawing && !this.flying && !this.unknown, this.withdrawn && this.end(new I(r.NO_TICKET, `${this.q.method}: canceled before it had a ticket`)), this.withdrawn;
 	}
 	cancel() {
 		this.ended || (this.leave(), this.sent && this.q.doubt?.(), this.q.lane?.[0]?.advance());
@@ -4976,19 +4976,19 @@ function Tl(e, t) {
 	let n = e.indexOf(t);
 	n >= 0 && e.splice(n, 1);
 }
-z(), I();
+z(), F();
 var El = {
-	create: [Ea, [r.IN_ROOM]],
-	enter: [Da, [r.IN_ROOM]],
-	rematch: [Ba, [r.IN_ROOM]],
-	leave: [Pa, [r.NO_ROOM]],
-	ready: [Fa, []],
-	seat: [La, []],
-	change: [Ia, []],
-	publish: [Oa, []],
-	kick: [Ra, [r.NOT_FOUND]],
-	start: [za, [r.ALREADY_QUEUED, r.AT_TABLE]],
-	sit: [Ua, [r.ALREADY_QUEUED, r.AT_TABLE]]
+	create: [Da, [r.IN_ROOM]],
+	enter: [Oa, [r.IN_ROOM]],
+	rematch: [Va, [r.IN_ROOM]],
+	leave: [Fa, [r.NO_ROOM]],
+	ready: [Ia, []],
+	seat: [Ra, []],
+	change: [La, []],
+	publish: [ka, []],
+	kick: [za, [r.NOT_FOUND]],
+	start: [Ba, [r.ALREADY_QUEUED, r.AT_TABLE]],
+	sit: [Wa, [r.ALREADY_QUEUED, r.AT_TABLE]]
 }, Dl = class {
 	e;
 	known;
@@ -5015,40 +5015,40 @@ var El = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [i, a] = El[e], o = x(i, t), s = (e) => (o.number = e, S(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
-		return this.e.out.changed = !0, l.command(`room.${e}`, s, Ta, (t, i, s) => {
-			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), s?.room && this.take(s.room), R(i) === r.ROOM_UNKNOWN && this.removal?.code === o.code && this.removal && (this.removal = {
+		let [i, a] = El[e], o = b(i, t), s = (e) => (o.number = e, x(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
+		return this.e.out.changed = !0, l.command(`room.${e}`, s, Ea, (t, i, s) => {
+			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), e === "enter" && i === void 0 && s?.room?.ticket !== l.ticket && (l.ticket = 0n), s?.room && this.take(s.room), L(i) === r.ROOM_UNKNOWN && this.removal?.code === o.code && this.removal && (this.removal = {
 				...this.removal,
 				code: 0,
 				host: !1
 			});
 			let d = e !== "enter" || s?.room?.code === o.code;
-			t && d && a.includes(R(i)) && (i = void 0), t && c && R(i) === r.NO_ROOM && (i = new L(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(i));
+			t && d && a.includes(L(i)) && (i = void 0), t && c && L(i) === r.NO_ROOM && (i = new I(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(i));
 		});
 	}
 };
-D(), Ja(), ds();
-var B = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, M]), Ol = /*@__PURE__*/ C(B, 0), kl = /* @__PURE__ */ function(e) {
+E(), Ya(), fs();
+var B = /*@__PURE__*/ T("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [k, j]), Ol = /*@__PURE__*/ S(B, 0), kl = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
-}({}), Al = /*@__PURE__*/ w(B, 0, 0), jl = /*@__PURE__*/ C(B, 1), Ml = /*@__PURE__*/ C(B, 2), Nl = /*@__PURE__*/ C(B, 3), Pl = /*@__PURE__*/ C(B, 4), Fl = /*@__PURE__*/ C(B, 5);
-D(), to(), ds();
-var V = /*@__PURE__*/ E("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+}({}), Al = /*@__PURE__*/ C(B, 0, 0), jl = /*@__PURE__*/ S(B, 1), Ml = /*@__PURE__*/ S(B, 2), Nl = /*@__PURE__*/ S(B, 3), Pl = /*@__PURE__*/ S(B, 4), Fl = /*@__PURE__*/ S(B, 5);
+E(), no(), fs();
+var V = /*@__PURE__*/ T("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
 	B,
-	j,
-	M
-]), Il = /*@__PURE__*/ C(V, 0), H = /* @__PURE__ */ function(e) {
+	A,
+	j
+]), Il = /*@__PURE__*/ S(V, 0), H = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), Ll = /*@__PURE__*/ w(V, 0, 0), Rl = /*@__PURE__*/ C(V, 1), zl = /*@__PURE__*/ C(V, 2), Bl = /*@__PURE__*/ C(V, 3), Vl = /*@__PURE__*/ C(V, 4), Hl = /*@__PURE__*/ C(V, 5), Ul = /*@__PURE__*/ C(V, 6), Wl = /*@__PURE__*/ C(V, 7), Gl = /*@__PURE__*/ C(V, 8), Kl = /*@__PURE__*/ C(V, 9), ql = /*@__PURE__*/ C(V, 10), Jl = /*@__PURE__*/ C(V, 11), Yl = /*@__PURE__*/ C(V, 12), Xl = /*@__PURE__*/ Fi(V, 0);
-z(), I();
-var Zl = class extends Error {}, Ql = class extends L {
+}({}), Ll = /*@__PURE__*/ C(V, 0, 0), Rl = /*@__PURE__*/ S(V, 1), zl = /*@__PURE__*/ S(V, 2), Bl = /*@__PURE__*/ S(V, 3), Vl = /*@__PURE__*/ S(V, 4), Hl = /*@__PURE__*/ S(V, 5), Ul = /*@__PURE__*/ S(V, 6), Wl = /*@__PURE__*/ S(V, 7), Gl = /*@__PURE__*/ S(V, 8), Kl = /*@__PURE__*/ S(V, 9), ql = /*@__PURE__*/ S(V, 10), Jl = /*@__PURE__*/ S(V, 11), Yl = /*@__PURE__*/ S(V, 12), Xl = /*@__PURE__*/ Ii(V, 0);
+z(), F();
+var Zl = class extends Error {}, Ql = class extends I {
 	constructor() {
 		super(r.BAD_REQUEST, "the client has detached from the table");
 	}
 }, $l = -1;
 function eu({ kind: e, payload: t }) {
 	try {
-		if (e === Ji.SNAPSHOT) return T(rs, t);
-		let { body: n } = T(To, t);
+		if (e === Yi.SNAPSHOT) return w(is, t);
+		let { body: n } = w(Eo, t);
 		return n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
 	} catch {
 		return {};
@@ -5095,11 +5095,11 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 	attach() {
 		let e = this.e;
 		if (!e.online || e.held || this.pending === e.gen || this.attached === e.gen && !this.behind || e.current !== this) return;
-		let t = e.gen, n = S(dc, x(dc, { lastEvent: this.last }));
+		let t = e.gen, n = x(fc, b(fc, { lastEvent: this.last }));
 		this.pending = t, this.behind = this.doubtful = !1, e.ask({
 			method: "table.attach",
 			table: this.id,
-			reply: fc,
+			reply: pc,
 			once: !0,
 			payload: () => n,
 			ready: () => e.online,
@@ -5109,8 +5109,8 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 	answered(e, t, n) {
 		let i = this.e;
 		if (this.pending === e && (this.pending = 0), e === i.gen && i.online && i.seats.get(this.id) === this) {
-			if (t === void 0 || R(t) === r.RESUME_INVALID) {
-				if (this.reseats || (this.seat = n?.watching ? $l : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(x(no, { body: {
+			if (t === void 0 || L(t) === r.RESUME_INVALID) {
+				if (this.reseats || (this.seat = n?.watching ? $l : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(b(ro, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -5122,7 +5122,7 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 				}
 				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new Ql());
 				this.behind && this.wake(), i.changed();
-			} else Qc(t) ? (this.behind ||= this.attached === e, this.match !== 0n && R(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
+			} else Qc(t) ? (this.behind ||= this.attached === e, this.match !== 0n && L(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
 		}
 	}
 	attachLater() {
@@ -5143,20 +5143,20 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 		});
 	}
 	matchChanged({ kind: e, id: t, table: n }) {
-		e === N.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
+		e === M.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
 	}
 	lost() {
-		this.end(new L(r.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
+		this.end(new I(r.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
 	}
 	push(e) {
-		let { stats: t } = this.e, n = e.kind === Ji.EVENT;
+		let { stats: t } = this.e, n = e.kind === Yi.EVENT;
 		if (!this.behind) {
 			if (n && e.number <= this.last) t.duplicates++;
 			else {
 				if (n && e.number > this.last + 1n) {
 					if (this.pending === this.e.gen) return;
 					t.gaps++, this.behind = !0;
-				} else if (!n && e.kind !== Ji.SNAPSHOT) return;
+				} else if (!n && e.kind !== Yi.SNAPSHOT) return;
 				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = !0) : this.accept(e);
 				this.wake();
 			}
@@ -5175,28 +5175,28 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 		this.behind && this.attach();
 	}
 	fault(e) {
-		this.faults++, this.faults >= ru ? this.end(new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= nu && (this.last = iu);
+		this.faults++, this.faults >= ru ? this.end(new I(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= nu && (this.last = iu);
 	}
 	startOver() {
 		this.events = [], this.last = iu, this.behind = !0, this.attach();
 	}
 	move(e, t) {
-		let n = Vr(hc, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
+		let n = Hr(gc, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
 		this.err || i.moves.set(this.id, a);
 		let c = new wl(i, {
 			method: "table.move",
 			table: this.id,
-			reply: gc,
+			reply: _c,
 			lane: a.lane,
 			ended: s,
 			ready: () => {
 				if (a.over) throw new Ql();
 				return c.sent && this.err instanceof Ql ? i.online : this.ready();
 			},
-			payload: () => (r ||= (n.number = a.next, S(hc, n)), r),
+			payload: () => (r ||= (n.number = a.next, x(gc, n)), r),
 			doubt: o,
 			done: (e) => {
-				e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? au.has(R(e)) : !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
+				e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? au.has(L(e)) : !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
 			}
 		});
 		return c.start();
@@ -5205,11 +5205,11 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
 	}
 	leave(e) {
-		let t = S(Cc, x(Cc));
+		let t = x(wc, b(wc));
 		return this.e.leaving.add(this), this.e.ask({
 			method: "table.leave",
 			table: this.id,
-			reply: wc,
+			reply: Tc,
 			payload: () => t,
 			ended: () => this.e.leaving.delete(this),
 			ready: () => {
@@ -5217,7 +5217,7 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 				return this.e.online;
 			},
 			done: (t) => {
-				this.end(new Zl("the table was left")), this.e.later(() => e(this.moves.over || R(t) === r.TABLE_GONE ? void 0 : t));
+				this.end(new Zl("the table was left")), this.e.later(() => e(this.moves.over || L(t) === r.TABLE_GONE ? void 0 : t));
 			}
 		});
 	}
@@ -5226,7 +5226,7 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 		e.seats.get(this.id) === this && (this.close(new Ql()), e.ask({
 			method: "table.detach",
 			table: this.id,
-			reply: mc,
+			reply: hc,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			done: () => void 0,
 			ready: () => {
@@ -5251,7 +5251,7 @@ var tu = 100, [nu, ru] = [2, 4], iu = 2n ** 63n, au = /* @__PURE__ */ new Set([
 		this.e.later(this.wakeUp);
 	}
 };
-z(), I();
+z(), F();
 var su = () => ({
 	calls: [],
 	timers: [],
@@ -5262,6 +5262,13 @@ var su = () => ({
 	bye;
 	constructor(e) {
 		super(`the gateway said goodbye: ${r[e.code] ?? e.code} ${e.detail}`), this.bye = e;
+	}
+	get rejected() {
+		return [
+			r.BAD_FRAME,
+			r.FRAME_TOO_LONG,
+			r.INTERNAL
+		].includes(this.bye.code);
 	}
 }, lu = class {
 	cfg;
@@ -5290,7 +5297,7 @@ var su = () => ({
 	logins = 0n;
 	lastID = 0n;
 	constructor(e) {
-		this.cfg = e, this.login = x(Es, { token: e.token });
+		this.cfg = e, this.login = b(Ds, { token: e.token });
 	}
 	take() {
 		let e = this.out;
@@ -5299,38 +5306,38 @@ var su = () => ({
 	loginCall() {
 		this.logins++;
 		let { name: e, password: t, idToken: n } = this.cfg;
-		if (this.login.token === "" && n !== void 0) return x(Gi, {
+		if (this.login.token === "" && n !== void 0) return b(Ki, {
 			method: "auth.oidc",
-			payload: S(hs, x(hs, { idToken: n }))
+			payload: x(gs, b(gs, { idToken: n }))
 		});
-		if (this.login.token === "" && t !== void 0) return x(Gi, {
+		if (this.login.token === "" && t !== void 0) return b(Ki, {
 			method: "auth.login",
-			payload: S(ms, x(ms, {
+			payload: x(hs, b(hs, {
 				name: e,
 				password: t
 			}))
 		});
 		if (!this.cfg.cookie && this.login.token === "") {
-			let t = S(fs, x(fs, { name: e }));
-			return x(Gi, {
+			let t = x(ps, b(ps, { name: e }));
+			return b(Ki, {
 				method: "auth.guest",
 				payload: t
 			});
 		}
-		let r = x(ps, {
+		let r = b(ms, {
 			token: this.login.token,
 			device: this.cfg.device,
 			attempt: this.logins,
 			epoch: this.login.epoch
 		});
-		return x(Gi, {
+		return b(Ki, {
 			method: this.late ? "auth.return" : "auth.resume",
-			payload: S(ps, r)
+			payload: x(ms, r)
 		});
 	}
 	static loggedIn(e) {
-		if (e.code !== r.OK) throw new L(e.code, `the login: ${e.detail}`);
-		return T(Es, e.payload);
+		if (e.code !== r.OK) throw new I(e.code, `the login: ${e.detail}`);
+		return w(Ds, e.payload);
 	}
 	up(e) {
 		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen++, this.online = !0, this.late = !1, this.login = {
@@ -5347,7 +5354,7 @@ var su = () => ({
 		this.online = this.held = !1, this.out.calls = [];
 		let t = this.calls;
 		this.calls = /* @__PURE__ */ new Map();
-		let n = new L(r.OUTCOME_UNKNOWN, `connection lost: ${e}`);
+		let n = new I(r.OUTCOME_UNKNOWN, `connection lost: ${e}`);
 		for (let e of this.open.filter((e) => e.isOf(t))) e.lost(n);
 	}
 	hold() {
@@ -5365,7 +5372,7 @@ var su = () => ({
 	}
 	end(e) {
 		this.online = !1, this.err = e;
-		for (let e of this.open.filter((e) => e.isPlainWrite && e.isOf(this.calls))) e.lost(new L(r.OUTCOME_UNKNOWN, "the session has ended"));
+		for (let e of this.open.filter((e) => e.isPlainWrite && e.isOf(this.calls))) e.lost(new I(r.OUTCOME_UNKNOWN, "the session has ended"));
 		for (let e of [...this.seats.values()]) e.wake();
 		this.changed();
 	}
@@ -5374,12 +5381,12 @@ var su = () => ({
 		this.calls.delete(e.id), t?.answered(e);
 	}
 	push(e) {
-		e.kind === Ji.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+		e.kind === Yi.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
 	}
 	notice(e) {
 		let t;
 		try {
-			t = T(no, e.payload);
+			t = w(ro, e.payload);
 		} catch {
 			return;
 		}
@@ -5424,19 +5431,19 @@ var su = () => ({
 				return;
 			case "detached": {
 				let e = this.seats.get(n.value.table);
-				e && !e.asks() && e.end(new L(n.value.code, `the gateway could not attach to table ${e.id} again`));
+				e && !e.asks() && e.end(new I(n.value.code, `the gateway could not attach to table ${e.id} again`));
 			}
 		}
 	}
 	comeBack(e) {
 		if (e instanceof cu) {
-			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye;
-			return r ? { wait: i } : {
+			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye, a = this.gen > 0 && e.rejected;
+			return r || a ? { wait: i } : {
 				wait: 0,
-				final: new L(t, `the gateway ended the session: ${n}`)
+				final: new I(t, `the gateway ended the session: ${n}`)
 			};
 		}
-		switch (R(e)) {
+		switch (L(e)) {
 			case r.TOO_OFTEN: return { wait: 1e3 };
 			case r.TOKEN_EXPIRED: return this.late || this.login.token === "" && !this.cfg.cookie ? {
 				wait: 0,
@@ -5458,6 +5465,9 @@ var su = () => ({
 			};
 		}
 		return { wait: 0 };
+	}
+	get roomAtLogin() {
+		return this.login.room;
 	}
 	get player() {
 		return {
@@ -5523,17 +5533,22 @@ var su = () => ({
 	later(e) {
 		this.out.done.push(e);
 	}
-}, uu = Date.now(), du = 1e3, U = () => uu + Math.round(performance.now()), fu = (e) => e + Date.now() - U(), pu = class {
+};
+async function uu(e) {
+	let t = await e.json().catch(() => void 0);
+	return t?.status === e.status && typeof t.request == "string" && /^[A-Z2-7]{26}$/.test(t.request) ? t : void 0;
+}
+var du = Date.now(), fu = 1e3, U = () => du + Math.round(performance.now()), pu = (e) => e + Date.now() - U(), mu = class {
 	jumped;
-	lead = fu(0);
+	lead = pu(0);
 	offset;
 	jump;
 	constructor(e) {
 		this.jumped = e;
 	}
 	check() {
-		let e = fu(0) - this.lead;
-		return this.lead += e, Math.abs(e) < du ? !1 : (this.jump ??= {
+		let e = pu(0) - this.lead;
+		return this.lead += e, Math.abs(e) < fu ? !1 : (this.jump ??= {
 			by: 0,
 			correct: this.jumped()
 		}, this.jump.by += e, !0);
@@ -5543,7 +5558,7 @@ var su = () => ({
 		this.offset = e, this.jump = void 0, t && (t.by > 0 && n > t.by / 2 || t.correct(t.by));
 	}
 };
-function mu(e, t) {
+function hu(e, t) {
 	return (e) => t({
 		opened: () => {
 			e.opened();
@@ -5555,9 +5570,10 @@ function mu(e, t) {
 		}
 	});
 }
-I();
-var hu = class {
+F();
+var gu = class {
 	base;
+	timeouts = 0;
 	constructor(e) {
 		this.base = e;
 	}
@@ -5565,93 +5581,99 @@ var hu = class {
 		return this.login("guest", { name: e });
 	}
 	async enter(e, t) {
-		let n = await this.ask(`auth/${e}`, bu(t));
+		let n = await this.ask(`auth/${e}`, wu(t));
 		return {
-			player: await yu(n),
+			player: await Cu(n),
 			live: n.headers.has("Teahouse-Live")
 		};
 	}
 	async mine(e, t) {
-		return (await this.ask(`me/${e}`, t ? bu(t) : {})).json();
+		return (await this.ask(`me/${e}`, t ? wu(t) : {})).json();
 	}
 	async resume() {
 		let e = await this.ask("auth/resume", {
 			method: "POST",
 			headers: { Accept: "application/json; login=optional" }
 		});
-		if (e.status === 204) throw new L(r.NOT_LOGGED_IN, "log in first");
-		return yu(e);
+		if (e.status !== 204) return Cu(e);
+		if (vu(e)) throw new I(r.NOT_LOGGED_IN, "log in first");
+		return Cu(await this.ask("auth/resume", { method: "POST" }));
 	}
 	async logout() {
-		await this.ask("auth/logout", bu({}));
+		await this.ask("auth/logout", wu({}));
 	}
 	queues() {
 		return this.read("queues");
 	}
 	async read(e) {
-		let t = await this.ask(e, { headers: { Accept: "application/protobuf" } });
+		let t = await this.ask(e, { headers: { Accept: _u } });
 		return new Uint8Array(await t.arrayBuffer());
 	}
 	async json(e) {
 		return (await this.ask(e, {})).json();
 	}
 	async change(e, t) {
-		return (await this.ask(e, bu(t))).json();
+		return (await this.ask(e, wu(t))).json();
 	}
 	async login(e, t) {
-		return yu(await this.ask(`auth/${e}`, bu(t)));
+		return Cu(await this.ask(`auth/${e}`, wu(t)));
 	}
 	async ask(e, t) {
-		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? r.OUTCOME_UNKNOWN : r.UNAVAILABLE, i = (t) => {
-			throw new L(n, e, { cause: t });
-		}, a = await vu(`${this.base}/api/v1/${e}`, {
+		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? r.OUTCOME_UNKNOWN : r.UNAVAILABLE, i = this.timeouts % 2 == 0 ? bu : 3 * bu, a = (t) => {
+			throw t instanceof DOMException && t.name === "TimeoutError" && this.timeouts++, new I(n, e, { cause: t });
+		}, o = await Su(`${this.base}/api/v1/${e}`, {
 			...t,
 			credentials: "include",
 			cache: "no-store"
-		}).catch(i);
-		if (a.ok) return a;
-		let o = await a.json().catch(() => ({})), s = r[o.code];
-		throw s ? new L(s, o.detail) : a.status === 401 ? new L(r.TOKEN_INVALID) : (a.status === 403 && o.detail && o.detail, new L(a.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${a.status}`));
+		}, i).catch(a);
+		if (this.timeouts = 0, vu(o) && yu.add(this.base), o.status === 204 && e === "auth/resume") return o;
+		if (o.ok) {
+			let e = new Headers(t.headers).get("Accept") === _u ? _u : "application/json";
+			return o.headers.get("Content-Type")?.startsWith(e) && (vu(o) || !yu.has(this.base)) ? o : a(/* @__PURE__ */ Error("the answer is not the gateway's"));
+		}
+		let s = await uu(o), c = r[s?.code];
+		throw c ? new I(c, s?.detail) : (o.status === 403 && s?.detail && s.detail, new I(o.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${o.status}`));
 	}
-}, gu = 15e3, _u = 3;
-async function vu(e, t) {
-	let n = new AbortController(), r, i = (e) => {
-		clearTimeout(r), r = setTimeout(() => n.abort(new DOMException("the gateway is silent", "TimeoutError")), e);
+}, _u = "application/protobuf", vu = (e) => /\b[A-Z2-7]{26}\b/.test(e.headers.get("X-Request-Id") ?? ""), yu = /* @__PURE__ */ new Set(), bu = 15e3, xu = 3;
+async function Su(e, t, n) {
+	let r = new AbortController(), i, a = (e) => {
+		clearTimeout(i), i = setTimeout(() => r.abort(new DOMException("the gateway is silent", "TimeoutError")), e);
 	};
 	try {
-		i(gu + new Blob([t.body ?? ""]).size / _u);
-		let r = await fetch(e, {
+		a(n + new Blob([t.body ?? ""]).size / xu);
+		let i = await fetch(e, {
 			...t,
-			signal: n.signal
+			signal: r.signal
 		});
-		if (r.status === 204 || !r.body) return r;
-		let a = r.body.getReader(), o = [];
+		if (i.status === 204 || !i.body) return i;
+		let o = i.body.getReader(), s = [];
 		for (;;) {
-			i(gu);
-			let { done: e, value: t } = await a.read();
-			if (e) return new Response(new Blob(o), {
-				status: r.status,
-				headers: r.headers
+			a(bu);
+			let { done: e, value: t } = await o.read();
+			if (e) return new Response(new Blob(s), {
+				status: i.status,
+				headers: i.headers
 			});
-			o.push(t);
+			s.push(t);
 		}
 	} finally {
-		clearTimeout(r);
+		clearTimeout(i);
 	}
 }
-async function yu(e) {
-	let t = await e.json();
+async function Cu(e) {
+	let t = await e.json().catch(() => void 0);
+	if (!t || !/^\d+$/.test(t.player)) throw new I(r.UNAVAILABLE, "the answer is not the gateway's");
 	return {
 		...t,
 		id: BigInt(t.player)
 	};
 }
-var bu = (e) => ({
+var wu = (e) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
-function xu(e, t) {
+function Tu(e, t) {
 	for (let n of [...e]) try {
 		n(t);
 	} catch (e) {
@@ -5660,8 +5682,8 @@ function xu(e, t) {
 		});
 	}
 }
-I();
-var Su = () => ({
+F();
+var Eu = () => ({
 	connection: {
 		stage: "starting",
 		since: Date.now(),
@@ -5674,8 +5696,8 @@ var Su = () => ({
 	bound: 0n,
 	notices: []
 });
-to(), I();
-var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, wu = class {
+no(), F();
+var Du = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, Ou = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
@@ -5700,13 +5722,13 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 	async join({ queue: e, mode: t, hands: n }, i) {
 		let { ticket: a } = await this.repeat("match.join", Vl, {
-			key: Cu(),
+			key: Du(),
 			queue: e,
 			mode: t,
 			hands: n
 		}, Hl, i);
 		if (!i?.aborted) return a;
-		throw await this.cancel(a), new L(r.NO_TICKET, "match.join: canceled");
+		throw await this.cancel(a), new I(r.NO_TICKET, "match.join: canceled");
 	}
 	async cancel(e) {
 		await this.repeat("match.cancel", Ul, { ticket: e }, Wl);
@@ -5714,13 +5736,13 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	sendChallenge(e) {
 		return this.challengeCall("challenge.send", Ml, {
 			...e,
-			key: Cu()
+			key: Du()
 		});
 	}
 	challengeRematch(e) {
 		return this.challengeCall("match.rematch", Nl, {
 			id: e,
-			key: Cu()
+			key: Du()
 		});
 	}
 	challenge(e, t) {
@@ -5731,7 +5753,7 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 	async challengeCall(e, t, n) {
 		let { challenge: i } = await this.repeat(e, t, n, Fl);
-		if (!i) throw new L(r.BAD_FRAME, "the reply has no challenge");
+		if (!i) throw new I(r.BAD_FRAME, "the reply has no challenge");
 		return i;
 	}
 	talk(e, t) {
@@ -5740,9 +5762,9 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			id: e,
 			talk: {
 				...t,
-				key: t.key || (n ? Cu() : 0n)
+				key: t.key || (n ? Du() : 0n)
 			}
-		}, eo);
+		}, to);
 	}
 	async dismiss(e, t = Promise.resolve(r.OK)) {
 		this.dismissed.add(e);
@@ -5756,7 +5778,7 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		let t = (await this.list()).matches.find((t) => t.id === e);
 		if (t && t.state !== H.FINISHED) return t.table;
 		let { view: n } = await this.repeat("match.result", Gl, { id: e }, Kl);
-		if (!n?.opened) throw new L(r.BAD_FRAME, "the result has no view");
+		if (!n?.opened) throw new I(r.BAD_FRAME, "the result has no view");
 		return {
 			...n,
 			opened: {
@@ -5768,7 +5790,7 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			released: !0
 		};
 	}
-}, Tu = 5e3, Eu = class {
+}, ku = 5e3, Au = class {
 	id;
 	bound;
 	on;
@@ -5788,7 +5810,7 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, Tu));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, ku));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5798,7 +5820,7 @@ var Cu = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 };
 z();
-var Du = {
+var ju = {
 	"account.hands": "me/hands",
 	"account.profile": "me",
 	"board.show": "boards",
@@ -5810,13 +5832,13 @@ var Du = {
 	"player.profile": "players",
 	"queue.list": "queues",
 	"room.list": "rooms"
-}, Ou = (e) => Object.hasOwn(Du, e);
-async function ku(e, t, n, r, i) {
-	let a = x(n, r), o = n.fields.filter((e) => Xt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
-	return T(i, await e.read(o.length > 0 ? `${Du[t]}?${s}` : Du[t]));
+}, Mu = (e) => Object.hasOwn(ju, e);
+async function Nu(e, t, n, r, i) {
+	let a = b(n, r), o = n.fields.filter((e) => Zt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
+	return w(i, await e.read(o.length > 0 ? `${ju[t]}?${s}` : ju[t]));
 }
-I();
-var Au = 1e3, ju = class {
+F();
+var Pu = 1e3, Fu = class {
 	s;
 	old;
 	line;
@@ -5851,14 +5873,14 @@ var Au = 1e3, ju = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, Au), this.changed());
+		}, Pu), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
 	}
 	failed(e) {
 		let t = this.stage === "resuming";
-		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (R(e) === r.OK || Zc(R(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), U() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
+		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (L(e) === r.OK || R(L(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), U() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
 	}
 	ended(e) {
 		if (this.stage === "resuming") this.lost = e;
@@ -5870,7 +5892,7 @@ var Au = 1e3, ju = class {
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, Mu = (e) => e.back - e.sent, Nu = (e) => e.sent + Mu(e) / 2, Pu = 10, Fu = 864e5, Iu = 2 ** 32, Lu = 2 ** 43, Ru = class {
+}, Iu = (e) => e.back - e.sent, Lu = (e) => e.sent + Iu(e) / 2, Ru = 10, zu = 864e5, Bu = 2 ** 32, Vu = 2 ** 43, Hu = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5883,35 +5905,35 @@ var Au = 1e3, ju = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > Lu) return;
+		if (r === 0 || r > Vu) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && zu(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && Uu(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || Mu(t) <= Mu(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || Iu(t) <= Iu(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && Mu(e);
+		return e && Iu(e);
 	}
 	offset() {
 		let e = this.best();
-		return e && Nu(e) - e.time;
+		return e && Lu(e) - e.time;
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > Lu || n - t.time > Fu || t.time - n > Iu)) return Nu(t) + n - t.time;
+		if (!(!t || n === 0 || n > Vu || n - t.time > zu || t.time - n > Bu)) return Lu(t) + n - t.time;
 	}
 };
-function zu(e, t) {
-	return Math.abs(Nu(t) - Nu(e) - (t.time - e.time)) > (Mu(e) + Mu(t)) / 2 + Pu;
+function Uu(e, t) {
+	return Math.abs(Lu(t) - Lu(e) - (t.time - e.time)) > (Iu(e) + Iu(t)) / 2 + Ru;
 }
-var Bu = 16 << 20;
-function Vu(e, t) {
+var Wu = 16 << 20;
+function Gu(e, t) {
 	let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 	function i(e) {
 		for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -5921,7 +5943,7 @@ function Vu(e, t) {
 		}
 		throw n();
 	}
-	let a = new Uint8Array(i(Bu)), o = 0;
+	let a = new Uint8Array(i(Wu)), o = 0;
 	function s(e) {
 		return a.set(e, o), o += e.length, e.length;
 	}
@@ -5936,10 +5958,10 @@ function Vu(e, t) {
 	if (o !== a.length || r !== t.length) throw n();
 	return a;
 }
-z(), I();
-var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = class {
+z(), F();
+var Ku = 2, qu = 16384, Ju = 8e3, Yu = 3e3, Xu = 5e3, Zu = 2e3, Qu = 3e4, $u = class {
 	owner;
-	clock = new Ru();
+	clock = new Hu();
 	welcome;
 	away = 0;
 	socket;
@@ -5958,11 +5980,11 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 	constructor(e, t, n, r, i = !1) {
 		this.owner = t, this.every = this.quiet = this.idle = r, this.socket = e({
 			opened: () => {
-				this.over || (this.send({
+				this.over || (this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(Ju, r)), this.send({
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: Hu,
+						version: Ku,
 						client: n,
 						openTables: !0,
 						tableMoves: !0,
@@ -5973,7 +5995,7 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 			received: (e) => this.received(e),
 			progressed: () => this.hear(),
 			closed: (e) => this.end(e)
-		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(Wu, r));
+		});
 	}
 	login(e) {
 		this.ping(), this.call(e);
@@ -5981,7 +6003,7 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + qu, this.watched = !0, this.due = U(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Zu, this.watched = !0, this.due = U(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5993,21 +6015,21 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Ju, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - qu;
-		e >= r && !i && (this.open = r - qu, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Qu, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Zu;
+		e >= r && !i && (this.open = r - Zu, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= Gu && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= Gu && e - this.probed >= Ku) {
+		if (a >= Yu && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= Yu && e - this.probed >= Xu) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Ku - e) : this.open && this.lookIn(this.open + Gu - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Xu - e) : this.open && this.lookIn(this.open + Yu - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= U() - Gu, this.beat();
+		this.open ||= U() - Yu, this.beat();
 	}
 	lookIn(e) {
 		let t = U() + Math.max(e, 0);
@@ -6037,11 +6059,11 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 		});
 	}
 	send(e) {
-		let t = S(Bi, x(Bi, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || Uu)) return !1;
+		let t = x(Vi, b(Vi, { body: e }));
+		if (t.length > (this.welcome?.maxFrame || qu)) return !1;
 		this.sent = U();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Gu)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Yu)), this.socket.send(t), !0;
 	}
 	hear() {
 		let { doubtful: e } = this;
@@ -6052,9 +6074,9 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 		this.hear();
 		let t;
 		try {
-			({body: t} = T(Bi, e)), t.case === "push" && this.expand(t.value);
+			({body: t} = w(Vi, e)), t.case === "push" && this.expand(t.value);
 		} catch (e) {
-			this.end(new Jc("the gateway sent a message that cannot be decoded", { cause: e }));
+			this.end(new Yc("the gateway sent a message that cannot be decoded", { cause: e }));
 			return;
 		}
 		switch (t.case) {
@@ -6093,15 +6115,78 @@ var Hu = 2, Uu = 16384, Wu = 8e3, Gu = 3e3, Ku = 5e3, qu = 2e3, Ju = 3e4, Yu = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${t.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Xi.DELTA && (e.payload = Vu(this.base, e.payload)), e.coding && (this.base = e.payload);
+		e.coding === Zi.DELTA && (e.payload = Gu(this.base, e.payload)), e.coding && (this.base = e.payload);
 	}
 	when(e) {
 		let { heard: t } = this;
 		return () => Math.min(this.clock.local(e.timeMs) ?? t, t);
 	}
-};
-z(), I();
-var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
+}, ed = 8e3, td = 4e4, nd = 2, rd = 2e3, id = () => /* @__PURE__ */ Error("the gateway does not answer");
+function ad(e) {
+	return (t) => {
+		let n = /* @__PURE__ */ new Set(), r, i, a = 50, o = /* @__PURE__ */ new Map(), s = (e) => {
+			clearTimeout(o.get(e)), o.delete(e), n.delete(e);
+		}, c = (e) => {
+			s(e), e.close();
+		}, l = () => {
+			clearTimeout(i), n.forEach(c);
+		}, u, d = (e, o) => {
+			n.has(e) && (c(e), n.size === 0 ? (l(), t.closed(o)) : e === r && (clearTimeout(i), i = setTimeout(f, a), a = Math.min(2 * a, ed)));
+		}, f = () => {
+			let a = e({
+				...t,
+				opened: () => {
+					n.has(a) && (u = a, s(a), l(), t.opened());
+				},
+				closed: (e) => a === u ? t.closed(e) : d(a, e)
+			});
+			r = a, n.add(a), o.set(a, setTimeout(() => d(a, id()), td)), i = setTimeout(() => {
+				n.size > nd && c(a), f();
+			}, ed);
+		};
+		return f(), {
+			send: (e) => (u ?? r).send(e),
+			close: () => {
+				l(), u?.close();
+			}
+		};
+	};
+}
+function od(e, t) {
+	let n = ed, r = !1, i = async () => {
+		if (r) return;
+		r = !0;
+		let t = U(), i = await fetch(`${e}/version`, {
+			cache: "no-store",
+			credentials: "include",
+			signal: AbortSignal.timeout(td)
+		}).catch(() => void 0);
+		r = !1, i?.ok && (n = Math.min(Math.max(ed, 5 * (U() - t)), td));
+	};
+	return (e) => {
+		let r = U(), a = () => {
+			U() - r < n ? o = setTimeout(a, Math.min(rd, r + n - U())) : (s.close(), e.closed(id()));
+		}, o = setTimeout(() => {
+			i(), a();
+		}, rd), s = t({
+			...e,
+			opened: () => {
+				clearTimeout(o), e.opened();
+			},
+			closed: (t) => {
+				clearTimeout(o), e.closed(t);
+			}
+		});
+		return {
+			send: (e) => s.send(e),
+			close: () => {
+				clearTimeout(o), s.close();
+			}
+		};
+	};
+}
+z(), F();
+var sd = 50, cd = 5e3, ld = 3e4, ud = 1e3, dd = 1500, fd = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -6109,22 +6194,25 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 	failures = 0;
 	nextTry = 0;
 	lastEnd;
+	open;
 	line;
 	departure;
 	timer;
 	settling = !1;
 	faults = 0;
+	rejections = 0;
+	lastRejection = -Infinity;
 	times = /* @__PURE__ */ new WeakMap();
 	doubtTimer;
 	shownPing = 0;
-	steps = new pu(() => this.cfg.clockJumped?.() ?? (() => void 0));
+	steps = new mu(() => this.cfg.clockJumped?.() ?? (() => void 0));
 	clockTimer;
 	constructor(e) {
 		this.cfg = {
 			connectTimeout: 2e4,
 			random: Math.random,
 			...e
-		};
+		}, this.open = e.site === void 0 ? ad(e.open) : od(e.site, e.open);
 		let t = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
 		this.engine = new lu({
 			name: e.name,
@@ -6134,14 +6222,14 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 			cookie: e.cookie,
 			device: t,
 			maxEvents: e.maxEvents ?? 1024
-		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), Qu);
+		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), ud);
 	}
 	do(e) {
 		let t = e(this.engine);
 		return this.settle(), t;
 	}
 	when(e) {
-		return fu(this.times.get(e)?.() ?? U());
+		return pu(this.times.get(e)?.() ?? U());
 	}
 	get timesInDoubt() {
 		return this.doubtTimer !== void 0;
@@ -6159,7 +6247,7 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 		this.stop(/* @__PURE__ */ Error("the client was closed"));
 	}
 	checkClock() {
-		this.steps.check() && this.stage === "online" && (this.doubtTimer ??= setTimeout(() => this.endDoubt(), $u), this.line?.probe());
+		this.steps.check() && this.stage === "online" && (this.doubtTimer ??= setTimeout(() => this.endDoubt(), dd), this.line?.probe());
 	}
 	endDoubt() {
 		this.timesInDoubt && (clearTimeout(this.doubtTimer), this.doubtTimer = void 0, this.cfg.timesKnown?.());
@@ -6192,7 +6280,7 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new Yu((e) => this.cfg.open(e, this.failures), {
+		return new $u(this.open, {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
@@ -6202,12 +6290,12 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 			doubted: () => this.cfg.changed(),
 			measured: (e) => this.measured(e),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new ju(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new Fu(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new ju(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new Fu(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -6219,17 +6307,20 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 			if (t = this.departure.ended(t), t === void 0) return;
 			this.departure = void 0;
 		}
-		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof Jc ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
+		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof Yc ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
 		let { wait: n, final: r } = this.engine.comeBack(t);
 		if (r) {
 			this.stop(r);
 			return;
 		}
-		let i = n + this.pause(this.failures++);
-		this.stage = "connecting", this.nextTry = Date.now() + i, this.timer = setTimeout(() => this.connect(), i), this.settle(), this.cfg.changed();
+		let i = t instanceof cu && t.rejected ? this.afterRejection() : 0, a = Math.max(n, i) + this.pause(this.failures++);
+		this.stage = "connecting", this.nextTry = Date.now() + a, this.timer = setTimeout(() => this.connect(), a), this.settle(), this.cfg.changed();
+	}
+	afterRejection() {
+		return U() - this.lastRejection > ld && (this.rejections = 0), this.lastRejection = U(), this.rejections++, Math.min(125 * 2 ** this.rejections, cd);
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(Xu * 2 ** Math.min(e, 20), Zu);
+		return this.cfg.random() * Math.min(sd * 2 ** Math.min(e, 20), cd);
 	}
 	settle() {
 		if (this.settling) return;
@@ -6239,7 +6330,7 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 			for (;;) {
 				let t = this.engine.take();
 				if (e ||= t.changed, t.calls.length + t.timers.length + t.done.length + t.notices.length === 0) break;
-				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(x(Ki, {
+				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(b(qi, {
 					id: e.id,
 					code: r.FRAME_TOO_LONG,
 					detail: "longer than the gateway accepts"
@@ -6255,7 +6346,7 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, td = 1e3, nd = 3, rd = 2e3, id = 6e4, ad = class {
+}, pd = 1e3, md = 3, hd = 2e3, gd = 6e4, _d = class {
 	holds = !1;
 	lost;
 	attended = !1;
@@ -6266,7 +6357,7 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 		return this.wish?.at;
 	}
 	opened(e, t) {
-		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, nd, t);
+		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, md, t);
 	}
 	touched(e) {
 		this.attended = !0, this.needed(e);
@@ -6275,14 +6366,14 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 		this.attended && this.want(e, 1, !0);
 	}
 	abandoned(e, t, n) {
-		this.wish?.displaces || (this.wish = void 0), this.want(e + rd + (t ? 0 : 1e3) + n * 1e3, nd, !1);
+		this.wish?.displaces || (this.wish = void 0), this.want(e + hd + (t ? 0 : 1e3) + n * 1e3, md, !1);
 	}
 	checked(e, t, n) {
 		let { wish: r } = this;
 		if (!r) return !1;
 		let i = r.displaces && n.visible;
 		if (t === "nobody" || i && this.mayDisplace(t, n.needsSession)) return !0;
-		this.notBefore = e + td;
+		this.notBefore = e + pd;
 		let a = t === "live" && this.lost === "live", o = t === "unknown" || a;
 		return this.wish = r.checks > 1 ? {
 			at: this.notBefore,
@@ -6298,8 +6389,8 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 	}
 	superseded(e, t, n) {
 		this.lost = t;
-		let r = e - this.returnedAt < (n ? id : td), { attended: i } = this;
-		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + td, r ? this.opened(e, !0) : i && this.want(e + td, nd, !1);
+		let r = e - this.returnedAt < (n ? gd : pd), { attended: i } = this;
+		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + pd, r ? this.opened(e, !0) : i && this.want(e + pd, md, !1);
 	}
 	want(e, t, n) {
 		if (this.holds) return;
@@ -6311,14 +6402,14 @@ var Xu = 50, Zu = 5e3, Qu = 1e3, $u = 1500, ed = class {
 		};
 	}
 };
-D(), to(), ba();
-var W = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), od = /*@__PURE__*/ C(W, 0), sd = /*@__PURE__*/ C(W, 1), cd = /*@__PURE__*/ C(W, 2), ld = /*@__PURE__*/ C(W, 3), ud = /*@__PURE__*/ C(W, 4), dd = /*@__PURE__*/ C(W, 5), fd = /*@__PURE__*/ C(W, 6), pd = /*@__PURE__*/ C(W, 7), md = /*@__PURE__*/ C(W, 8), hd = /*@__PURE__*/ C(W, 9), gd = /*@__PURE__*/ C(W, 10), _d = /*@__PURE__*/ C(W, 11), vd = /*@__PURE__*/ C(W, 12), yd = /*@__PURE__*/ C(W, 13), bd = /*@__PURE__*/ C(W, 14), xd = /*@__PURE__*/ C(W, 15), Sd = /*@__PURE__*/ C(W, 16), Cd = /*@__PURE__*/ C(W, 17), wd = /*@__PURE__*/ C(W, 18), Td = /*@__PURE__*/ C(W, 19), Ed = /*@__PURE__*/ C(W, 20), Dd = /*@__PURE__*/ C(W, 21), Od = /*@__PURE__*/ C(W, 22), kd = /*@__PURE__*/ C(W, 23), Ad = /*@__PURE__*/ C(W, 24), jd = /*@__PURE__*/ C(W, 25), Md = /*@__PURE__*/ C(W, 26), Nd = /*@__PURE__*/ C(W, 27), Pd = /*@__PURE__*/ C(W, 28), Fd = /*@__PURE__*/ C(W, 29), Id = /*@__PURE__*/ C(W, 30), Ld = /*@__PURE__*/ C(W, 31), Rd = /*@__PURE__*/ C(W, 32), zd = /*@__PURE__*/ C(W, 33), Bd = /*@__PURE__*/ C(W, 34);
-z(), ba(), I();
-var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((t) => setTimeout(t, e)), qd = class {
+E(), no(), xa();
+var W = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, O]), vd = /*@__PURE__*/ S(W, 0), yd = /*@__PURE__*/ S(W, 1), bd = /*@__PURE__*/ S(W, 2), xd = /*@__PURE__*/ S(W, 3), Sd = /*@__PURE__*/ S(W, 4), Cd = /*@__PURE__*/ S(W, 5), wd = /*@__PURE__*/ S(W, 6), Td = /*@__PURE__*/ S(W, 7), Ed = /*@__PURE__*/ S(W, 8), Dd = /*@__PURE__*/ S(W, 9), Od = /*@__PURE__*/ S(W, 10), kd = /*@__PURE__*/ S(W, 11), Ad = /*@__PURE__*/ S(W, 12), jd = /*@__PURE__*/ S(W, 13), Md = /*@__PURE__*/ S(W, 14), Nd = /*@__PURE__*/ S(W, 15), Pd = /*@__PURE__*/ S(W, 16), Fd = /*@__PURE__*/ S(W, 17), Id = /*@__PURE__*/ S(W, 18), Ld = /*@__PURE__*/ S(W, 19), Rd = /*@__PURE__*/ S(W, 20), zd = /*@__PURE__*/ S(W, 21), Bd = /*@__PURE__*/ S(W, 22), Vd = /*@__PURE__*/ S(W, 23), Hd = /*@__PURE__*/ S(W, 24), Ud = /*@__PURE__*/ S(W, 25), Wd = /*@__PURE__*/ S(W, 26), Gd = /*@__PURE__*/ S(W, 27), Kd = /*@__PURE__*/ S(W, 28), qd = /*@__PURE__*/ S(W, 29), Jd = /*@__PURE__*/ S(W, 30), Yd = /*@__PURE__*/ S(W, 31), Xd = /*@__PURE__*/ S(W, 32), Zd = /*@__PURE__*/ S(W, 33), Qd = /*@__PURE__*/ S(W, 34);
+z(), xa(), F();
+var $d = 150, ef = 3e3, tf = 3e3, nf = 5e3, rf = 15e3, af = (e) => new Promise((t) => setTimeout(t, e)), of = class {
 	tab;
 	api;
 	owner;
-	claim = new ad();
+	claim = new _d();
 	player = 0n;
 	standby;
 	sibling;
@@ -6344,7 +6435,7 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 		}
 	}
 	giveWay(e) {
-		this.givesWayUntil = U() + Wd, this.reset(0n), this.begin(e, !0), this.announce("wait");
+		this.givesWayUntil = U() + nf, this.reset(0n), this.begin(e, !0), this.announce("wait");
 	}
 	async demand() {
 		this.claim.needed(U()), this.claim.due !== void 0 && await this.nextCheck();
@@ -6369,7 +6460,7 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 		this.claim.holds && this.announce("closed"), this.reset(0n), this.deafen();
 	}
 	reset(e) {
-		this.stop(), this.player = e, this.claim = new ad(), this.loginChanged = !1;
+		this.stop(), this.player = e, this.claim = new _d(), this.loginChanged = !1;
 	}
 	stop() {
 		clearTimeout(this.checkTimer);
@@ -6389,7 +6480,7 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 		this.claim.holds && (this.owner.stake() !== "unknown" && this.tab.bequeath(`${this.player}`), this.announce("closed"));
 	}
 	received(e) {
-		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + Wd + td / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
+		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + nf + pd / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
 	}
 	report() {
 		let e = this.owner.stake(), t = e === "live" && !this.tab.visible() ? "hidden" : e;
@@ -6429,7 +6520,7 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 	}
 	async askTabs() {
 		let { reports: e } = this;
-		return this.announce("who"), await Kd(Vd), this.reports !== e;
+		return this.announce("who"), await af($d), this.reports !== e;
 	}
 	async rollCall() {
 		this.sibling && (await this.askTabs() ? await this.updateReason() : this.abandoned());
@@ -6438,15 +6529,15 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 		let { timers: e } = this;
 		if (!this.tab.visible() || U() < this.givesWayUntil) return;
 		let t = this.sibling ?? await this.askCluster("unknown");
-		this.standby && e === this.timers && this.standby.reason !== Yd[t] && this.show(t);
+		this.standby && e === this.timers && this.standby.reason !== cf[t] && this.show(t);
 	}
 	askCluster(e = "nobody") {
-		let t = ku(this.api, "player.profile", Fd, { player: this.player }, Id).then(({ friend: t }) => t ? Jd[t.presence] ?? "live" : e, (t) => {
-			let n = R(t);
-			return Xc(n) && this.owner.identify(), n === r.NOT_FOUND || n === r.UNKNOWN_METHOD ? e : "unknown";
+		let t = Nu(this.api, "player.profile", qd, { player: this.player }, Jd).then(({ friend: t }) => t ? sf[t.presence] ?? "live" : e, (t) => {
+			let n = L(t);
+			return Zc(n) && this.owner.identify(), n === r.NOT_FOUND || n === r.UNKNOWN_METHOD ? e : "unknown";
 		});
 		return new Promise((e) => {
-			let n = setTimeout(() => e("unknown"), Hd);
+			let n = setTimeout(() => e("unknown"), ef);
 			t.then(e).finally(() => clearTimeout(n));
 		});
 	}
@@ -6455,15 +6546,15 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 		this.standby = {
 			turns: 0,
 			...this.standby,
-			reason: Yd[e]
-		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), Gd), setInterval(() => void this.rollCall(), Ud)], this.list());
+			reason: cf[e]
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), rf), setInterval(() => void this.rollCall(), tf)], this.list());
 	}
 	async list() {
 		let { timers: e } = this, t;
 		try {
-			t = await ku(this.api, "match.list", zl, {}, Bl);
+			t = await Nu(this.api, "match.list", zl, {}, Bl);
 		} catch (e) {
-			Xc(R(e)) && this.owner.identify();
+			Zc(L(e)) && this.owner.identify();
 			return;
 		}
 		if (!this.standby || e !== this.timers) return;
@@ -6471,55 +6562,57 @@ var Vd = 150, Hd = 3e3, Ud = 3e3, Wd = 5e3, Gd = 15e3, Kd = (e) => new Promise((
 		this.standby = {
 			...this.standby,
 			list: t,
-			turns: t.matches.filter(Xd).length
+			turns: t.matches.filter(lf).length
 		}, this.owner.show(this.standby);
-		for (let e of n ? Zd(n, t) : []) this.owner.tell(e);
+		for (let e of n ? uf(n, t) : []) this.owner.tell(e);
 	}
-}, Jd = {
-	[ma.AWAY]: "nobody",
-	[ma.ONLINE]: "idle"
-}, Yd = {
+}, sf = {
+	[ha.AWAY]: "nobody",
+	[ha.ONLINE]: "idle"
+}, cf = {
 	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",
 	unknown: "unknown"
-}, Xd = (e) => e.state === H.OPEN && e.yourTurn;
-function Zd(e, t) {
+}, lf = (e) => e.state === H.OPEN && e.yourTurn;
+function uf(e, t) {
 	return t.matches.flatMap((t) => {
 		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
 			case: "matchChanged",
-			value: x(ro, {
+			value: b(io, {
 				kind: e,
 				id: t.id,
 				deadlineUnixMs: t.deadlineUnixMs
 			})
 		}];
-		if (t.state === H.FINISHED) return n && n.state !== H.FINISHED ? r(N.FINISHED) : [];
-		let i = Xd(t) && !(n && Xd(n));
-		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
+		if (t.state === H.FINISHED) return n && n.state !== H.FINISHED ? r(M.FINISHED) : [];
+		let i = lf(t) && !(n && lf(n));
+		return [...n ? [] : r(M.STARTED), ...i ? r(M.YOUR_TURN) : []];
 	});
 }
-var Qd = "teahouse.v1", $d = 43, ef = 46, tf = 16 << 20;
-function nf(e) {
+var df = "teahouse.v1", ff = 43, pf = 46, mf = 16 << 20;
+function hf(e) {
 	let t = [], n = 0;
 	return (r) => {
-		if (r[0] !== $d && r[0] !== ef) return e.received(r), !0;
-		if (n += r.length - 1, n > tf) return !1;
-		if (t.push(r.subarray(1)), r[0] === $d) return e.progressed?.(), !0;
+		if (r[0] !== ff && r[0] !== pf) return e.received(r), !0;
+		if (n += r.length - 1, n > mf) return !1;
+		if (t.push(r.subarray(1)), r[0] === ff) return e.progressed?.(), !0;
 		let i = new Uint8Array(n), a = 0;
 		for (let e of t) i.set(e, a), a += e.length;
 		return [t, n] = [[], 0], e.received(i), !0;
 	};
 }
-function rf(e, t = (e, t) => new WebSocket(e, t)) {
+function gf(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, Qd), i = nf(n);
+		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, df), i = hf(n);
 		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
-			e.data instanceof ArrayBuffer && i(new Uint8Array(e.data)) || r.close();
+			e.data instanceof ArrayBuffer && i(new Uint8Array(e.data)) || (a("the gateway sent a message that cannot be decoded"), r.close());
 		};
-		let a;
-		return r.onclose = (e) => n.closed(Error(e.reason || a || "the connection broke")), r.onerror = (e) => a = e.message, {
+		let a = (e) => {
+			r.onclose && (r.onopen = r.onmessage = r.onclose = null, n.closed(Error(e || "the connection broke")));
+		};
+		return r.onclose = (e) => a(e.reason), r.onerror = (e) => a(e.message), {
 			send: (e) => {
 				r.readyState === 1 && r.send(e);
 			},
@@ -6529,28 +6622,28 @@ function rf(e, t = (e, t) => new WebSocket(e, t)) {
 		};
 	};
 }
-var af, of, sf, cf, lf = t((() => {
-	D(), af = /*@__PURE__*/ E("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), of = /*@__PURE__*/ C(af, 0), sf = /*@__PURE__*/ C(af, 3), cf = /*@__PURE__*/ C(af, 8);
-})), uf = t((() => {
-	lf();
-})), df, ff, pf, G, mf, hf, gf, K, _f, vf, yf = t((() => {
-	D(), df = /*@__PURE__*/ E("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), ff = /*@__PURE__*/ C(df, 0), pf = /*@__PURE__*/ C(df, 2), G = /* @__PURE__ */ function(e) {
+var _f, vf, yf, bf, xf = t((() => {
+	E(), _f = /*@__PURE__*/ T("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), vf = /*@__PURE__*/ S(_f, 0), yf = /*@__PURE__*/ S(_f, 3), bf = /*@__PURE__*/ S(_f, 8);
+})), Sf = t((() => {
+	xf();
+})), Cf, wf, Tf, G, Ef, Df, Of, K, kf, Af, jf = t((() => {
+	E(), Cf = /*@__PURE__*/ T("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), wf = /*@__PURE__*/ S(Cf, 0), Tf = /*@__PURE__*/ S(Cf, 2), G = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), mf = /* @__PURE__ */ function(e) {
+	}({}), Ef = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), hf = /*@__PURE__*/ C(df, 20), gf = /*@__PURE__*/ C(df, 23), K = /* @__PURE__ */ function(e) {
+	}({}), Df = /*@__PURE__*/ S(Cf, 20), Of = /*@__PURE__*/ S(Cf, 23), K = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), _f = /*@__PURE__*/ C(df, 24), vf = /*@__PURE__*/ C(df, 25);
-})), bf = t((() => {
-	yf();
+	}({}), kf = /*@__PURE__*/ S(Cf, 24), Af = /*@__PURE__*/ S(Cf, 25);
+})), Mf = t((() => {
+	jf();
 }));
-function xf(e, t, n, r) {
-	if (t.body.case === "deal") return Cf(t.body.value, n, r);
+function Nf(e, t, n, r) {
+	if (t.body.case === "deal") return Ff(t.body.value, n, r);
 	if (e?.seats.length !== 4) throw new q("an event before the deal");
-	let i = wf(e, t, n, r);
+	let i = If(e, t, n, r);
 	if (t.items.length === 0) return i;
 	let a = i.seats.map((e) => e.score);
-	for (let e of t.items) a[Sf(e.from)] -= e.points, a[Sf(e.to)] += e.points;
+	for (let e of t.items) a[Pf(e.from)] -= e.points, a[Pf(e.to)] += e.points;
 	return {
 		...i,
 		seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -6559,28 +6652,28 @@ function xf(e, t, n, r) {
 		})
 	};
 }
-function Sf(e) {
+function Pf(e) {
 	if (e >= 4) throw new q(`no seat ${e}`);
 	return e;
 }
-function Cf(e, t, n) {
-	return x(gf, {
+function Ff(e, t, n) {
+	return b(Of, {
 		seat: t < 0 ? void 0 : t,
-		dealer: Sf(e.dealer),
+		dealer: Pf(e.dealer),
 		phase: n.swap === !1 ? K.VOID : K.SWAP,
 		wall: 55,
 		hand: e.hand,
-		seats: Array.from({ length: 4 }, (t, n) => x(_f, { concealed: n === e.dealer ? 14 : 13 }))
+		seats: Array.from({ length: 4 }, (t, n) => b(kf, { concealed: n === e.dealer ? 14 : 13 }))
 	});
 }
-function wf(e, t, n, r) {
+function If(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
 		case "answered": {
 			let t = i.value.move?.answer;
 			return t?.case === "swap" ? {
 				...e,
-				given: If(t.value.tiles)
+				given: Jf(t.value.tiles)
 			} : t?.case === "void" ? {
 				...e,
 				void: t.value
@@ -6597,7 +6690,7 @@ function wf(e, t, n, r) {
 		case "voids": {
 			let t = i.value.suits;
 			if (t.length !== 4) throw new q(`${t.length} void suits`);
-			return Ef({
+			return Rf({
 				...e,
 				seats: e.seats.map((e, n) => ({
 					...e,
@@ -6605,19 +6698,19 @@ function wf(e, t, n, r) {
 				}))
 			}, e.dealer);
 		}
-		case "draw": return Of(e, i.value, n);
-		case "discard": return kf(e, i.value, n);
-		case "buGangDeclared": return Df(e, K.ROB, Sf(i.value.seat), i.value.tile);
+		case "draw": return Bf(e, i.value, n);
+		case "discard": return Vf(e, i.value, n);
+		case "buGangDeclared": return zf(e, K.ROB, Pf(i.value.seat), i.value.tile);
 		case "peng":
-		case "gang": return Ef(Mf(e, i.value.seat, i.value.meld, n), i.value.seat);
-		case "win": return Pf(e, i.value, n, r.mode === "xueliu");
-		case "left": return Tf(e, i.value.seat, () => ({ out: !0 }));
-		case "handOver": return Ff(e, i.value);
+		case "gang": return Rf(Wf(e, i.value.seat, i.value.meld, n), i.value.seat);
+		case "win": return Kf(e, i.value, n, r.mode === "xueliu");
+		case "left": return Lf(e, i.value.seat, () => ({ out: !0 }));
+		case "handOver": return qf(e, i.value);
 	}
 	throw new q("an event of no kind");
 }
-function Tf(e, t, n) {
-	return Sf(t), {
+function Lf(e, t, n) {
+	return Pf(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -6625,7 +6718,7 @@ function Tf(e, t, n) {
 		} : e)
 	};
 }
-function Ef(e, t) {
+function Rf(e, t) {
 	return {
 		...e,
 		phase: K.TURN,
@@ -6634,7 +6727,7 @@ function Ef(e, t) {
 		drawn: void 0
 	};
 }
-function Df(e, t, n, r) {
+function zf(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6643,39 +6736,39 @@ function Df(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function Of(e, t, n) {
-	if (e = Ef(Tf(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+function Bf(e, t, n) {
+	if (e = Rf(Lf(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
 	if (t.tile === void 0) throw new q("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: If([...e.hand, t.tile])
+		hand: Jf([...e.hand, t.tile])
 	};
 }
-function kf(e, t, n) {
+function Vf(e, t, n) {
 	let r = t.tile;
 	if (r === void 0) throw new q("a discard without a tile");
-	return e = Tf(Af(e, t.seat, r, 1, n), t.seat, (e) => ({
+	return e = Lf(Hf(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), Df(e, K.CLAIM, t.seat, r);
+	})), zf(e, K.CLAIM, t.seat, r);
 }
-function Af(e, t, n, r, i) {
-	if (e = Tf(e, t, (e) => {
+function Hf(e, t, n, r, i) {
+	if (e = Lf(e, t, (e) => {
 		if (e.concealed < r) throw new q(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = jf(e.hand, n, r);
+	let a = Uf(e.hand, n, r);
 	if (a.length !== e.hand.length - r) throw new q(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function jf(e, t, n) {
+function Uf(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function Mf(e, t, n, r) {
+function Wf(e, t, n, r) {
 	let i = {
 		[G.TYPE_UNSPECIFIED]: 0,
 		[G.PENG]: 2,
@@ -6685,24 +6778,24 @@ function Mf(e, t, n, r) {
 	}, a = n && i[n.type];
 	if (!n || !a || n.kind === void 0 && n.type !== G.AN_GANG) throw new q("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = Af(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = Tf(e, t, (e) => ({ hand: jf(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = Nf(e, n.from ?? 0, t)), Tf(e, t, (e) => {
+	return e = Hf(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = Lf(e, t, (e) => ({ hand: Uf(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = Gf(e, n.from ?? 0, t)), Lf(e, t, (e) => {
 		if (n.type !== G.BU_GANG) return { melds: [...e.melds, n] };
 		let t = e.melds.findIndex((e) => e.type === G.PENG && e.kind === o);
 		if (t < 0) throw new q("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function Nf(e, t, n) {
-	return Tf(e, t, (e) => {
+function Gf(e, t, n) {
+	return Lf(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
 		if (r < 0) throw new q(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function Pf(e, t, n, r) {
+function Kf(e, t, n, r) {
 	if (t.tile === void 0) throw new q("a win without a tile");
 	if (e.turn === void 0) throw new q("a win before the first turn");
-	return t.how === mf.DIANPAO && (e = Nf(e, t.from, t.seat)), t.how === mf.QIANGGANG && e.phase === K.ROB && (e = Af(e, t.from, t.tile, 1, n)), t.how === mf.ZIMO && r && (e = Af(e, t.seat, t.tile, 1, n)), Tf(Ef(e, e.turn), t.seat, (e) => ({
+	return t.how === Ef.DIANPAO && (e = Gf(e, t.from, t.seat)), t.how === Ef.QIANGGANG && e.phase === K.ROB && (e = Hf(e, t.from, t.tile, 1, n)), t.how === Ef.ZIMO && r && (e = Hf(e, t.seat, t.tile, 1, n)), Lf(Rf(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6712,7 +6805,7 @@ function Pf(e, t, n, r) {
 		}]
 	}));
 }
-function Ff(e, t) {
+function qf(e, t) {
 	if (t.hands.length !== 4 || t.melds.length !== 4) throw new q("an end without all hands");
 	return {
 		...e,
@@ -6728,16 +6821,16 @@ function Ff(e, t) {
 		}))
 	};
 }
-function If(e) {
+function Jf(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var q, Lf = t((() => {
-	z(), bf(), q = class extends Error {};
+var q, Yf = t((() => {
+	z(), Mf(), q = class extends Error {};
 }));
-function Rf(e) {
-	return Promise.all(e.revealed.map((t) => zf(e, t, e.deals.find((e) => e.hand === t.hand))));
+function Xf(e) {
+	return Promise.all(e.revealed.map((t) => Zf(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function zf(e, t, n) {
+async function Zf(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6746,7 +6839,7 @@ async function zf(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!Kf(await Hf(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!ip(await ep(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
@@ -6755,24 +6848,24 @@ async function zf(e, t, n) {
 	let i = e.chairs ? n?.seat ?? -1 : e.seat;
 	if (i < 0) return {
 		...r,
-		mixed: t.nonces.some((e) => !!n?.nonce && Kf(e, n.nonce))
+		mixed: t.nonces.some((e) => !!n?.nonce && ip(e, n.nonce))
 	};
 	if (n?.nonce) {
-		if (!Kf(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!ip(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
 		r.mixed = !0;
 	}
 	if (n?.tiles && e.game === "mahjong") {
-		let { wall: a, direction: o } = Wf(await Uf(t.seed, t.nonces));
-		return Gf(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
+		let { wall: a, direction: o } = np(await tp(t.seed, t.nonces));
+		return rp(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
-			...Bf(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
+			...Qf(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
 		} : {
 			...r,
 			wrong: "tiles"
@@ -6780,8 +6873,8 @@ async function zf(e, t, n) {
 	}
 	return r;
 }
-function Bf(e, t, n, r, i) {
-	let a = Array.from({ length: 4 }, (n, r) => Gf(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+function Qf(e, t, n, r, i) {
+	let a = Array.from({ length: 4 }, (n, r) => rp(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 	for (let { body: t } of i) if (t.case === "draw") {
 		let n = Math.floor(e[c++] / 4);
 		if ((t.value.tile ?? n) !== n) return {
@@ -6789,46 +6882,46 @@ function Bf(e, t, n, r, i) {
 			wrong: "draws"
 		};
 		o[t.value.seat].push(n);
-	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === mf.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === Ef.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 	if (!u) return { whole: !1 };
 	for (let [e, t] of s.entries()) {
 		t.push(...u.hands[e].tiles);
 		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === G.AN_GANG ? 4 : n === G.ZHI_GANG ? 3 : 2).fill(r));
 	}
 	let d = (e, t) => {
-		let n = t && Vf([...o[e], ...t], s[e]);
-		return n && n.length === t.length && Vf(a[e], n) ? n : void 0;
+		let n = t && $f([...o[e], ...t], s[e]);
+		return n && n.length === t.length && $f(a[e], n) ? n : void 0;
 	}, f = (e, t) => {
 		let [n, r] = [e, t];
 		do
 			r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 		while (n !== e);
-		return r?.join() === If(t).join();
+		return r?.join() === Jf(t).join();
 	};
-	return (l?.direction !== 2 || Yf(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+	return (l?.direction !== 2 || sp(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 		whole: !1,
 		wrong: "hands"
 	};
 }
-function Vf(e, t) {
-	let n = t.reduce((e, t) => jf(e, t, 1), If(e));
+function $f(e, t) {
+	let n = t.reduce((e, t) => Uf(e, t, 1), Jf(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function Hf(e, t, n) {
+async function ep(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function Uf(e, t) {
+async function tp(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function Wf(e) {
-	let t = qf(e), n = (e) => {
+function np(e) {
+	let t = ap(e), n = (e) => {
 		let n = 2n ** 64n % BigInt(e);
 		for (;;) {
 			let r = t.next().value;
@@ -6844,7 +6937,7 @@ function Wf(e) {
 		direction: 1 + n(3)
 	};
 }
-function Gf(e, t, n) {
+function rp(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6855,24 +6948,24 @@ function Gf(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), If(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), Jf(i.map((t) => Math.floor(e[t] / 4)));
 }
-function Kf(e, t) {
+function ip(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* qf(e) {
+function* ap(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = Jf(n, t), i = Math.floor(t / Xf) * Zf;
-			for (let n = 0; n < 16; n++) e[i + n * Xf + t % Xf] = r[n];
+			let r = op(n, t), i = Math.floor(t / cp) * lp;
+			for (let n = 0; n < 16; n++) e[i + n * cp + t % cp] = r[n];
 		}
-		for (let t = 0; t < e.length - Qf; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - up; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function Jf(e, t) {
+function op(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		1634760805,
@@ -6894,16 +6987,16 @@ function Jf(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var Yf, Xf, Zf, Qf, $f = t((() => {
-	bf(), Lf(), Yf = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var sp, cp, lp, up, dp = t((() => {
+	Mf(), Yf(), sp = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), Xf = 4, Zf = 64, Qf = 8;
+	]))), cp = 4, lp = 64, up = 8;
 }));
-function ep(e, t, n) {
+function fp(e, t, n) {
 	let r = t.body;
-	if (r.case === "begun") return x(cf, {
+	if (r.case === "begun") return b(bf, {
 		size: r.value.size,
 		black: r.value.black,
 		turn: r.value.black,
@@ -6922,14 +7015,14 @@ function ep(e, t, n) {
 	};
 	throw new q("an event of no kind");
 }
-var tp = t((() => {
-	z(), uf(), Lf();
+var pp = t((() => {
+	z(), Sf(), Yf();
 }));
-function np(e, t) {
+function mp(e, t) {
 	let n = (e) => !e || e.resigned ? -Infinity : e.total + e.score;
 	return e.places?.[t] ?? 1 + e.seats.filter((r) => n(r) > n(e.seats[t])).length;
 }
-function rp({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
+function hp({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 	return {
 		moves: n,
 		autoMoves: r,
@@ -6941,15 +7034,15 @@ function rp({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 		}
 	};
 }
-var ip, ap = t((() => {
-	I(), ip = {
-		[ls.PLAYED]: "played",
-		[ls.TIMEOUT]: "timeout",
-		[ls.RESIGNATION]: "resignation",
-		[ls.VOIDED]: "voided"
+var gp, _p = t((() => {
+	F(), gp = {
+		[us.PLAYED]: "played",
+		[us.TIMEOUT]: "timeout",
+		[us.RESIGNATION]: "resignation",
+		[us.VOIDED]: "voided"
 	};
 }));
-function op(e, t) {
+function vp(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6973,17 +7066,17 @@ function op(e, t) {
 		released: !1
 	};
 }
-function sp(e, t, n) {
-	return t.kind === Ji.SNAPSHOT ? Ip(e, T(rs, t.payload), n) : t.kind === Ji.EVENT ? cp(e, T(To, t.payload), t.number, n) : e;
+function yp(e, t, n) {
+	return t.kind === Yi.SNAPSHOT ? Jp(e, w(is, t.payload), n) : t.kind === Yi.EVENT ? bp(e, w(Eo, t.payload), t.number, n) : e;
 }
-function cp(e, t, n, r) {
-	return e = bp(e, t, n, r), t.turn ? {
+function bp(e, t, n, r) {
+	return e = Mp(e, t, n, r), t.turn ? {
 		...e,
-		turn: Tp(t.turn, r.at)
+		turn: Lp(t.turn, r.at)
 	} : e;
 }
-function lp(e, t) {
-	let n = t.rules.length > 0 ? Bp(t.rules) : {};
+function xp(e, t) {
+	let n = t.rules.length > 0 ? Qp(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -7006,10 +7099,10 @@ function lp(e, t) {
 			minSeats: t.minSeats
 		},
 		...t.unwatched && { unwatched: !0 },
-		seats: t.seats.map(up)
+		seats: t.seats.map(Sp)
 	};
 }
-function up(e, t) {
+function Sp(e, t) {
 	return {
 		seat: t,
 		player: e.player,
@@ -7019,18 +7112,18 @@ function up(e, t) {
 		here: e.player === 0n,
 		ready: !1,
 		autoPlay: !1,
-		autoPlayWhy: qo.REASON_UNSPECIFIED,
+		autoPlayWhy: Jo.REASON_UNSPECIFIED,
 		total: 0,
 		score: 0,
 		...e.team > 0 && { team: e.team },
 		...e.chair > 0 && { chair: e.chair }
 	};
 }
-function dp(e, t) {
+function Cp(e, t) {
 	let n = (n, r) => {
 		let i = e.seats[r];
 		return {
-			...!t.reseated && i?.player === n.player ? i : up(n, r),
+			...!t.reseated && i?.player === n.player ? i : Sp(n, r),
 			total: Number(t.totals[r] ?? 0n)
 		};
 	};
@@ -7049,9 +7142,9 @@ function dp(e, t) {
 		}] : [])
 	};
 }
-function fp(e, t, n) {
+function wp(e, t, n) {
 	let r = e;
-	return e = dp(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
+	return e = Cp(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
 		...e,
 		log: e.log.slice(-1),
 		view: void 0,
@@ -7061,9 +7154,9 @@ function fp(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		drawOffer: void 0
-	}), r.bystanders ? pp(r, e, n) : e;
+	}), r.bystanders ? Tp(r, e, n) : e;
 }
-function pp(e, t, n) {
+function Tp(e, t, n) {
 	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
 	for (let [e, r, o] of [[
 		"departed",
@@ -7080,29 +7173,29 @@ function pp(e, t, n) {
 	}));
 	return t;
 }
-function mp(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
-	return Sp(e, t, {
+function Ep(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return Pp(e, t, {
 		finished: n || void 0,
 		left: r || void 0,
 		sitsOut: i || void 0,
 		moved: a || void 0
 	});
 }
-function hp(e, t, n) {
+function Dp(e, t, n) {
 	let r = e;
-	return e = mp(e, t), t.left && t.seat === e.seat && (e = {
+	return e = Ep(e, t), t.left && t.seat === e.seat && (e = {
 		...e,
 		question: void 0
 	}), t.finished && !r.seats[t.seat].finished && (e = J(e, n, {
 		kind: "finished",
 		seat: t.seat
-	})), e.chairs ? pp(r, e, n) : e;
+	})), e.chairs ? Tp(r, e, n) : e;
 }
-function gp(e, t, n) {
+function Op(e, t, n) {
 	let r = e.drawOffer ? void 0 : t.seats[0];
 	return e = {
 		...e,
-		drawOffer: Hp(t)
+		drawOffer: em(t)
 	}, t.declinedBy === void 0 ? r === void 0 ? e : J(e, n, {
 		kind: "draw-offered",
 		seat: r
@@ -7111,29 +7204,29 @@ function gp(e, t, n) {
 		seat: t.declinedBy
 	});
 }
-function _p(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+function kp(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 	return {
 		hand: t,
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? T(vf, i) : void 0,
+		mahjong: e.game === "mahjong" ? w(Af, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
 }
-function vp(e, { ended: t, view: n }) {
+function Ap(e, { ended: t, view: n }) {
 	if (!t) return;
-	let r = _p(e, t);
-	return n.length > 0 && e.json && (r.view = Bp(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = T(cf, n)), r;
+	let r = kp(e, t);
+	return n.length > 0 && e.json && (r.view = Qp(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = w(bf, n)), r;
 }
-function yp(e, t, n) {
+function jp(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
 		...r,
 		view: e.view,
 		gomoku: e.gomoku
 	} : void 0;
-	return e.chairs && (e = Cp(e, t, () => ({ seat: e.seat }))), {
+	return e.chairs && (e = Fp(e, t, () => ({ seat: e.seat }))), {
 		...e,
 		hand: t,
 		dealer: n,
@@ -7154,23 +7247,23 @@ function yp(e, t, n) {
 		log: e.log.filter((e) => e.hand >= t - 1)
 	};
 }
-function bp(e, t, n, r) {
+function Mp(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
-		case "opened": return lp(e, i.value);
-		case "handStarted": return yp(e, i.value.hand, i.value.dealer);
-		case "seating": return fp(e, i.value, r);
-		case "seatStatus": return hp(e, i.value, r);
-		case "drawOffer": return gp(e, i.value, r);
-		case "game": return kp(e, i.value, r);
+		case "opened": return xp(e, i.value);
+		case "handStarted": return jp(e, i.value.hand, i.value.dealer);
+		case "seating": return wp(e, i.value, r);
+		case "seatStatus": return Dp(e, i.value, r);
+		case "drawOffer": return Op(e, i.value, r);
+		case "game": return Vp(e, i.value, r);
 		case "prompt": return {
 			...e,
-			question: Ep(e, n, i.value, r.at)
+			question: Rp(e, n, i.value, r.at)
 		};
-		case "closed": return e.question?.number === i.value.prompt ? Up(e) : e;
+		case "closed": return e.question?.number === i.value.prompt ? tm(e) : e;
 		case "resigned": {
 			let { seat: t } = i.value;
-			return e = Sp(t === e.seat ? {
+			return e = Pp(t === e.seat ? {
 				...e,
 				question: void 0
 			} : e, t, { resigned: !0 }), J(e, r, {
@@ -7180,7 +7273,7 @@ function bp(e, t, n, r) {
 		}
 		case "autoPlay": {
 			let { seat: t, on: n, reason: a } = i.value;
-			return e = Sp(e, t, {
+			return e = Pp(e, t, {
 				autoPlay: n,
 				autoPlayWhy: a
 			}), J(e, r, {
@@ -7191,7 +7284,7 @@ function bp(e, t, n, r) {
 			});
 		}
 		case "handEnded": {
-			let t = _p(e, i.value);
+			let t = kp(e, i.value);
 			return {
 				...e,
 				between: !0,
@@ -7221,7 +7314,7 @@ function bp(e, t, n, r) {
 				hand: t
 			});
 		}
-		case "roundEnded": return Op(e, i.value, r);
+		case "roundEnded": return Bp(e, i.value, r);
 		case "paused": return {
 			...e,
 			paused: !i.value.over || void 0
@@ -7229,7 +7322,7 @@ function bp(e, t, n, r) {
 		case "released": return {
 			...e,
 			released: !0,
-			...Vp(i.value)
+			...$p(i.value)
 		};
 		case "committed": {
 			let { hand: t, commitment: n, waitMs: a } = i.value;
@@ -7240,7 +7333,7 @@ function bp(e, t, n, r) {
 					commitment: n,
 					dealBy: r.at + a
 				}
-			}, e = Cp(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
+			}, e = Fp(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
 		}
 		case "delayed": return J({
 			...e,
@@ -7251,23 +7344,23 @@ function bp(e, t, n, r) {
 		});
 		case "endDelayed": return {
 			...e,
-			...zp
+			...Zp
 		};
 		case "seatChanged": {
 			let { seat: t, here: n } = i.value;
-			return e = Sp(n ? e : xp(e, t), t, { here: n }), J(e, r, {
+			return e = Pp(n ? e : Np(e, t), t, { here: n }), J(e, r, {
 				kind: "here",
 				seat: t,
 				here: n
 			});
 		}
-		case "ready": return J(Sp(e, i.value.seat, { ready: !0 }), r, {
+		case "ready": return J(Pp(e, i.value.seat, { ready: !0 }), r, {
 			kind: "ready",
 			seat: i.value.seat,
 			hand: i.value.hand
 		});
 		case "prolonged": {
-			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = wp(r.at, n, a);
+			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Ip(r.at, n, a);
 			return t === 0n ? e.turn ? {
 				...e,
 				turn: {
@@ -7287,7 +7380,7 @@ function bp(e, t, n, r) {
 	}
 	return t.turn ? e : J(e, r, { kind: "unknown" });
 }
-function xp(e, t) {
+function Np(e, t) {
 	if (!e.turn?.reconnecting?.includes(t)) return e;
 	let n = e.turn.reconnecting.filter((e) => e !== t);
 	return {
@@ -7298,7 +7391,7 @@ function xp(e, t) {
 		}
 	};
 }
-function Sp(e, t, n) {
+function Pp(e, t, n) {
 	if (t >= e.seats.length) throw new q(`no seat ${t}`);
 	return {
 		...e,
@@ -7308,7 +7401,7 @@ function Sp(e, t, n) {
 		} : e)
 	};
 }
-function Cp(e, t, n) {
+function Fp(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -7340,10 +7433,10 @@ function J(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < Rp ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < Xp ? e.log : e.log.slice(-399), i]
 	};
 }
-function wp(e, t, n) {
+function Ip(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -7352,11 +7445,11 @@ function wp(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function Tp(e, t) {
+function Lp(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...wp(t, e.limitMs, e.reserveMs)
+		...Ip(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -7365,28 +7458,28 @@ function Tp(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), e.reconnecting.length > 0 && (n.reconnecting = e.reconnecting), n;
 }
-function Ep({ game: e, json: t }, n, r, i) {
+function Rp({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...wp(i, r.limitMs, r.reserveMs)
+		...Ip(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = T(hf, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Bp(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = w(Df, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Qp(r.game).moves), a;
 }
-function Dp(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
+function zp(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
 	return {
-		...ip[t] && { ending: ip[t] },
+		...gp[t] && { ending: gp[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
 		...i && { unratedReason: i },
 		...a.length > 0 && { lostOnTime: a },
-		...o.length > 0 && { seatResults: o.map(rp) },
+		...o.length > 0 && { seatResults: o.map(hp) },
 		...s && { drawn: s },
 		...c && { aborted: c },
-		...e.json && l.length > 0 && { finalView: Bp(l) }
+		...e.json && l.length > 0 && { finalView: Qp(l) }
 	};
 }
-function Op(e, t, n) {
+function Bp(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -7402,7 +7495,7 @@ function Op(e, t, n) {
 		drawOffer: void 0,
 		drawn: void 0,
 		previous: void 0,
-		...Dp(e, t, t.view),
+		...zp(e, t, t.view),
 		...t.voided && !e.between && { unfinished: !0 },
 		seats: e.seats.map((e, t) => ({
 			...e,
@@ -7415,15 +7508,15 @@ function Op(e, t, n) {
 		voided: t.voided
 	});
 }
-function kp(e, t, n) {
+function Vp(e, t, n) {
 	if (e.json) return J({
 		...e,
-		view: Bp(t)
+		view: Qp(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = T(sf, t), i = ep(e.gomoku, r, e.rules.exact === !0);
+		let r = w(yf, t), i = fp(e.gomoku, r, e.rules.exact === !0);
 		return J({
-			...Up(e),
+			...tm(e),
 			gomoku: i,
 			turn: void 0
 		}, n, {
@@ -7436,26 +7529,26 @@ function kp(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = T(pf, t), i = xf(e.mahjong, r, e.seat, e.rules);
-	if (e = Ap({
-		...Up(e),
+	let r = w(Tf, t), i = Nf(e.mahjong, r, e.seat, e.rules);
+	if (e = Hp({
+		...tm(e),
 		mahjong: i
-	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = jp(e.lastDiscard, i, r), r.body.case === "deal") {
+	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Up(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = Cp(e, e.hand, () => ({
+		e = Fp(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = Cp(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = Fp(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = Cp(e, e.hand, () => ({ direction: t }));
+		e = Fp(e, e.hand, () => ({ direction: t }));
 	}
-	return J(e, n, Np(r), r.items);
+	return J(e, n, Gp(r), r.items);
 }
-function Ap(e) {
+function Hp(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -7465,14 +7558,14 @@ function Ap(e) {
 		})
 	};
 }
-function jp(e, t, n) {
-	if (n.body.case === "discard") return Mp(t);
+function Up(e, t, n) {
+	if (n.body.case === "discard") return Wp(t);
 	if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 		...e,
 		open: !1
 	} : e;
 }
-function Mp(e) {
+function Wp(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
 	if (e.phase === K.CLAIM && t?.length) return {
 		seat: e.turn,
@@ -7481,7 +7574,7 @@ function Mp(e) {
 		open: !0
 	};
 }
-function Np(e) {
+function Gp(e) {
 	let t = e.body;
 	switch (t.case) {
 		case "deal": return {
@@ -7545,7 +7638,7 @@ function Np(e) {
 		event: e
 	};
 }
-function Pp(e, t, { finished: n, roundEnded: r }) {
+function Kp(e, t, { finished: n, roundEnded: r }) {
 	let i = t.filter((t) => t.hand < e.hand || t.hand === e.hand && e.between).map((e) => e.settled ? e : {
 		...e,
 		settled: r,
@@ -7553,22 +7646,22 @@ function Pp(e, t, { finished: n, roundEnded: r }) {
 	});
 	if (!n?.ended) return i;
 	let a = {
-		..._p(e, n.ended),
+		...kp(e, n.ended),
 		settled: n.settled
 	};
 	return [...i.filter((e) => e.hand !== a.hand), a].slice(-16);
 }
-function Fp(e, t) {
+function qp(e, t) {
 	let n = t.seats.every((t, n) => t.player === e.seats[n]?.player) ? t.log : [];
 	return {
 		log: n,
 		gapAfter: e.hand === 0 || t.hand === e.hand && t.between ? t.gapAfter : n.at(-1)?.id ?? 0
 	};
 }
-function Ip(e, t, n) {
+function Jp(e, t, n) {
 	if (!t.opened) throw new q("a view of no table");
 	let r = e;
-	if (e = lp(op(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = dp(e, t.seating)), e = t.statuses.reduce(mp, e), e = {
+	if (e = xp(vp(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = Cp(e, t.seating)), e = t.statuses.reduce(Ep, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -7576,10 +7669,10 @@ function Ip(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
-		drawOffer: Hp(t.drawOffer),
-		previous: t.previous && vp(e, t.previous),
+		drawOffer: em(t.drawOffer),
+		previous: t.previous && Ap(e, t.previous),
 		...r.places && { places: r.places },
-		...Dp(e, t, t.finalView),
+		...zp(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -7588,10 +7681,10 @@ function Ip(e, t, n) {
 		voided: t.voided,
 		...t.reason && { reason: t.reason },
 		released: t.released,
-		...Vp(t.release),
+		...$p(t.release),
 		revealed: t.revealed,
 		delayed: t.delayed?.code,
-		...t.endDelayed && zp,
+		...t.endDelayed && Zp,
 		seats: e.seats.map((e, n) => ({
 			...e,
 			total: Number(t.totals[n] ?? e.total),
@@ -7599,7 +7692,7 @@ function Ip(e, t, n) {
 			here: t.here[n] ?? !0,
 			ready: t.ready[n] ?? !1,
 			...t.resigned[n] && { resigned: !0 },
-			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : qo.REASON_UNSPECIFIED
+			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : Jo.REASON_UNSPECIFIED
 		}))
 	}, t.committed) {
 		let { hand: r, commitment: i, waitMs: a } = t.committed;
@@ -7607,89 +7700,89 @@ function Ip(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = Cp(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = Fp(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = T(gf, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = Mp(e.mahjong), e = Ap(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = T(cf, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = Bp(t.game)), e = {
+	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = w(Of, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = Wp(e.mahjong), e = Hp(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = w(bf, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = Qp(t.game)), e = {
 		...e,
-		...Fp(e, r),
-		results: Pp(e, r.results, t)
+		...qp(e, r),
+		results: Kp(e, r.results, t)
 	};
 	let i = t.hand === 0 || t.finished !== void 0 || e.results.at(-1)?.hand === t.hand;
-	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = Ep(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = Tp(t.turn, n.at)), e;
+	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = Rp(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = Lp(t.turn, n.at)), e;
 }
-function Lp(e, t) {
+function Yp(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var Rp, zp, Bp, Vp, Hp, Up, Wp = t((() => {
-	z(), uf(), bf(), I(), tp(), Lf(), ap(), Rp = 400, zp = {
+var Xp, Zp, Qp, $p, em, tm, nm = t((() => {
+	z(), Sf(), Mf(), F(), pp(), Yf(), _p(), Xp = 400, Zp = {
 		delayed: r.SETTLEMENT_DELAYED,
 		endDelayed: !0
-	}, Bp = (e) => JSON.parse(new TextDecoder().decode(e)), Vp = (e) => e?.reason ? {
+	}, Qp = (e) => JSON.parse(new TextDecoder().decode(e)), $p = (e) => e?.reason ? {
 		unseated: e.reason,
 		moveOffered: void 0
-	} : {}, Hp = (e) => e?.seats.length ? e.seats : void 0, Up = (e) => e.question ? {
+	} : {}, em = (e) => e?.seats.length ? e.seats : void 0, tm = (e) => e.question ? {
 		...e,
 		question: void 0,
 		previous: void 0
 	} : e;
-})), Gp = /* @__PURE__ */ n({
-	answered: () => Kp,
-	dealt: () => Cp,
+})), rm = /* @__PURE__ */ n({
+	answered: () => im,
+	dealt: () => Fp,
 	mayLeave: () => rl,
-	paused: () => Lp,
-	placed: () => qp,
-	shown: () => Ip,
-	sitDown: () => op,
-	take: () => sp,
-	verify: () => Rf
-}), Kp, qp, Jp = t((() => {
-	z(), uf(), bf(), $f(), Wp(), Kp = (e) => S(ff, x(ff, { answer: e })), qp = (e) => S(of, x(of, { answer: e ? {
+	paused: () => Yp,
+	placed: () => am,
+	shown: () => Jp,
+	sitDown: () => vp,
+	take: () => yp,
+	verify: () => Xf
+}), im, am, om = t((() => {
+	z(), Sf(), Mf(), dp(), nm(), im = (e) => x(wf, b(wf, { answer: e })), am = (e) => x(vf, b(vf, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), Yp, Xp, Zp = t((() => {
-	D(), yf(), Yp = /*@__PURE__*/ E("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [df]), Xp = /*@__PURE__*/ C(Yp, 0);
-})), Qp, $p, em, tm = t((() => {
-	D(), Qp = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), $p = /*@__PURE__*/ C(Qp, 0), em = /*@__PURE__*/ C(Qp, 1);
-})), nm = t((() => {
-	Zp(), tm();
-})), rm = /* @__PURE__ */ n({
-	HintsReplySchema: () => em,
-	HintsRequestSchema: () => $p,
-	read: () => im
-}), im, am = t((() => {
-	z(), nm(), im = (e) => T(Xp, e);
+})), sm, cm, lm = t((() => {
+	E(), jf(), sm = /*@__PURE__*/ T("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [Cf]), cm = /*@__PURE__*/ S(sm, 0);
+})), um, dm, fm, pm = t((() => {
+	E(), um = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), dm = /*@__PURE__*/ S(um, 0), fm = /*@__PURE__*/ S(um, 1);
+})), mm = t((() => {
+	lm(), pm();
+})), hm = /* @__PURE__ */ n({
+	HintsReplySchema: () => fm,
+	HintsRequestSchema: () => dm,
+	read: () => gm
+}), gm, _m = t((() => {
+	z(), mm(), gm = (e) => w(cm, e);
 }));
-z(), I();
-var om = 1e3;
-function sm(e) {
-	return new gm(e);
+z(), F();
+var vm = 1e3;
+function ym(e) {
+	return new Om(e);
 }
-var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ */ new Set([
+var bm = 1500, xm = 1e3, Sm = 3e3, Cm = 2e3, wm = 5, Tm = 3, Em = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), hm = {
-	offerDraw: F.OFFER_DRAW,
-	acceptDraw: F.ACCEPT_DRAW,
-	declineDraw: F.DECLINE_DRAW,
-	abort: F.ABORT,
-	sitOut: F.SIT_OUT,
-	sitIn: F.SIT_IN,
-	changeTable: F.MOVE_TABLE
-}, gm = class {
+]), Dm = {
+	offerDraw: P.OFFER_DRAW,
+	acceptDraw: P.ACCEPT_DRAW,
+	declineDraw: P.DECLINE_DRAW,
+	abort: P.ABORT,
+	sitOut: P.SIT_OUT,
+	sitIn: P.SIT_IN,
+	changeTable: P.MOVE_TABLE
+}, Om = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new wu((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
+	correspondence = new Ou((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
 	sharing;
 	match;
 	session;
@@ -7714,9 +7807,9 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	undecodable = 0n;
 	published = !1;
 	closed = !1;
-	state = Su();
+	state = Eu();
 	constructor(e) {
-		this.options = e, this.api = new hu(e.url), e.tab && !e.socket && (this.sharing = new qd(e.tab, this.api, {
+		this.options = e, this.api = new gu(e.url), e.tab && !e.socket && (this.sharing = new of(e.tab, this.api, {
 			stake: () => this.session?.stage === "online" ? this.stake(this.session) : "unknown",
 			start: () => this.start(),
 			show: (e) => this.showStandby(e),
@@ -7736,11 +7829,11 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			...e
 		}, this.published || (this.published = !0, queueMicrotask(() => {
 			this.published = !1;
-			for (let e of [...this.runs]) xu([e], this.state);
+			for (let e of [...this.runs]) Tu([e], this.state);
 		}));
 	}
 	notice(e, t, n = {}) {
-		if (mm.has(e) || Zc(e)) return;
+		if (Em.has(e) || R(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7769,7 +7862,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		return this.show({ connection: {
 			...this.state.connection,
 			detail: Y(e)
-		} }), R(e) || r.UNAVAILABLE;
+		} }), L(e) || r.UNAVAILABLE;
 	}
 	async enter(e, t) {
 		if (this.options.socket) return e !== "login" && e !== "oidc" ? r.UNKNOWN_METHOD : (this.start(t), r.OK);
@@ -7778,7 +7871,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		try {
 			({player: n, live: i} = await this.api.enter(e, {
 				...t,
-				device: ym()
+				device: jm()
 			}));
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
@@ -7800,8 +7893,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			let e = this.options.known ?? this.api.resume();
 			return this.options.known = void 0, await this.continueAs(await e, !0), r.OK;
 		} catch (t) {
-			let n = R(t);
-			if (Xc(n)) return this.out(n === r.NOT_LOGGED_IN ? r.OK : n, n === r.LOGGED_OUT ? Y(t) : void 0);
+			let n = L(t);
+			if (Zc(n)) return this.out(n === r.NOT_LOGGED_IN ? r.OK : n, n === r.LOGGED_OUT ? Y(t) : void 0);
 			let i = Math.min(500 * 2 ** e, 5e3) * (.5 + Math.random() / 2);
 			this.show({ connection: {
 				...this.state.connection,
@@ -7820,8 +7913,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			let e = await this.api.resume();
 			!this.session && !this.closed && await this.continueAs(e, !1);
 		} catch (e) {
-			let t = R(e);
-			Xc(t) && this.sharing?.waits && this.out(t === r.NOT_LOGGED_IN ? r.OK : t, Y(e));
+			let t = L(e);
+			Zc(t) && this.sharing?.waits && this.out(t === r.NOT_LOGGED_IN ? r.OK : t, Y(e));
 		}
 	}
 	out(e, t) {
@@ -7858,10 +7951,10 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	}
 	async logout() {
 		try {
-			this.options.socket ? await this.repeat("auth.logout", Xs, {}, Zs) : await this.api.logout();
+			this.options.socket ? await this.repeat("auth.logout", Zs, {}, Qs) : await this.api.logout();
 		} catch (e) {
-			if (!Xc(R(e))) {
-				let t = R(e) || r.UNAVAILABLE;
+			if (!Zc(L(e))) {
+				let t = L(e) || r.UNAVAILABLE;
 				return this.notice(t, "login"), t;
 			}
 		}
@@ -7910,7 +8003,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({
 			sending: void 0,
 			standby: void 0
-		}), this.session = new ed({
+		}), this.session = new fd({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7918,7 +8011,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			idToken: e?.idToken,
 			token: e ? "" : t,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? mu(this.options.url, rf(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? hu(this.options.url, gf(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			site: typeof location > "u" ? void 0 : this.options.url,
 			changed: () => {
 				this.session && this.changed();
 			},
@@ -7949,8 +8043,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			return;
 		}
 		if (e.stage === "ended") {
-			let n = R(t.err);
-			if (Xc(n)) {
+			let n = L(t.err);
+			if (Zc(n)) {
 				this.out(n, Y(t.err));
 				return;
 			}
@@ -7971,7 +8065,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: Sm(e.stage === "ended" ? t.err : e.lastEnd),
+			code: Pm(e.stage === "ended" ? t.err : e.lastEnd),
 			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
@@ -7997,7 +8091,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			room: t.rooms.room,
 			leftRoom: t.rooms.removal,
 			missedResult: this.missedResult()
-		}), t.rooms.room && this.state.rematchOffer && !s && this.show({ rematchOffer: void 0 }), s && !t.rooms.room && this.notice(t.rooms.left, "room"), t.online && this.load();
+		}), !s && t.rooms.room && t.rooms.room.code !== t.roomAtLogin && this.state.rematchOffer && this.show({ rematchOffer: void 0 }), s && !t.rooms.room && this.notice(t.rooms.left, "room"), t.online && this.load();
 		let l = this.match?.table ?? c;
 		t.online && l !== 0n && l !== this.seat?.id && l !== this.leaving?.id && this.sit(l), this.returning &&= t.online && !!this.seat?.unattached(), this.returning && this.show({ connection: {
 			...this.state.connection,
@@ -8013,7 +8107,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		].includes(e.table) ? void 0 : e;
 	}
 	hear(e) {
-		xu(this.ears, e);
+		Tu(this.ears, e);
 	}
 	told({ body: e }) {
 		this.hear(e), (e.case === "matchChanged" || e.case === "challengeChanged") && this.sharing?.announce("news"), e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && (this.show({ lastEnded: e.value.table }), this.show({
@@ -8027,7 +8121,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, lm);
+		}, xm);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -8074,15 +8168,15 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let i = this.leaving?.done, a = new Eu(e, this.session.engine.queue.table, {
+		let i = this.leaving?.done, a = new Au(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && vm(um, i)
+				i && Am(Sm, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = xm(e, t);
+				let n = Nm(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -8108,7 +8202,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		}) : t === r.TABLE_GONE || t === r.NOT_SEATED ? e.search() : (e.settled && this.tableLost(t, n), this.endMatch(t || r.OUTCOME_UNKNOWN));
 	}
 	tableLost(e, t) {
-		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new L(e, "the table's events have stopped") });
+		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new I(e, "the table's events have stopped") });
 	}
 	detach() {
 		let { seat: e, session: t } = this;
@@ -8139,7 +8233,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (Jp(), Gp));
+			this.games = await Promise.resolve().then(() => (om(), rm));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -8155,11 +8249,11 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			} catch (t) {
 				if (this.session.engine.err) return;
 				let { table: n, match: i } = this;
-				t instanceof L && t.cause instanceof Jc && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
+				t instanceof I && t.cause instanceof Yc && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
 					table: void 0,
 					sending: void 0,
 					missedResult: this.missedResult()
-				}), i?.table === e.id && !this.leaving ? this.matchLost(i, R(t), n) : !(t instanceof Zl) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(r.OK);
+				}), i?.table === e.id && !this.leaving ? this.matchLost(i, L(t), n) : !(t instanceof Zl) && !this.leaving && this.tableLost(L(t), n), this.leaving?.finish(r.OK);
 				return;
 			}
 			if (!n) return;
@@ -8167,7 +8261,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			try {
 				let r = this.table?.id === e.id ? this.table : t.sitDown(e.id, e.seat), a = {
 					at: i,
-					late: Date.now() - i > cm,
+					late: Date.now() - i > bm,
 					replayed: n.number <= e.newest
 				};
 				if (this.table = {
@@ -8176,7 +8270,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < pm ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Tm ? e.startOver() : e.end(new I(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -8204,8 +8298,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		let { seat: t, session: n } = this;
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
-				let a = t.move(x(hc, e), (e, t) => i({
-					code: t instanceof Ql ? r.NOT_SENT : xm(t),
+				let a = t.move(b(gc, e), (e, t) => i({
+					code: t instanceof Ql ? r.NOT_SENT : Nm(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
@@ -8235,24 +8329,24 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	}
 	async play(e) {
 		let t = JSON.stringify(e);
-		if (t === void 0) throw new L(r.MOVE_MALFORMED, "a move must be a JSON value");
+		if (t === void 0) throw new I(r.MOVE_MALFORMED, "a move must be a JSON value");
 		let n = this.table?.question;
-		if (!n) throw new L(r.PROMPT_GONE, "no prompt is open");
+		if (!n) throw new I(r.PROMPT_GONE, "no prompt is open");
 		let { code: i, detail: a } = await this.submit({
 			prompt: n.number,
 			move: new TextEncoder().encode(t)
 		}, {});
-		if (i !== r.OK) throw new L(i, a);
+		if (i !== r.OK) throw new I(i, a);
 	}
 	async app(e, t, { idempotencyKey: n } = {}) {
 		this.sharing?.waits && await this.sharing.demand();
 		let { session: r } = this;
-		if (!r) throw new L(this.sessionless);
-		let i = S(ws, x(ws, {
+		if (!r) throw new I(this.sessionless);
+		let i = x(Ts, b(Ts, {
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), a = await new Promise((t, n) => {
-			r.do((r) => r.call(`app.${e}`, 0n, i, Ts, (e, r) => r && e === void 0 ? t(r.json) : n(new L(xm(e), Y(e), { cause: e }))));
+			r.do((r) => r.call(`app.${e}`, 0n, i, Es, (e, r) => r && e === void 0 ? t(r.json) : n(new I(Nm(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(a || "null");
 	}
@@ -8273,14 +8367,14 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (am(), rm)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (_m(), hm)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {
 			return;
 		}
 	}
 	autoPlay(e) {
-		return this.send({ autoPlay: e ? Ic.AUTO_ON : Ic.AUTO_OFF }, { autoPlay: e });
+		return this.send({ autoPlay: e ? Lc.AUTO_ON : Lc.AUTO_OFF }, { autoPlay: e });
 	}
 	async ready() {
 		if (!this.table) return r.NOT_SEATED;
@@ -8288,7 +8382,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: hm[e] });
+		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: Dm[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
@@ -8303,7 +8397,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		let { seat: t, session: n, table: i } = this;
 		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
-		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), om), a.done;
+		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), vm), a.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -8313,7 +8407,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(xm(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(Nm(e, r))));
 			}
 		};
 		return this.leaving = o, this.show(i ? {
@@ -8336,7 +8430,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	async poll() {
 		clearTimeout(this.polling);
 		try {
-			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", oc, {}, sc) : T(sc, await this.api.queues());
+			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", sc, {}, cc) : w(cc, await this.api.queues());
 			this.show({
 				queues: e,
 				correspondence: t
@@ -8347,7 +8441,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	pollLater() {
 		clearTimeout(this.polling), this.watching === 0 || this.closed || (this.polling = setTimeout(() => {
 			!this.session && this.options.tab?.visible() === !1 ? this.pollLater() : this.poll();
-		}, dm));
+		}, Cm));
 	}
 	async join(e, t) {
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
@@ -8360,8 +8454,8 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 			...e,
 			since: Date.now()
 		}, new Promise((n) => {
-			i.do((i) => i.queue.join(x(Qs, e), (e, i) => {
-				let a = xm(e, t);
+			i.do((i) => i.queue.join(b($s, e), (e, i) => {
+				let a = Nm(e, t);
 				a !== r.NO_TICKET && this.notice(a, "queue", a === r.POINTS_LOW ? {
 					floor: Number(i?.floor),
 					points: Number(i?.points)
@@ -8373,7 +8467,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		let { session: t } = this, n = t?.engine.queue;
 		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? r.OK : r.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = xm(t, e);
+				let r = Nm(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
@@ -8383,7 +8477,7 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (o) => {
-				let s = xm(o, n);
+				let s = Nm(o, n);
 				s === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (s = r.OK);
 				let c = s === r.NO_ROOM && e === "leave", l = t.play?.game || i.rooms.room?.play?.game;
 				s !== r.NO_TICKET && !c && this.notice(s, "room", s === r.RULES_INVALID ? {
@@ -8394,34 +8488,34 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		}) : this.sessionless;
 	}
 	profile() {
-		return this.repeat("account.profile", Tc, {}, Ec);
+		return this.repeat("account.profile", Ec, {}, Dc);
 	}
 	async hands(e, t = 0n) {
-		return (await this.repeat("account.hands", Dc, {
+		return (await this.repeat("account.hands", Oc, {
 			limit: e,
 			before: t
-		}, Oc)).hands;
+		}, kc)).hands;
 	}
 	board(e) {
-		return this.repeat("board.show", Ac, e, jc);
+		return this.repeat("board.show", jc, e, Mc);
 	}
 	async report(e, t) {
 		let { table: n } = this;
 		if (!n) return r.NOT_SEATED;
 		try {
-			return await this.repeat("table.report", _c, {
+			return await this.repeat("table.report", vc, {
 				seat: e,
 				hand: n.hand,
 				text: t
-			}, vc, n.id), r.OK;
+			}, yc, n.id), r.OK;
 		} catch (e) {
-			return xm(e);
+			return Nm(e);
 		}
 	}
 	async ask(e, t, n, r, i = 0n) {
-		let a = bm(t, n), o = this.state.player?.id, s = !1;
+		let a = Mm(t, n), o = this.state.player?.id, s = !1;
 		for (let c = 1;; c++) {
-			if (this.readsOverHTTP(e)) return ku(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return Nu(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let l = this.sessionFor(e, o, s);
 			try {
@@ -8429,9 +8523,9 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 					l.do((o) => o.call(e, i, a, r, (e, r) => r && e === void 0 ? t(r) : n(e)));
 				});
 			} catch (t) {
-				let n = Zc(R(t));
+				let n = R(L(t));
 				if (s ||= n && vl(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
-				if (!n || c >= fm) throw s ? _m(e, t, l) : t;
+				if (!n || c >= wm) throw s ? km(e, t, l) : t;
 			}
 		}
 	}
@@ -8441,29 +8535,29 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 	async repeat(e, t, n, r, i = 0n, a) {
 		let o, s = !1;
 		for (;;) {
-			if (this.readsOverHTTP(e)) return ku(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return Nu(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let c = this.sessionFor(e, o, s);
 			o = this.state.player?.id;
 			try {
 				return await new Promise((o, s) => {
-					let l = c.do((a) => a.repeat(e, i, bm(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
+					let l = c.do((a) => a.repeat(e, i, Mm(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
 					a?.addEventListener("abort", () => c.do((e) => e.queue.withdraw(l)));
 				});
 			} catch (t) {
-				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? _m(e, t, c) : t;
-				s ||= Zc(R(t)) && vl(e);
+				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? km(e, t, c) : t;
+				s ||= R(L(t)) && vl(e);
 			}
 		}
 	}
 	sessionFor(e, t, n) {
 		let { session: r } = this, i = t !== void 0 && this.state.player?.id !== t;
-		if (n && (!r || i)) throw bl(e, new L(this.sessionless));
-		if (!r) throw new L(this.sessionless);
+		if (n && (!r || i)) throw bl(e, new I(this.sessionless));
+		if (!r) throw new I(this.sessionless);
 		return r;
 	}
 	readsOverHTTP(e) {
-		return !!this.sharing?.waits && Ou(e);
+		return !!this.sharing?.waits && Mu(e);
 	}
 	replaced(e, t) {
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
@@ -8472,36 +8566,36 @@ var cm = 1500, lm = 1e3, um = 3e3, dm = 2e3, fm = 5, pm = 3, mm = /* @__PURE__ *
 		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.runs.clear();
 	}
 };
-function _m(e, t, n) {
+function km(e, t, n) {
 	return n.engine.err ? bl(e, t) : yl(e, t);
 }
-async function vm(e, t) {
+async function Am(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function ym() {
+function jm() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function bm(e, t) {
+function Mm(e, t) {
 	try {
-		return S(e, x(e, t));
+		return x(e, b(e, t));
 	} catch (e) {
-		throw new L(r.NOT_SENT, Y(e), { cause: e });
+		throw new I(r.NOT_SENT, Y(e), { cause: e });
 	}
 }
 function Y(e) {
-	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
+	return e instanceof I ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function xm(e, t) {
+function Nm(e, t) {
 	let n = Y(e);
-	return n && t?.(n), e === void 0 ? r.OK : R(e) || r.OUTCOME_UNKNOWN;
+	return n && t?.(n), e === void 0 ? r.OK : L(e) || r.OUTCOME_UNKNOWN;
 }
-function Sm(e) {
-	return e instanceof cu ? e.bye.code : R(e);
+function Pm(e) {
+	return e instanceof cu ? e.bye.code : L(e);
 }
-var Cm = 2e3;
-function wm(e, t = () => !0) {
+var Fm = 2e3;
+function Im(e, t = () => !0) {
 	let n = `teahouse.session ${e}`, r = () => document.visibilityState === "visible", i;
 	return {
 		visible: r,
@@ -8532,44 +8626,67 @@ function wm(e, t = () => !0) {
 				let [t, r] = sessionStorage.getItem(n)?.split(" ") ?? [];
 				sessionStorage.removeItem(n);
 				let i = Date.now(), a = i - performance.now();
-				return t === e && Number(r) > a - Cm && Number(r) <= i + Cm;
+				return t === e && Number(r) > a - Fm && Number(r) <= i + Fm;
 			} catch {
 				return !1;
 			}
 		}
 	};
 }
-to(), ba(), D();
-var Tm = /*@__PURE__*/ E("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Em = /*@__PURE__*/ C(Tm, 0), Dm = /*@__PURE__*/ C(Tm, 1), Om = /*@__PURE__*/ C(Tm, 2), km = 40n, Am = 24n;
-function jm(e) {
-	if (/^\d{1,20}$/.test(e)) return Mm(BigInt(e), 64n);
+no(), xa(), E();
+var Lm = /*@__PURE__*/ T("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), Rm = /*@__PURE__*/ S(Lm, 0), zm = /*@__PURE__*/ S(Lm, 1), Bm = /*@__PURE__*/ S(Lm, 2);
+function Vm(e, t) {
+	let n = /* @__PURE__ */ new Set(), [r, i] = [!1, !1];
+	function a({ id: e, en: r, zh: a }) {
+		i || n.has(e) || (n.add(e), queueMicrotask(() => t({
+			id: e,
+			en: r || a,
+			zh: a || r
+		})));
+	}
+	async function o() {
+		(await e.ask("news.list", Zd, {}, Qd).catch(() => void 0))?.news.filter(({ atLogin: e }) => e).reverse().forEach(a);
+	}
+	let s = [e.listen((e) => {
+		e.case === "news" && a(e.value);
+	}), e.subscribe(({ connection: { stage: e } }) => {
+		e === "online" && !r && queueMicrotask(o), r = e === "online";
+	})];
+	return () => {
+		i = !0;
+		for (let e of s) e();
+	};
+}
+var Hm = 40n, Um = 24n;
+function Wm(e) {
+	if (/^\d{1,20}$/.test(e)) return Gm(BigInt(e), 64n);
 	let t = /^(\d{1,8})-(\d{1,13})$/.exec(e);
 	if (!t) return 0n;
-	let n = Mm(BigInt(t[1]), Am), r = Mm(BigInt(t[2]), km);
-	return n && r && n << km | r;
+	let n = Gm(BigInt(t[1]), Um), r = Gm(BigInt(t[2]), Hm);
+	return n && r && n << Hm | r;
 }
-var Mm = (e, t) => e >> t === 0n ? e : 0n;
-I();
-var Nm = { [r.NOT_SEATED]: "the player is not at a table" };
+var Gm = (e, t) => e >> t === 0n ? e : 0n;
+F();
+var Km = { [r.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let i, a = await t((e) => i = e);
-	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Nm[a]].filter(Boolean).join(": "));
+	if (a !== r.OK) throw new I(a, i ?? [`${e} was rejected`, n[a] ?? Km[a]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
 		return await t;
 	} catch (t) {
-		throw new L(t instanceof L ? t.code : r.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
+		throw new I(t instanceof I ? t.code : r.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
 	}
 }
 function Q(e, t) {
-	let n = ["table", "match"].includes(e) && jm(`${t}`);
+	let n = ["table", "match"].includes(e) && Wm(`${t}`);
 	if (n) return n;
-	if (!/^[1-9]\d*$/.test(`${t}`)) throw new L(r.NOT_SENT, `"${t}" is not a ${e} id`);
+	if (!/^[1-9]\d*$/.test(`${t}`)) throw new I(r.NOT_SENT, `"${t}" is not a ${e} id`);
 	return BigInt(t);
 }
-I();
-var Pm = (e) => `${e}`.padStart(6, "0"), Fm = [
+F();
+var qm = (e) => `${e}`.padStart(6, "0"), Jm = [
 	"game",
 	"rules",
 	"data",
@@ -8586,26 +8703,26 @@ var Pm = (e) => `${e}`.padStart(6, "0"), Fm = [
 	"watchDelayS",
 	"openSeats"
 ];
-function Im(e) {
-	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !Fm.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Fm.join(", ")}`);
+function Ym(e) {
+	if (typeof e?.game != "string") throw new I(r.NOT_SENT, "the room's settings need the name of a game");
+	let t = Object.keys(e).find((e) => !Jm.includes(e));
+	if (t) throw new I(r.NOT_SENT, `"${t}" is not a room setting; they are ${Jm.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Lm("rules", n),
-		data: Lm("data", i)
+		rules: Xm("rules", n),
+		data: Xm("data", i)
 	};
 }
-function Lm(e, t) {
+function Xm(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
-		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
+		throw new I(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function Rm(e) {
+function Zm(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8624,9 +8741,9 @@ function Rm(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function zm({ room: e, player: t }) {
+function Qm({ room: e, player: t }) {
 	if (e?.play) return {
-		code: Pm(e.code),
+		code: qm(e.code),
 		isHost: e.members[0]?.player === t?.id,
 		members: e.members.map(({ player: e, name: t, ready: n, away: r, playing: i, seat: a }) => ({
 			player: e,
@@ -8636,7 +8753,7 @@ function zm({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: Rm(e.play),
+		settings: Zm(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0,
 		...e.listed && { listed: !0 },
@@ -8646,32 +8763,32 @@ function zm({ room: e, player: t }) {
 		} }
 	};
 }
-function Bm({ rooms: e, total: t, next: n }) {
+function $m({ rooms: e, total: t, next: n }) {
 	return {
 		rooms: e.map(({ code: e, host: t, taken: n, play: r, moreOptions: i }) => ({
-			code: Pm(e),
+			code: qm(e),
 			host: {
 				player: t?.player ?? 0n,
 				name: t?.name ?? ""
 			},
 			title: r?.title || r?.game || "",
 			taken: n,
-			settings: r ? Rm(r) : { game: "" },
+			settings: r ? Zm(r) : { game: "" },
 			moreOptions: i
 		})),
 		total: t,
 		...n > 0 && { next: n }
 	};
 }
-function Vm({ reason: e, code: t, host: n }) {
+function eh({ reason: e, code: t, host: n }) {
 	return {
 		reason: e === r.KICKED ? "kicked" : "away",
-		...t > 0 && { code: Pm(t) },
+		...t > 0 && { code: qm(t) },
 		isHost: n
 	};
 }
-I();
-var Hm = [
+F();
+var th = [
 	"players",
 	"names",
 	"linkSeats",
@@ -8679,11 +8796,11 @@ var Hm = [
 	"queue",
 	"rated"
 ];
-function Um(e) {
-	let t = Object.keys(e).find((e) => !Hm.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Hm.join(", ")}`);
+function nh(e) {
+	let t = Object.keys(e).find((e) => !th.includes(e));
+	if (t) throw new I(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${th.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
-	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
+	if (!o == !s) throw new I(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? {
 		queue: s,
 		watchDelayS: void 0
@@ -8696,21 +8813,21 @@ function Um(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? Im(o) : u
+		play: o ? Ym(o) : u
 	};
 }
-var Wm = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Gm = {
+var rh = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, ih = {
 	[kl.WAITING]: "waiting",
 	[kl.STARTED]: "started"
-}, Km = {
-	[so.DECLINED]: "declined",
-	[so.WITHDRAWN]: "withdrawn",
-	[so.EXPIRED]: "expired"
+}, ah = {
+	[co.DECLINED]: "declined",
+	[co.WITHDRAWN]: "withdrawn",
+	[co.EXPIRED]: "expired"
 };
-function qm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function oh({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: Gm[t] ?? "ended",
+		state: ih[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8718,25 +8835,25 @@ function qm({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? Rm(r) : { game: "" },
+		settings: r ? Zm(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: Km[l],
+		outcome: ah[l],
 		endedBy: u || void 0
 	};
 }
-var Jm = {
-	[so.RECEIVED]: "received",
-	[so.ACCEPTED]: "accepted",
-	...Km
+var sh = {
+	[co.RECEIVED]: "received",
+	[co.ACCEPTED]: "accepted",
+	...ah
 };
-function Ym({ kind: e, id: t, by: n, title: r }) {
-	return Jm[e] && {
-		kind: Jm[e],
+function ch({ kind: e, id: t, by: n, title: r }) {
+	return sh[e] && {
+		kind: sh[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8745,8 +8862,8 @@ function Ym({ kind: e, id: t, by: n, title: r }) {
 		title: r
 	};
 }
-I();
-function Xm({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
+F();
+function lh({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
 		id: `${n}-${e || t}`,
@@ -8757,39 +8874,39 @@ function Xm({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: 
 		time: Number(o),
 		...s === "match" && { number: t },
 		...l !== void 0 && { seat: l },
-		...a && { emote: Xa[a]?.toLowerCase() }
+		...a && { emote: Za[a]?.toLowerCase() }
 	};
 }
-function Zm(e, t, n, r) {
-	return Z(t, e.ask(t, $a, n, eo, r));
+function uh(e, t, n, r) {
+	return Z(t, e.ask(t, eo, n, to, r));
 }
-function Qm(e) {
-	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
+function dh(e) {
+	if (typeof e != "string" || e === "") throw new I(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function $m(e, t, n, r) {
-	return Qm(n), (await Zm(e, t, {
+async function fh(e, t, n, r) {
+	return dh(n), (await uh(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-var eh = {
-	[fa.FRIENDS]: "friend",
-	[fa.ASKS]: "incoming"
-}, th = {
-	[ma.ONLINE]: "online",
-	[ma.WAITING]: "queued",
-	[ma.PLAYING]: "playing"
+var ph = {
+	[pa.FRIENDS]: "friend",
+	[pa.ASKS]: "incoming"
+}, mh = {
+	[ha.ONLINE]: "online",
+	[ha.WAITING]: "queued",
+	[ha.PLAYING]: "playing"
 };
-function nh({ player: e, name: t, state: n, presence: r, table: i }) {
-	return eh[n] && {
+function hh({ player: e, name: t, state: n, presence: r, table: i }) {
+	return ph[n] && {
 		player: e,
 		name: t,
-		state: eh[n],
-		presence: th[r] ?? "offline",
+		state: ph[n],
+		presence: mh[r] ?? "offline",
 		...i !== 0n && { table: i }
 	};
 }
-function rh({ by: e, room: t }) {
+function gh({ by: e, room: t }) {
 	return {
 		by: {
 			player: e?.player ?? 0n,
@@ -8798,29 +8915,29 @@ function rh({ by: e, room: t }) {
 		code: `${t}`.padStart(6, "0")
 	};
 }
-ap(), I();
-var ih = {
-	[ss.RESIGNED]: "resigned",
-	[ss.TIMEOUT]: "timeout",
-	[ss.FINISHED]: "finished"
-}, ah = {
+_p(), F();
+var _h = {
+	[cs.RESIGNED]: "resigned",
+	[cs.TIMEOUT]: "timeout",
+	[cs.FINISHED]: "finished"
+}, vh = {
 	[H.OPEN]: "open",
 	[H.PAUSED]: "paused",
 	[H.FINISHED]: "finished"
-}, oh = {
-	[N.STARTED]: "started",
-	[N.YOUR_TURN]: "turn",
-	[N.FINISHED]: "finished",
-	[N.UNQUEUED]: "unqueued"
-}, sh = (e) => Number(e) || void 0;
-function ch(e) {
+}, yh = {
+	[M.STARTED]: "started",
+	[M.YOUR_TURN]: "turn",
+	[M.FINISHED]: "finished",
+	[M.UNQUEUED]: "unqueued"
+}, bh = (e) => Number(e) || void 0;
+function xh(e) {
 	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === H.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: ah[e.state] ?? "unreachable",
+		state: vh[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8837,28 +8954,28 @@ function ch(e) {
 			place: e.places[a],
 			team: r || void 0,
 			rating: Number(i) || void 0,
-			...e.seatResults[a] && rp(e.seatResults[a])
+			...e.seatResults[a] && hp(e.seatResults[a])
 		})),
 		drawn: e.drawn || void 0,
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: ih[e.out],
+		out: _h[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: sh(e.deadlineUnixMs),
-		restoredAt: sh(e.restoredUnixMs),
-		ending: ip[e.ending],
+		deadline: bh(e.deadlineUnixMs),
+		restoredAt: bh(e.restoredUnixMs),
+		ending: gp[e.ending],
 		reason: e.reason || void 0,
-		endedAt: sh(e.endedUnixMs),
+		endedAt: bh(e.endedUnixMs),
 		...e.lostOnTime.length > 0 && { lostOnTime: e.lostOnTime }
 	};
 }
-function lh({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function Sh({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(ch),
-		challenges: n.map(qm),
-		endedChallenges: r.map(qm),
+		matches: e.map(xh),
+		challenges: n.map(oh),
+		endedChallenges: r.map(oh),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8870,33 +8987,33 @@ function lh({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function uh({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return oh[e] && {
-		kind: oh[e],
+function Ch({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return yh[e] && {
+		kind: yh[e],
 		id: t || void 0,
-		deadline: sh(n),
+		deadline: bh(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function dh({ id: e, body: t }) {
+function wh({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
-		message: Xm(t.value, "match")
+		message: lh(t.value, "match")
 	};
 	if (t.case === "drawOffered") return {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? ih[t.value] : void 0;
+	let n = t.case === "out" ? _h[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
-ap();
-function fh({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
-	let l = c.map(rp), u = o.map((e, t) => ({
+_p();
+function Th({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
+	let l = c.map(hp), u = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
 		score: Number(a[t] ?? 0n),
@@ -8913,12 +9030,12 @@ function fh({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function ph(e) {
+function Eh(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, unratedReason: s, lostOnTime: c, finalView: l } = e, u = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
 		score: r,
-		place: np(e, t),
+		place: mp(e, t),
 		...i && { team: i },
 		...e.seatResults?.[t]
 	}));
@@ -8937,15 +9054,15 @@ function ph(e) {
 		...e.unseated && { unseated: e.unseated }
 	};
 }
-Lf(), Wp();
-function mh(e, t, n) {
+Yf(), nm();
+function Dh(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? op(t.table, -1)
+			table: e?.table ?? vp(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -8958,8 +9075,8 @@ function mh(e, t, n) {
 	};
 	for (let { body: e } of i) {
 		let t = e.value?.turn ? o : a;
-		if (e.case === "view") r = Ip(r, e.value, t);
-		else if (e.case === "event") r = cp(r, e.value, 0n, t);
+		if (e.case === "view") r = Jp(r, e.value, t);
+		else if (e.case === "event") r = bp(r, e.value, 0n, t);
 		else throw new q("an item of no kind");
 	}
 	return {
@@ -8969,10 +9086,10 @@ function mh(e, t, n) {
 		table: r
 	};
 }
-function hh(e, t, n) {
+function Oh(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = mh(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = Dh(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8983,8 +9100,8 @@ function hh(e, t, n) {
 	}
 	return i;
 }
-I();
-var gh = 1e3, _h = [
+F();
+var kh = 1e3, Ah = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8992,106 +9109,116 @@ var gh = 1e3, _h = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], vh = /* @__PURE__ */ new WeakMap(), yh = class e {
+], jh = /* @__PURE__ */ new WeakMap(), Mh = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
 	#n = /* @__PURE__ */ new Set();
-	#r = [];
-	#i;
-	#a = 0;
-	#o = !1;
+	#r = /* @__PURE__ */ new Map();
+	#i = [];
+	#a;
+	#o = 0;
 	#s = !1;
 	#c = !1;
 	#l = !1;
-	#u;
+	#u = !1;
+	#d;
 	constructor(e, t) {
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = vh.get(t);
-		r && r.#d();
+		let r = jh.get(t);
+		r && r.#p();
 		let i = new e(t, n);
-		vh.set(t, i), i.#f();
+		if (jh.set(t, i), await i.#f(), i.#c) return i;
+		i.#m();
 		try {
-			await i.#p();
+			await i.#h();
 		} catch (e) {
-			throw i.#d(), e;
+			throw i.#p(), e;
 		}
-		return i.#o = !0, i;
+		return i.#s = !0, i;
+	}
+	static noteBlock(e, t, n) {
+		let r = jh.get(e);
+		r && r.#r.set(t, n);
+	}
+	async #f() {
+		let e = await this.#e.ask("chat.blocked", Fd, {}, Id).catch(() => void 0);
+		for (let { player: t } of e?.players ?? []) this.#r.has(t) || this.#r.set(t, !0);
 	}
 	get table() {
-		let e = this.#i?.table;
+		let e = this.#a?.table;
 		return e?.seats.length || e?.chairs ? e : void 0;
 	}
 	get delayMs() {
-		return this.#a;
+		return this.#o;
 	}
 	on(e, t) {
 		let n = {
 			name: e,
 			run: t
 		};
-		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
+		return this.#t.add(n), this.#y(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await $m(this.#e, "table.cheer", e, this.id));
+		return this.#v(await fh(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
-		this.#s || (this.#d(), this.#e.ask("table.unwatch", xc, {}, Sc, this.id).catch(() => {}));
+		this.#c || (this.#p(), this.#e.ask("table.unwatch", Sc, {}, Cc, this.id).catch(() => {}));
 	}
-	#d() {
-		this.#s = !0, clearTimeout(this.#u);
-		for (let e of this.#r.splice(0)) e();
-	}
-	#f() {
-		let e = !0;
-		this.#r = [this.#e.listen((e) => {
-			e.case === "watched" && e.value.table === this.id && this.#h(e.value), e.case === "missed" && this.#m();
-		}), this.#e.subscribe(({ connection: { stage: t } }) => {
-			t === "online" && !e && this.#m(), e = t === "online";
-		})];
-	}
-	async #p() {
-		[this.#c, this.#l] = [!0, !1];
-		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", yc, {}, bc, this.id)).finally(() => this.#c = !1);
-		this.#s || (this.#a = t, e && this.#h(e), this.#l && this.#m());
+	#p() {
+		this.#c = !0, clearTimeout(this.#d);
+		for (let e of this.#i.splice(0)) e();
 	}
 	#m() {
-		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (_h.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), gh) : (this.#d(), this.#v("error", [e])));
+		let e = !0;
+		this.#i = [this.#e.listen((e) => {
+			e.case === "watched" && e.value.table === this.id && this.#_(e.value), e.case === "missed" && this.#g();
+		}), this.#e.subscribe(({ connection: { stage: t } }) => {
+			t === "online" && !e && this.#g(), e = t === "online";
+		})];
+	}
+	async #h() {
+		[this.#l, this.#u] = [!0, !1];
+		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", bc, {}, xc, this.id)).finally(() => this.#l = !1);
+		this.#c || (this.#o = t, e && this.#_(e), this.#u && this.#g());
+	}
+	#g() {
+		this.#u = !0, this.#l || this.#c || this.#a?.over || (clearTimeout(this.#d), this.#h().catch((e) => {
+			this.#c || (Ah.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#d = setTimeout(() => this.#g(), kh) : (this.#p(), this.#b("error", [e])));
 		}));
 	}
-	#h(e) {
-		for (let t of e.said) this.#g(t);
+	#_(e) {
+		for (let t of e.said) this.#v(t);
 		let t;
 		try {
-			t = this.#i ? hh(this.#i, e, Date.now()) : [mh(void 0, e, Date.now())];
+			t = this.#a ? Oh(this.#a, e, Date.now()) : [Dh(void 0, e, Date.now())];
 		} catch (e) {
-			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
-			if (!this.#o) throw t;
-			return this.close(), this.#v("error", [t]);
+			let t = new I(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
+			if (!this.#s) throw t;
+			return this.close(), this.#b("error", [t]);
 		}
-		if (!t?.[0]) return this.#m();
+		if (!t?.[0]) return this.#g();
 		for (let e of t) {
 			let t = this.table;
-			this.#i = e, this.#_(t);
+			this.#a = e, this.#y(t);
 		}
 	}
-	#g(e) {
-		let t = Xm(e, "spectators");
-		return this.#n.has(t.id) || this.#v("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
+	#v(e) {
+		let t = lh(e, "spectators");
+		return !this.#n.has(t.id) && !this.#r.get(e.player) && this.#b("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
 	}
-	#_(e, t = [...this.#t]) {
+	#y(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [ph(n)], t));
+		n && n !== e && (this.#b("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#b("view", [n.view, n], t), n.ended && !e?.ended && this.#b("end", [Eh(n)], t));
 	}
-	#v(e, t, n = [...this.#t]) {
+	#b(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
-al(), I();
-var bh = class {
+al(), F();
+var Nh = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -9115,29 +9242,29 @@ var bh = class {
 	}
 	get leftRoom() {
 		let { leftRoom: e } = this.core.state;
-		return e && Vm(e);
+		return e && eh(e);
 	}
 	get missedResult() {
 		let { missedResult: e } = this.core.state;
-		return e && fh(e);
+		return e && Th(e);
 	}
 	get room() {
-		return zm(this.core.state);
+		return Qm(this.core.state);
 	}
 	get queueStage() {
-		return Sh(this.core.state);
+		return Fh(this.core.state);
 	}
 	get capacityWait() {
-		return Ch(this.core.state);
+		return Ih(this.core.state);
 	}
 	get inventoryWait() {
-		return wh(this.core.state);
+		return Lh(this.core.state);
 	}
 	get autoPlay() {
-		return Th(this.core.state);
+		return Rh(this.core.state);
 	}
 	get standby() {
-		return Eh(this.core.state);
+		return zh(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -9150,11 +9277,12 @@ var bh = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in Dh) return this.#a(Dh[e], t);
-		let n = e === "lost" ? kh.lost(this.core.state)[0] : void 0;
+		if (e === "announcement") return Vm(this.core, t);
+		if (e === "match" && (this.#r = !0), e in Bh) return this.#a(Bh[e], t);
+		let n = e === "lost" ? Hh.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = kh[e](r);
-			i !== n && (n = i, (i !== void 0 || Oh.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = Hh[e](r);
+			i !== n && (n = i, (i !== void 0 || Vh.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -9163,7 +9291,7 @@ var bh = class {
 		let n = this.core.listen(({ case: e, value: n }) => {
 			if (e !== "said" || !n.line || n.line.player === this.player?.id) return;
 			let { place: r, line: i } = n;
-			r.case === "room" && t(Xm(i, "room")), r.case === "table" && r.value === this.table?.id && (t(Xm(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
+			r.case === "room" && t(lh(i, "room")), r.case === "table" && r.value === this.table?.id && (t(lh(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
 		});
 		return () => {
 			this.#e.delete(t), n();
@@ -9176,16 +9304,16 @@ var bh = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", oc, {}, sc))).queues.map(xh);
+		return (await Z("listing the queues", this.core.ask("queue.list", sc, {}, cc))).queues.map(Ph);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", oc, {}, sc))).correspondence.map(xh);
+		return (await Z("listing the queues", this.core.ask("queue.list", sc, {}, cc))).correspondence.map(Ph);
 	}
 	async matches() {
-		return this.#r = !0, lh(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, Sh(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(ch);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(xh);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -9195,10 +9323,10 @@ var bh = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return qm(await Z("sending the challenge", this.core.sendChallenge(Um(e))));
+		return oh(await Z("sending the challenge", this.core.sendChallenge(nh(e))));
 	}
 	async challengeRematch(e) {
-		return qm(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return oh(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -9216,17 +9344,17 @@ var bh = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return qm(await Z(`${e}Challenge`, this.core.challenge(e, Wm(t))));
+		return oh(await Z(`${e}Challenge`, this.core.challenge(e, rh(t))));
 	}
 	async sayInMatch(e, t) {
-		return Qm(t), Xm((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return dh(t), lh((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
-		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => Xm(e, "match"));
+		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => lh(e, "match"));
 	}
 	async openMatch(e) {
 		let t = Q("match", e);
-		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new L(r.NOT_SENT, `match ${t} was closed while it was loading`);
+		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new I(r.NOT_SENT, `match ${t} was closed while it was loading`);
 		return this.table;
 	}
 	closeMatch() {
@@ -9237,18 +9365,18 @@ var bh = class {
 	}
 	async join(e) {
 		let t = typeof e == "string" ? { queue: e } : e, n = { canceled: !1 }, i = async () => {
-			if (await this.#l(), n.canceled) throw new L(r.NO_TICKET, `joining the queue "${t.queue}" was canceled`);
+			if (await this.#l(), n.canceled) throw new I(r.NO_TICKET, `joining the queue "${t.queue}" was canceled`);
 			await X(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
 		};
 		this.#s.add(n);
 		try {
 			await i();
 		} catch (e) {
-			if (!(e instanceof L && e.code === r.AT_TABLE)) throw e;
+			if (!(e instanceof I && e.code === r.AT_TABLE)) throw e;
 			this.closeMatch();
 			let n = (await this.queues()).find(({ name: e }) => e === t.queue)?.modes, a = t.mode ? n?.find(({ name: e }) => e === t.mode) : n?.[0], o = await this.#c();
 			if (!o || o.ended || o.released) await i();
-			else if (o.game !== a?.game) throw new L(r.AT_TABLE, `the player is at a table of ${o.game}; finish that round or resign first`);
+			else if (o.game !== a?.game) throw new I(r.AT_TABLE, `the player is at a table of ${o.game}; finish that round or resign first`);
 		} finally {
 			this.#s.delete(n);
 		}
@@ -9280,7 +9408,7 @@ var bh = class {
 		try {
 			return await this.core.play(e), !0;
 		} catch (e) {
-			if (e instanceof L && e.code === r.PROMPT_GONE) return !1;
+			if (e instanceof I && e.code === r.PROMPT_GONE) return !1;
 			throw e;
 		}
 	}
@@ -9332,11 +9460,11 @@ var bh = class {
 		return this.#p("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
 	}
 	async listRooms(e = {}) {
-		return Bm(await Z("listing the rooms", this.core.ask("room.list", ka, e, Aa)));
+		return $m(await Z("listing the rooms", this.core.ask("room.list", Aa, e, ja)));
 	}
 	async joinRoom(e) {
 		let t = typeof e == "object" && !!e?.host, n = t ? e.code : e;
-		if (!/^\d{1,6}$/.test(`${n}`.trim())) throw new L(r.NOT_SENT, "a room code has six digits");
+		if (!/^\d{1,6}$/.test(`${n}`.trim())) throw new I(r.NOT_SENT, "a room code has six digits");
 		return this.#p("joinRoom", (e) => this.core.room("enter", {
 			code: Number(n),
 			listed: t
@@ -9344,8 +9472,8 @@ var bh = class {
 	}
 	async rematch() {
 		let e = this.table?.id ?? this.#t;
-		if (this.table && !this.table.ended && !this.table.released) throw new L(r.NOT_OVER, "the round is still running");
-		if (!this.room && e === 0n) throw new L(r.NOT_SENT, "the player has not been at a table yet");
+		if (this.table && !this.table.ended && !this.table.released) throw new I(r.NOT_OVER, "the round is still running");
+		if (!this.room && e === 0n) throw new I(r.NOT_SENT, "the player has not been at a table yet");
 		return this.#p("rematch", async (t) => {
 			let n = !!this.room, i = e === 0n ? r.OK : await this.core.room("rematch", { table: e }, t);
 			return n ? r.OK : i;
@@ -9355,16 +9483,16 @@ var bh = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, Im(e);
+		return this.#r ||= !!e?.correspondence, Ym(e);
 	}
 	#f() {
-		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
+		if (this.core.state.room?.play?.correspondence && !this.#r) throw new I(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
 		return this.#r;
 	}
 	async #p(e, t) {
 		await X(e, t), await this.#l();
 		let { room: n } = this;
-		if (!n) throw new L(r.NO_ROOM, "the player was removed from the room");
+		if (!n) throw new I(r.NO_ROOM, "the player was removed from the room");
 		return n;
 	}
 	changeRoom(e) {
@@ -9392,39 +9520,39 @@ var bh = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = Xm(await $m(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = lh(await fh(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await Zm(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => Xm(n, e, t));
+		return (await uh(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => lh(n, e, t));
 	}
 	#m(e) {
-		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
+		if (e === "table" && !this.table) throw new I(r.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async friends() {
-		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", Dd, {}, Od));
-		return e.flatMap((e) => nh(e) ?? []);
+		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", zd, {}, Bd));
+		return e.flatMap((e) => hh(e) ?? []);
 	}
 	async addFriend(e) {
-		await Z("addFriend", this.core.ask("friend.ask", kd, { player: Q("player", e) }, Ad));
+		await Z("addFriend", this.core.ask("friend.ask", Vd, { player: Q("player", e) }, Hd));
 	}
 	async addFriendByName(e) {
-		if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "an account's name must be a non-empty string");
-		await Z("addFriendByName", this.core.ask("friend.ask", kd, { name: e }, Ad));
+		if (typeof e != "string" || e === "") throw new I(r.NOT_SENT, "an account's name must be a non-empty string");
+		await Z("addFriendByName", this.core.ask("friend.ask", Vd, { name: e }, Hd));
 	}
 	async removeFriend(e) {
-		await Z("removeFriend", this.core.ask("friend.drop", jd, { player: Q("player", e) }, Md));
+		await Z("removeFriend", this.core.ask("friend.drop", Ud, { player: Q("player", e) }, Wd));
 	}
 	async inviteFriend(e) {
 		let t = {
 			player: Q("player", e),
 			room: this.core.state.room?.code
 		};
-		if (!t.room) throw new L(r.NO_ROOM, "the player is in no room");
-		return (await Z("inviteFriend", this.core.ask("friend.invite", Nd, t, Pd))).there;
+		if (!t.room) throw new I(r.NO_ROOM, "the player is in no room");
+		return (await Z("inviteFriend", this.core.ask("friend.invite", Gd, t, Kd))).there;
 	}
 	block(e) {
 		return this.#h(e, !1);
@@ -9433,20 +9561,21 @@ var bh = class {
 		return this.#h(e, !0);
 	}
 	async #h(e, t) {
-		await Z(t ? "unblock" : "block", this.core.ask("chat.block", xd, {
-			player: Q("player", e),
+		let n = Q("player", e);
+		await Z(t ? "unblock" : "block", this.core.ask("chat.block", Nd, {
+			player: n,
 			undo: t
-		}, Sd));
+		}, Pd)), Mh.noteBlock(this.core, n, !t);
 	}
 	async blocked() {
-		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", Cd, {}, wd));
+		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", Fd, {}, Id));
 		return e.map(({ player: e, name: t }) => ({
 			player: e,
 			name: t
 		}));
 	}
 	async watch(e) {
-		return yh.open(this.core, Q("table", e));
+		return Mh.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -9464,14 +9593,14 @@ var bh = class {
 		};
 	}
 	async inventory(e) {
-		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", Em, { game: e }, Om))).json);
+		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", Rm, { game: e }, Bm))).json);
 	}
 	async changeInventory(e, t, n) {
-		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", Dm, {
+		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", zm, {
 			game: e,
 			json: JSON.stringify(t),
 			idempotencyKey: r
-		}, Om);
+		}, Bm);
 		return JSON.parse((await Z("changing the inventory", i)).json);
 	}
 	app(e, t, n) {
@@ -9481,7 +9610,7 @@ var bh = class {
 		this.core.close();
 	}
 };
-function xh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function Ph({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9503,33 +9632,33 @@ function xh({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function Sh({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function Fh({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-function Ch({ ticket: e }) {
+function Ih({ ticket: e }) {
 	return e?.progress?.full ? { place: e.progress.place } : void 0;
 }
-var wh = ({ ticket: e }) => !!e?.progress?.unsettled;
-function Th({ table: e }) {
+var Lh = ({ ticket: e }) => !!e?.progress?.unsettled;
+function Rh({ table: e }) {
 	let t = e?.seats[e.seat];
 	return !(e?.ended || e?.released || t?.resigned || t?.left) && !!t?.autoPlay;
 }
-var Eh = ({ standby: e }) => e && {
+var zh = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, Dh = {
-	match: (e) => e.case === "matchChanged" && uh(e.value),
-	matchNews: (e) => e.case === "matchNews" && dh(e.value),
-	challenge: (e) => e.case === "challengeChanged" && Ym(e.value),
-	friend: (e) => e.case === "friend" && nh(e.value),
-	invited: (e) => e.case === "invited" && rh(e.value),
-	result: (e) => e.case === "roundResult" && fh(e.value),
+}, Bh = {
+	match: (e) => e.case === "matchChanged" && Ch(e.value),
+	matchNews: (e) => e.case === "matchNews" && wh(e.value),
+	challenge: (e) => e.case === "challengeChanged" && ch(e.value),
+	friend: (e) => e.case === "friend" && hh(e.value),
+	invited: (e) => e.case === "invited" && gh(e.value),
+	result: (e) => e.case === "roundResult" && Th(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, Oh = [
+}, Vh = [
 	"prompt",
 	"turn",
 	"room",
@@ -9540,8 +9669,9 @@ var Eh = ({ standby: e }) => e && {
 	"capacityWait",
 	"inventoryWait",
 	"autoPlay",
-	"standby"
-], kh = {
+	"standby",
+	"maintenance"
+], Hh = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9559,68 +9689,112 @@ var Eh = ({ standby: e }) => e && {
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && tl(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, ph(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, Eh(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, zm(e)],
-	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, Vm(e)] : [],
-	missedResult: ({ missedResult: e }) => e ? [e.table, fh(e)] : [],
-	queue: (e) => [Sh(e), Sh(e)],
-	capacityWait: (e) => [Ch(e)?.place, Ch(e)],
-	inventoryWait: (e) => [wh(e) || void 0, wh(e)],
-	autoPlay: (e) => [Th(e) || void 0, Th(e)],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, Eh(e)] : [],
+	room: (e) => [e.room, Qm(e)],
+	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, eh(e)] : [],
+	missedResult: ({ missedResult: e }) => e ? [e.table, Th(e)] : [],
+	queue: (e) => [Fh(e), Fh(e)],
+	capacityWait: (e) => [Ih(e)?.place, Ih(e)],
+	inventoryWait: (e) => [Lh(e) || void 0, Lh(e)],
+	autoPlay: (e) => [Rh(e) || void 0, Rh(e)],
+	maintenance: ({ maintenance: e }) => [e, e],
+	unqueued: ({ unqueued: e }) => e?.code ? [e.code, e.code] : [],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, zh(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
-D();
-var Ah = /*@__PURE__*/ E("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), jh = /*@__PURE__*/ C(Ah, 0), Mh = /*@__PURE__*/ C(Ah, 1), Nh = /*@__PURE__*/ C(Ah, 2), Ph = /*@__PURE__*/ C(Ah, 3), Fh = /*@__PURE__*/ C(Ah, 4), Ih = /*@__PURE__*/ C(Ah, 5), Lh = /*@__PURE__*/ C(Ah, 6);
-D();
-var Rh = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), zh = /*@__PURE__*/ C(Rh, 0), Bh = /*@__PURE__*/ C(Rh, 1), Vh = /*@__PURE__*/ C(Rh, 2), Hh = /*@__PURE__*/ C(Rh, 3), Uh = /*@__PURE__*/ C(Rh, 4);
-D(), ds();
-var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), Wh = /*@__PURE__*/ C($, 0), Gh = /*@__PURE__*/ C($, 1), Kh = /*@__PURE__*/ C($, 2), qh = /*@__PURE__*/ C($, 3), Jh = /*@__PURE__*/ C($, 4), Yh = /*@__PURE__*/ C($, 5), Xh = /*@__PURE__*/ C($, 6), Zh = /*@__PURE__*/ C($, 7), Qh = /*@__PURE__*/ C($, 8), $h = /*@__PURE__*/ C($, 9), eg = /*@__PURE__*/ C($, 10), tg = /*@__PURE__*/ C($, 11), ng = /*@__PURE__*/ C($, 12), rg = /*@__PURE__*/ C($, 13), ig = /*@__PURE__*/ C($, 14), ag = /*@__PURE__*/ C($, 15), og = /*@__PURE__*/ C($, 16), sg = /*@__PURE__*/ C($, 17), cg = /*@__PURE__*/ C($, 18), lg = /*@__PURE__*/ C($, 19), ug = /*@__PURE__*/ C($, 20), dg = /*@__PURE__*/ C($, 21), fg = /* @__PURE__ */ n({
-	AgainReplySchema: () => lg,
-	AgainRequestSchema: () => cg,
-	AnalyseReplySchema: () => og,
-	AnalyseRequestSchema: () => ag,
-	App: () => zc,
-	AppReplySchema: () => Ts,
-	AppRequestSchema: () => ws,
-	ArchiveEntrySchema: () => Wc,
-	ArchiveEntry_Kind: () => Gc,
-	ArchiveEntry_KindSchema: () => Kc,
-	AskFriendReplySchema: () => Ad,
-	AskFriendRequestSchema: () => kd,
-	AttachReplySchema: () => fc,
-	AttachRequestSchema: () => dc,
-	AuthOptionsReplySchema: () => Cs,
-	AuthOptionsRequestSchema: () => Ss,
-	AuthorizeReplySchema: () => vs,
-	AuthorizeRequestSchema: () => _s,
-	AutoPlay: () => Ic,
-	AutoPlayChangedSchema: () => Ko,
-	AutoPlayChanged_Reason: () => qo,
-	AutoPlayChanged_ReasonSchema: () => Jo,
-	AutoPlaySchema: () => Lc,
-	BindingReplySchema: () => ac,
-	BindingRequestSchema: () => ic,
-	BlockReplySchema: () => Sd,
-	BlockRequestSchema: () => xd,
-	BlockedReplySchema: () => wd,
-	BlockedRequestSchema: () => Cd,
-	Board: () => Rc,
-	BoardLineSchema: () => Mc,
-	BoardReplySchema: () => jc,
-	BoardRequestSchema: () => Ac,
-	BotSchema: () => Gs,
-	BotsReplySchema: () => Ws,
-	BotsRequestSchema: () => Us,
-	ByeSchema: () => $i,
-	BystanderSchema: () => jo,
-	CallSchema: () => Gi,
-	CancelReplySchema: () => tc,
-	CancelRequestSchema: () => ec,
-	ChallengeChangedSchema: () => oo,
-	ChallengeChanged_Kind: () => so,
-	ChallengeChanged_KindSchema: () => co,
+F();
+var Uh = 3e4, Wh = 6e4;
+async function Gh(e, t, n, i) {
+	let a = new AbortController(), o, s;
+	try {
+		await new Promise((c, l) => {
+			let u = (e) => l(new I(r.UNAVAILABLE, i(e)));
+			o = setTimeout(() => {
+				let { player: t, connection: { stage: r } } = e.state;
+				n === void 0 && (t !== void 0 || r === "greeting" || r === "resuming") ? o = setTimeout(() => u(9e4), Wh) : u(n ?? Uh);
+			}, n ?? Uh), Kh(e, t, a.signal).then((t) => {
+				if (t !== r.OK) return l(new I(t, e.state.connection.detail ?? "the login failed"));
+				s = e.subscribe(({ connection: { stage: e, code: t, detail: n }, standby: r }) => {
+					if (e === "online" || r) return c();
+					(e === "out" || e === "ended") && l(new I(t, n || "the login failed"));
+				});
+			}, l);
+		});
+	} finally {
+		a.abort(), clearTimeout(o), s?.();
+	}
+}
+async function Kh(e, t, n) {
+	for (let i = 0; !n.aborted; i++) {
+		let a = await qh(e, t, n);
+		if (a !== r.UNAVAILABLE && a !== r.SERVER_FULL) return a;
+		let o = Math.min(500 * 2 ** i, 5e3) * (.5 + Math.random() / 2);
+		await new Promise((e) => setTimeout(e, o));
+	}
+	return r.UNAVAILABLE;
+}
+async function qh(e, { cookie: t, name: n, token: r, idToken: i, password: a }, o) {
+	if (r && !t) return e.resume();
+	if (i !== void 0) return e.enter("oidc", { idToken: i });
+	if (a !== void 0) return e.enter("login", {
+		name: n,
+		password: a
+	});
+	if (!t) return e.guest(n);
+	let s = await e.resume();
+	return Zc(s) && !o.aborted ? e.guest(n) : s;
+}
+E();
+var Jh = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), Yh = /*@__PURE__*/ S(Jh, 0), Xh = /*@__PURE__*/ S(Jh, 1), Zh = /*@__PURE__*/ S(Jh, 2), Qh = /*@__PURE__*/ S(Jh, 3), $h = /*@__PURE__*/ S(Jh, 4), eg = /*@__PURE__*/ S(Jh, 5), tg = /*@__PURE__*/ S(Jh, 6);
+E();
+var ng = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), rg = /*@__PURE__*/ S(ng, 0), ig = /*@__PURE__*/ S(ng, 1), ag = /*@__PURE__*/ S(ng, 2), og = /*@__PURE__*/ S(ng, 3), sg = /*@__PURE__*/ S(ng, 4);
+E(), fs();
+var $ = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [j]), cg = /*@__PURE__*/ S($, 0), lg = /*@__PURE__*/ S($, 1), ug = /*@__PURE__*/ S($, 2), dg = /*@__PURE__*/ S($, 3), fg = /*@__PURE__*/ S($, 4), pg = /*@__PURE__*/ S($, 5), mg = /*@__PURE__*/ S($, 6), hg = /*@__PURE__*/ S($, 7), gg = /*@__PURE__*/ S($, 8), _g = /*@__PURE__*/ S($, 9), vg = /*@__PURE__*/ S($, 10), yg = /*@__PURE__*/ S($, 11), bg = /*@__PURE__*/ S($, 12), xg = /*@__PURE__*/ S($, 13), Sg = /*@__PURE__*/ S($, 14), Cg = /*@__PURE__*/ S($, 15), wg = /*@__PURE__*/ S($, 16), Tg = /*@__PURE__*/ S($, 17), Eg = /*@__PURE__*/ S($, 18), Dg = /*@__PURE__*/ S($, 19), Og = /*@__PURE__*/ S($, 20), kg = /*@__PURE__*/ S($, 21), Ag = /* @__PURE__ */ n({
+	AgainReplySchema: () => Dg,
+	AgainRequestSchema: () => Eg,
+	AnalyseReplySchema: () => wg,
+	AnalyseRequestSchema: () => Cg,
+	App: () => Bc,
+	AppReplySchema: () => Es,
+	AppRequestSchema: () => Ts,
+	ArchiveEntrySchema: () => Gc,
+	ArchiveEntry_Kind: () => Kc,
+	ArchiveEntry_KindSchema: () => qc,
+	AskFriendReplySchema: () => Hd,
+	AskFriendRequestSchema: () => Vd,
+	AttachReplySchema: () => pc,
+	AttachRequestSchema: () => fc,
+	AuthOptionsReplySchema: () => ws,
+	AuthOptionsRequestSchema: () => Cs,
+	AuthorizeReplySchema: () => ys,
+	AuthorizeRequestSchema: () => vs,
+	AutoPlay: () => Lc,
+	AutoPlayChangedSchema: () => qo,
+	AutoPlayChanged_Reason: () => Jo,
+	AutoPlayChanged_ReasonSchema: () => Yo,
+	AutoPlaySchema: () => Rc,
+	BindingReplySchema: () => oc,
+	BindingRequestSchema: () => ac,
+	BlockReplySchema: () => Pd,
+	BlockRequestSchema: () => Nd,
+	BlockedReplySchema: () => Id,
+	BlockedRequestSchema: () => Fd,
+	Board: () => zc,
+	BoardLineSchema: () => Nc,
+	BoardReplySchema: () => Mc,
+	BoardRequestSchema: () => jc,
+	BotSchema: () => Ks,
+	BotsReplySchema: () => Gs,
+	BotsRequestSchema: () => Ws,
+	ByeSchema: () => ea,
+	BystanderSchema: () => Mo,
+	CallSchema: () => Ki,
+	CancelReplySchema: () => nc,
+	CancelRequestSchema: () => tc,
+	ChallengeChangedSchema: () => so,
+	ChallengeChanged_Kind: () => co,
+	ChallengeChanged_KindSchema: () => lo,
 	ChallengeReplySchema: () => Fl,
 	ChallengeRequestSchema: () => Pl,
 	ChallengeSchema: () => Ol,
@@ -9628,119 +9802,119 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	ChallengeSendRequestSchema: () => Ml,
 	Challenge_State: () => kl,
 	Challenge_StateSchema: () => Al,
-	ChatLineSchema: () => Ya,
-	ChatLine_Emote: () => Xa,
-	ChatLine_EmoteSchema: () => Za,
-	ClosedSchema: () => Fo,
+	ChatLineSchema: () => Xa,
+	ChatLine_Emote: () => Za,
+	ChatLine_EmoteSchema: () => Qa,
+	ClosedSchema: () => Io,
 	Code: () => r,
-	CodeSchema: () => na,
-	CodesReplySchema: () => Rs,
-	CodesRequestSchema: () => Ls,
-	CommittedSchema: () => Vo,
-	DailyEventSchema: () => Lh,
-	DailyFieldSchema: () => Ph,
-	DailyPlayReplySchema: () => Ih,
-	DailyPlayRequestSchema: () => Fh,
-	DailyReplySchema: () => Mh,
-	DailyRequestSchema: () => jh,
-	DailyResultSchema: () => Nh,
-	DelayedSchema: () => Ho,
-	DeleteReplySchema: () => Hs,
-	DeleteRequestSchema: () => Vs,
-	DetachReplySchema: () => mc,
-	DetachRequestSchema: () => pc,
-	DetachedSchema: () => wo,
-	DeviceSchema: () => Ms,
-	DrawOfferSchema: () => No,
-	DropBotReplySchema: () => Ys,
-	DropBotRequestSchema: () => Js,
-	DropFriendReplySchema: () => Md,
-	DropFriendRequestSchema: () => jd,
-	EndDelayedSchema: () => Uo,
-	Ending: () => ls,
-	EndingSchema: () => us,
-	EnterChatReplySchema: () => sd,
-	EnterChatRequestSchema: () => od,
-	EnvelopeSchema: () => Bi,
-	EventsReplySchema: () => Gh,
-	EventsRequestSchema: () => Wh,
-	ExchangeReplySchema: () => bs,
-	ExchangeRequestSchema: () => ys,
-	FinishedHandSchema: () => is,
-	FormingSchema: () => uc,
-	FriendSchema: () => da,
-	Friend_Presence: () => ma,
-	Friend_PresenceSchema: () => ha,
-	Friend_State: () => fa,
-	Friend_StateSchema: () => pa,
-	FriendsReplySchema: () => Od,
-	FriendsRequestSchema: () => Dd,
-	GoingAwaySchema: () => Qi,
-	GuestRequestSchema: () => fs,
-	HandArchiveSchema: () => Hc,
-	HandEndedSchema: () => Yo,
-	HandEventSchema: () => qh,
-	HandInfoSchema: () => Kh,
-	HandLineSchema: () => kc,
-	HandReplySchema: () => Pc,
-	HandRequestSchema: () => Nc,
-	HandSettledSchema: () => Xo,
-	HandStartedSchema: () => Wo,
-	HandsReplySchema: () => Oc,
-	HandsRequestSchema: () => Dc,
-	HelloSchema: () => Vi,
-	HideReplySchema: () => ig,
-	HideRequestSchema: () => rg,
-	HintsReplySchema: () => em,
-	HintsRequestSchema: () => $p,
-	HttpLoginSchema: () => ks,
-	HttpOidcSchema: () => gs,
-	HttpRegisterSchema: () => Os,
-	HttpResumeSchema: () => Ds,
-	HttpSchema: () => ta,
-	InventoryChangeRequestSchema: () => Dm,
-	InventoryReplySchema: () => Om,
-	InventoryRequestSchema: () => Em,
-	InviteReplySchema: () => Pd,
-	InviteRequestSchema: () => Nd,
-	InvitedSchema: () => ga,
-	JoinReplySchema: () => $s,
-	JoinRequestSchema: () => Qs,
-	JudgementSchema: () => sg,
-	LadderPlayReplySchema: () => Uh,
-	LadderPlayRequestSchema: () => Hh,
-	LadderReplySchema: () => Bh,
-	LadderRequestSchema: () => zh,
-	LeaveChatReplySchema: () => ld,
-	LeaveChatRequestSchema: () => cd,
-	LeaveReplySchema: () => wc,
-	LeaveRequestSchema: () => Cc,
-	LimitSchema: () => Do,
-	LinesReplySchema: () => pd,
-	LinesRequestSchema: () => fd,
-	LinkSchema: () => $h,
-	LinksReplySchema: () => Qh,
-	LinksRequestSchema: () => Zh,
-	ListReplySchema: () => sc,
-	ListRequestSchema: () => oc,
-	ListedRoomSchema: () => ja,
-	LoginReplySchema: () => Es,
-	LoginRequestSchema: () => ms,
-	LogoutReplySchema: () => Zs,
-	LogoutRequestSchema: () => Xs,
-	MaintenanceSchema: () => go,
-	MakeBotReplySchema: () => qs,
-	MakeBotRequestSchema: () => Ks,
+	CodeSchema: () => ra,
+	CodesReplySchema: () => zs,
+	CodesRequestSchema: () => Rs,
+	CommittedSchema: () => Ho,
+	DailyEventSchema: () => tg,
+	DailyFieldSchema: () => Qh,
+	DailyPlayReplySchema: () => eg,
+	DailyPlayRequestSchema: () => $h,
+	DailyReplySchema: () => Xh,
+	DailyRequestSchema: () => Yh,
+	DailyResultSchema: () => Zh,
+	DelayedSchema: () => Uo,
+	DeleteReplySchema: () => Us,
+	DeleteRequestSchema: () => Hs,
+	DetachReplySchema: () => hc,
+	DetachRequestSchema: () => mc,
+	DetachedSchema: () => To,
+	DeviceSchema: () => Ns,
+	DrawOfferSchema: () => Po,
+	DropBotReplySchema: () => Xs,
+	DropBotRequestSchema: () => Ys,
+	DropFriendReplySchema: () => Wd,
+	DropFriendRequestSchema: () => Ud,
+	EndDelayedSchema: () => Wo,
+	Ending: () => us,
+	EndingSchema: () => ds,
+	EnterChatReplySchema: () => yd,
+	EnterChatRequestSchema: () => vd,
+	EnvelopeSchema: () => Vi,
+	EventsReplySchema: () => lg,
+	EventsRequestSchema: () => cg,
+	ExchangeReplySchema: () => xs,
+	ExchangeRequestSchema: () => bs,
+	FinishedHandSchema: () => as,
+	FormingSchema: () => dc,
+	FriendSchema: () => fa,
+	Friend_Presence: () => ha,
+	Friend_PresenceSchema: () => ga,
+	Friend_State: () => pa,
+	Friend_StateSchema: () => ma,
+	FriendsReplySchema: () => Bd,
+	FriendsRequestSchema: () => zd,
+	GoingAwaySchema: () => $i,
+	GuestRequestSchema: () => ps,
+	HandArchiveSchema: () => Uc,
+	HandEndedSchema: () => Xo,
+	HandEventSchema: () => dg,
+	HandInfoSchema: () => ug,
+	HandLineSchema: () => Ac,
+	HandReplySchema: () => Fc,
+	HandRequestSchema: () => Pc,
+	HandSettledSchema: () => Zo,
+	HandStartedSchema: () => Go,
+	HandsReplySchema: () => kc,
+	HandsRequestSchema: () => Oc,
+	HelloSchema: () => Hi,
+	HideReplySchema: () => Sg,
+	HideRequestSchema: () => xg,
+	HintsReplySchema: () => fm,
+	HintsRequestSchema: () => dm,
+	HttpLoginSchema: () => As,
+	HttpOidcSchema: () => _s,
+	HttpRegisterSchema: () => ks,
+	HttpResumeSchema: () => Os,
+	HttpSchema: () => na,
+	InventoryChangeRequestSchema: () => zm,
+	InventoryReplySchema: () => Bm,
+	InventoryRequestSchema: () => Rm,
+	InviteReplySchema: () => Kd,
+	InviteRequestSchema: () => Gd,
+	InvitedSchema: () => _a,
+	JoinReplySchema: () => ec,
+	JoinRequestSchema: () => $s,
+	JudgementSchema: () => Tg,
+	LadderPlayReplySchema: () => sg,
+	LadderPlayRequestSchema: () => og,
+	LadderReplySchema: () => ig,
+	LadderRequestSchema: () => rg,
+	LeaveChatReplySchema: () => xd,
+	LeaveChatRequestSchema: () => bd,
+	LeaveReplySchema: () => Tc,
+	LeaveRequestSchema: () => wc,
+	LimitSchema: () => Oo,
+	LinesReplySchema: () => Td,
+	LinesRequestSchema: () => wd,
+	LinkSchema: () => _g,
+	LinksReplySchema: () => gg,
+	LinksRequestSchema: () => hg,
+	ListReplySchema: () => cc,
+	ListRequestSchema: () => sc,
+	ListedRoomSchema: () => Ma,
+	LoginReplySchema: () => Ds,
+	LoginRequestSchema: () => hs,
+	LogoutReplySchema: () => Qs,
+	LogoutRequestSchema: () => Zs,
+	MaintenanceSchema: () => _o,
+	MakeBotReplySchema: () => Js,
+	MakeBotRequestSchema: () => qs,
 	MatchCancelReplySchema: () => Wl,
 	MatchCancelRequestSchema: () => Ul,
-	MatchChangedSchema: () => ro,
-	MatchChanged_Kind: () => N,
-	MatchChanged_KindSchema: () => io,
+	MatchChangedSchema: () => io,
+	MatchChanged_Kind: () => M,
+	MatchChanged_KindSchema: () => ao,
 	MatchJoinReplySchema: () => Hl,
 	MatchJoinRequestSchema: () => Vl,
 	MatchListReplySchema: () => Bl,
 	MatchListRequestSchema: () => zl,
-	MatchNewsSchema: () => ao,
+	MatchNewsSchema: () => oo,
 	MatchRematchRequestSchema: () => Nl,
 	MatchResultReplySchema: () => Kl,
 	MatchResultRequestSchema: () => Gl,
@@ -9751,204 +9925,192 @@ var $ = /*@__PURE__*/ E("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	MatchTicketSchema: () => Rl,
 	Match_State: () => H,
 	Match_StateSchema: () => Ll,
-	MatchedSchema: () => So,
+	MatchedSchema: () => Co,
 	Matches: () => Xl,
-	MissedSchema: () => ho,
-	ModeInfoSchema: () => lc,
-	ModeRecordSchema: () => Ld,
-	ModeratedSchema: () => ya,
-	MoveReplySchema: () => gc,
-	MoveRequestSchema: () => hc,
-	MovingSchema: () => yo,
-	NewsReplySchema: () => Bd,
-	NewsRequestSchema: () => zd,
-	NewsSchema: () => _a,
-	NoticeSchema: () => no,
-	OidcProviderSchema: () => xs,
-	OidcRequestSchema: () => hs,
-	OpenPromptSchema: () => as,
-	OpenedSchema: () => Eo,
-	Out: () => ss,
-	OutSchema: () => cs,
-	PasswordReplySchema: () => Is,
-	PasswordRequestSchema: () => Fs,
-	PausedSchema: () => Io,
-	PersonReplySchema: () => Id,
-	PersonRequestSchema: () => Fd,
-	PersonSchema: () => ua,
-	PingSchema: () => Ui,
-	PlainHandSchema: () => Uc,
-	PongSchema: () => Wi,
-	PreviousHandSchema: () => os,
-	ProfileReplySchema: () => Ec,
-	ProfileRequestSchema: () => Tc,
-	ProgressSchema: () => xo,
-	ProlongedSchema: () => Bo,
-	PromptSchema: () => Go,
-	PublicHandSchema: () => Rd,
-	PushSchema: () => qi,
-	Push_Coding: () => Xi,
-	Push_CodingSchema: () => Zi,
-	Push_Kind: () => Ji,
-	Push_KindSchema: () => Yi,
-	QueueInfoSchema: () => cc,
-	RatingChangeSchema: () => $o,
-	ReadTalkReplySchema: () => bd,
-	ReadTalkRequestSchema: () => yd,
-	ReadySchema: () => Po,
-	ReleasedSchema: () => ts,
-	RematchDeclinedSchema: () => fo,
-	RematchOfferedSchema: () => uo,
-	RemovedSchema: () => va,
-	RenameReplySchema: () => Ps,
-	RenameRequestSchema: () => Ns,
-	RenewedSchema: () => _o,
-	ReplySchema: () => Ki,
-	ReportLineReplySchema: () => Ed,
-	ReportLineRequestSchema: () => Td,
-	ReportReplySchema: () => vc,
-	ReportRequestSchema: () => _c,
-	ResignedSchema: () => Lo,
-	ResumeRequestSchema: () => ps,
-	RevealedSchema: () => es,
-	RoomChangeRequestSchema: () => Ia,
-	RoomCreateRequestSchema: () => Ea,
-	RoomDeclineReplySchema: () => Ha,
-	RoomDeclineRequestSchema: () => Va,
-	RoomEnterRequestSchema: () => Da,
-	RoomInvitationReplySchema: () => Na,
-	RoomInvitationRequestSchema: () => Ma,
-	RoomKickRequestSchema: () => Ra,
-	RoomLeaveRequestSchema: () => Pa,
-	RoomLeftSchema: () => Sa,
-	RoomListReplySchema: () => Aa,
-	RoomListRequestSchema: () => ka,
-	RoomMemberSchema: () => Ca,
-	RoomPlaySchema: () => wa,
-	RoomPublishRequestSchema: () => Oa,
-	RoomReadyRequestSchema: () => Fa,
-	RoomRematchRequestSchema: () => Ba,
-	RoomReplySchema: () => Ta,
-	RoomSchema: () => xa,
-	RoomSeatRequestSchema: () => La,
-	RoomShowRequestSchema: () => Wa,
-	RoomSitRequestSchema: () => Ua,
-	RoomStartRequestSchema: () => za,
-	RoundEndedSchema: () => Zo,
-	RoundResultSchema: () => lo,
-	RungSchema: () => Vh,
-	SaidReplySchema: () => hd,
-	SaidRequestSchema: () => md,
-	SaidSchema: () => Qa,
-	SayReplySchema: () => dd,
-	SayRequestSchema: () => ud,
-	Scope: () => aa,
-	ScopeSchema: () => oa,
-	ScreenReplySchema: () => qa,
-	ScreenRequestSchema: () => Ka,
-	ScreenSchema: () => Ga,
-	SeatChangedSchema: () => ko,
-	SeatClockSchema: () => zo,
-	SeatInfoSchema: () => Oo,
-	SeatResultSchema: () => Qo,
-	SeatStatusSchema: () => Mo,
-	SeatingSchema: () => Ao,
-	SeatsToldSchema: () => Jh,
-	SettingsReplySchema: () => js,
-	SettingsRequestSchema: () => As,
-	ShareReplySchema: () => Xh,
-	ShareRequestSchema: () => Yh,
-	SharedRequestSchema: () => ng,
-	SignOutReplySchema: () => Bs,
-	SignOutRequestSchema: () => zs,
-	TableAction: () => F,
-	TableActionSchema: () => Fc,
-	TableEventSchema: () => To,
-	TableViewSchema: () => rs,
-	TalkReplySchema: () => eo,
-	TalkRequestSchema: () => $a,
-	TalkSchema: () => vd,
-	TalksReplySchema: () => _d,
-	TalksRequestSchema: () => gd,
-	TermsSchema: () => ea,
-	TileField: () => sa,
-	TileFieldSchema: () => ca,
-	TurnSchema: () => Ro,
-	UnplayableSchema: () => bo,
-	UnqueuedSchema: () => Co,
-	UnseatedSchema: () => ns,
-	UnshareReplySchema: () => tg,
-	UnshareRequestSchema: () => eg,
-	UnwatchReplySchema: () => Sc,
-	UnwatchRequestSchema: () => xc,
-	UploadReplySchema: () => dg,
-	UploadRequestSchema: () => ug,
-	WaitingSchema: () => vo,
-	WatchReplySchema: () => bc,
-	WatchRequestSchema: () => yc,
-	WatchedItemSchema: () => mo,
-	WatchedSchema: () => po,
-	WelcomeSchema: () => Hi,
-	Where: () => ra,
-	WhereSchema: () => ia,
-	WithdrawReplySchema: () => rc,
-	WithdrawRequestSchema: () => nc,
-	file_pkg_wire_wirepb_archive: () => Vc,
+	MissedSchema: () => go,
+	ModeInfoSchema: () => uc,
+	ModeRecordSchema: () => Yd,
+	ModeratedSchema: () => ba,
+	MoveReplySchema: () => _c,
+	MoveRequestSchema: () => gc,
+	MovingSchema: () => bo,
+	NewsReplySchema: () => Qd,
+	NewsRequestSchema: () => Zd,
+	NewsSchema: () => va,
+	NoticeSchema: () => ro,
+	OidcProviderSchema: () => Ss,
+	OidcRequestSchema: () => gs,
+	OpenPromptSchema: () => os,
+	OpenedSchema: () => Do,
+	Out: () => cs,
+	OutSchema: () => ls,
+	PasswordReplySchema: () => Ls,
+	PasswordRequestSchema: () => Is,
+	PausedSchema: () => Lo,
+	PersonReplySchema: () => Jd,
+	PersonRequestSchema: () => qd,
+	PersonSchema: () => da,
+	PingSchema: () => Wi,
+	PlainHandSchema: () => Wc,
+	PongSchema: () => Gi,
+	PreviousHandSchema: () => ss,
+	ProfileReplySchema: () => Dc,
+	ProfileRequestSchema: () => Ec,
+	ProgressSchema: () => So,
+	ProlongedSchema: () => Vo,
+	PromptSchema: () => Ko,
+	PublicHandSchema: () => Xd,
+	PushSchema: () => Ji,
+	Push_Coding: () => Zi,
+	Push_CodingSchema: () => Qi,
+	Push_Kind: () => Yi,
+	Push_KindSchema: () => Xi,
+	QueueInfoSchema: () => lc,
+	RatingChangeSchema: () => es,
+	ReadTalkReplySchema: () => Md,
+	ReadTalkRequestSchema: () => jd,
+	ReadySchema: () => Fo,
+	ReleasedSchema: () => ns,
+	RematchDeclinedSchema: () => po,
+	RematchOfferedSchema: () => fo,
+	RemovedSchema: () => ya,
+	RenameReplySchema: () => Fs,
+	RenameRequestSchema: () => Ps,
+	RenewedSchema: () => vo,
+	ReplySchema: () => qi,
+	ReportLineReplySchema: () => Rd,
+	ReportLineRequestSchema: () => Ld,
+	ReportReplySchema: () => yc,
+	ReportRequestSchema: () => vc,
+	ResignedSchema: () => Ro,
+	ResumeRequestSchema: () => ms,
+	RevealedSchema: () => ts,
+	RoomChangeRequestSchema: () => La,
+	RoomCreateRequestSchema: () => Da,
+	RoomDeclineReplySchema: () => Ua,
+	RoomDeclineRequestSchema: () => Ha,
+	RoomEnterRequestSchema: () => Oa,
+	RoomInvitationReplySchema: () => Pa,
+	RoomInvitationRequestSchema: () => Na,
+	RoomKickRequestSchema: () => za,
+	RoomLeaveRequestSchema: () => Fa,
+	RoomLeftSchema: () => Ca,
+	RoomListReplySchema: () => ja,
+	RoomListRequestSchema: () => Aa,
+	RoomMemberSchema: () => wa,
+	RoomPlaySchema: () => Ta,
+	RoomPublishRequestSchema: () => ka,
+	RoomReadyRequestSchema: () => Ia,
+	RoomRematchRequestSchema: () => Va,
+	RoomReplySchema: () => Ea,
+	RoomSchema: () => Sa,
+	RoomSeatRequestSchema: () => Ra,
+	RoomShowRequestSchema: () => Ga,
+	RoomSitRequestSchema: () => Wa,
+	RoomStartRequestSchema: () => Ba,
+	RoundEndedSchema: () => Qo,
+	RoundResultSchema: () => uo,
+	RungSchema: () => ag,
+	SaidReplySchema: () => Dd,
+	SaidRequestSchema: () => Ed,
+	SaidSchema: () => $a,
+	SayReplySchema: () => Cd,
+	SayRequestSchema: () => Sd,
+	Scope: () => oa,
+	ScopeSchema: () => sa,
+	ScreenReplySchema: () => Ja,
+	ScreenRequestSchema: () => qa,
+	ScreenSchema: () => Ka,
+	SeatChangedSchema: () => Ao,
+	SeatClockSchema: () => Bo,
+	SeatInfoSchema: () => ko,
+	SeatResultSchema: () => $o,
+	SeatStatusSchema: () => No,
+	SeatingSchema: () => jo,
+	SeatsToldSchema: () => fg,
+	SettingsReplySchema: () => Ms,
+	SettingsRequestSchema: () => js,
+	ShareReplySchema: () => mg,
+	ShareRequestSchema: () => pg,
+	SharedRequestSchema: () => bg,
+	SignOutReplySchema: () => Vs,
+	SignOutRequestSchema: () => Bs,
+	TableAction: () => P,
+	TableActionSchema: () => Ic,
+	TableEventSchema: () => Eo,
+	TableViewSchema: () => is,
+	TalkReplySchema: () => to,
+	TalkRequestSchema: () => eo,
+	TalkSchema: () => Ad,
+	TalksReplySchema: () => kd,
+	TalksRequestSchema: () => Od,
+	TermsSchema: () => ta,
+	TileField: () => ca,
+	TileFieldSchema: () => la,
+	TurnSchema: () => zo,
+	UnplayableSchema: () => xo,
+	UnqueuedSchema: () => wo,
+	UnseatedSchema: () => rs,
+	UnshareReplySchema: () => yg,
+	UnshareRequestSchema: () => vg,
+	UnwatchReplySchema: () => Cc,
+	UnwatchRequestSchema: () => Sc,
+	UploadReplySchema: () => kg,
+	UploadRequestSchema: () => Og,
+	WaitingSchema: () => yo,
+	WatchReplySchema: () => xc,
+	WatchRequestSchema: () => bc,
+	WatchedItemSchema: () => ho,
+	WatchedSchema: () => mo,
+	WelcomeSchema: () => Ui,
+	Where: () => ia,
+	WhereSchema: () => aa,
+	WithdrawReplySchema: () => ic,
+	WithdrawRequestSchema: () => rc,
+	file_pkg_wire_wirepb_archive: () => Hc,
 	file_pkg_wire_wirepb_challenge: () => B,
-	file_pkg_wire_wirepb_chat: () => j,
+	file_pkg_wire_wirepb_chat: () => A,
 	file_pkg_wire_wirepb_correspondence: () => V,
-	file_pkg_wire_wirepb_daily: () => Ah,
-	file_pkg_wire_wirepb_envelope: () => O,
-	file_pkg_wire_wirepb_hints: () => Qp,
-	file_pkg_wire_wirepb_inventory: () => Tm,
-	file_pkg_wire_wirepb_ladder: () => Rh,
-	file_pkg_wire_wirepb_methods: () => P,
-	file_pkg_wire_wirepb_people: () => k,
+	file_pkg_wire_wirepb_daily: () => Jh,
+	file_pkg_wire_wirepb_envelope: () => D,
+	file_pkg_wire_wirepb_hints: () => um,
+	file_pkg_wire_wirepb_inventory: () => Lm,
+	file_pkg_wire_wirepb_ladder: () => ng,
+	file_pkg_wire_wirepb_methods: () => N,
+	file_pkg_wire_wirepb_people: () => O,
 	file_pkg_wire_wirepb_replay: () => $,
-	file_pkg_wire_wirepb_room: () => A,
+	file_pkg_wire_wirepb_room: () => k,
 	file_pkg_wire_wirepb_social: () => W,
-	file_pkg_wire_wirepb_table: () => M
+	file_pkg_wire_wirepb_table: () => j
 });
-tm(), I(), al(), I(), i();
-async function pg(e, t = {}) {
+pm(), F(), al(), F(), i();
+async function jg(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = rf(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
+	let { token: n, idToken: r, name: i = "", password: a, timeout: o, program: s = "teahouse-client" } = t, c = typeof location < "u", l = t.cookie ?? (c && !n), u = t.WebSocket ?? WebSocket, d = gf(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new u(e, t)), f = "", ee = l ? void 0 : (e) => d({
 		...e,
 		closed: (t) => {
-			ee = `: ${t.message}`, e.closed(t);
+			f = `: ${t.message}`, e.closed(t);
 		}
-	}), ne = t.standby && u && typeof document < "u" ? wm(e, t.needsSession) : void 0, p = sm({
+	}), te = t.standby && l && typeof document < "u" ? Im(e, t.needsSession) : void 0, ne = ym({
 		url: e,
-		program: c,
+		program: s,
 		token: n,
-		socket: te,
-		tab: ne,
+		socket: ee,
+		tab: te,
 		viewDeltas: t.viewDeltas
-	});
-	async function re() {
-		return n && !u ? p.resume() : i === void 0 ? o === void 0 ? u && await p.resume() === r.OK ? r.OK : p.guest(a) : p.enter("login", {
-			name: a,
-			password: o
-		}) : p.enter("oidc", { idToken: i });
-	}
-	let ie, ae;
+	}), re = c && location.origin !== e ? `; does the gateway have --origin ${location.origin}?` : "";
 	try {
-		await new Promise((t, n) => {
-			let i = l && location.origin !== e ? `; does the gateway have --origin ${location.origin}?` : "";
-			ie = setTimeout(() => n(new L(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), re().then((e) => {
-				if (e !== r.OK) return n(new L(e, p.state.connection.detail ?? "the login failed"));
-				ae = p.subscribe(({ connection: { stage: e, code: r, detail: i }, standby: a }) => {
-					if (e === "online" || a) return t();
-					(e === "out" || e === "ended") && n(new L(r, i || "the login failed"));
-				});
-			}, n);
-		});
+		await Gh(ne, {
+			cookie: l,
+			name: i,
+			token: n,
+			idToken: r,
+			password: a
+		}, o, (t) => `no login at ${e} within ${t} ms${f}${re}`);
 	} catch (e) {
-		throw p.close(), e;
-	} finally {
-		clearTimeout(ie), ae?.();
+		throw ne.close(), e;
 	}
-	return new bh(p);
+	return new Nh(ne);
 }
-export { r as Code, bh as GameClient, L as Refused, pg as connect, nl as mayAbort, tl as mayAcceptDraw, rl as mayLeave, el as mayOfferDraw, sm as openClient, fg as protocol, ol as timeLeft, rf as webSocket };
+export { r as Code, Nh as GameClient, I as Refused, jg as connect, nl as mayAbort, tl as mayAcceptDraw, rl as mayLeave, el as mayOfferDraw, ym as openClient, Ag as protocol, ol as timeLeft, gf as webSocket };

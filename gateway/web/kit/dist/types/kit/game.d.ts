@@ -1,7 +1,8 @@
 import { Refused } from "../src/engine/outcome.js";
 import type { TableState, Turn } from "../src/model/state.js";
 import type { Client, Connection, MatchWish, Player, Wish } from "../src/net/client.js";
-import { type QueueInfo } from "../src/proto/wire.js";
+import { Code, type QueueInfo } from "../src/proto/wire.js";
+import { type Announcement } from "./announcements.js";
 import { type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges.js";
 import { type ChatMessage } from "./chat.js";
 import { type Friend, type Invitation } from "./friends.js";
@@ -132,6 +133,12 @@ export interface Events<View, Move> {
     inventoryWait: (waits: boolean) => void;
     /** Auto-play has taken over the player's seat, or has stopped. */
     autoPlay: (on: boolean) => void;
+    /** An operator has made an announcement, or has left one for the players who log in. Each is reported once. */
+    announcement: (announcement: Announcement) => void;
+    /** The Date.now() from which no new table starts; undefined once the maintenance is over or canceled. */
+    maintenance: (starts: number | undefined) => void;
+    /** The player's ticket has ended without a table, as with QUEUE_CLOSED or WAS_AWAY. */
+    unqueued: (code: Code) => void;
     /** With the option `standby`: GameClient.standby has changed. */
     standby: (standby: Standby | undefined) => void;
     /** The connection's stage has changed. "ended" and "out" are final, except with the option `standby`. */
@@ -302,7 +309,7 @@ export declare class GameClient<View = unknown, Move = unknown> {
     removeFriend(player: bigint | string): Promise<void>;
     /** Sends the code of the player's room to a friend, and resolves to whether the friend was connected to receive it. */
     inviteFriend(player: bigint | string): Promise<boolean>;
-    /** Blocks a player's messages, requests and challenges. The player is not told. */
+    /** Blocks messages, requests and challenges in both directions. The other player is not told. */
     block(player: bigint | string): Promise<void>;
     unblock(player: bigint | string): Promise<void>;
     /** Lists the players whom this one has blocked. */

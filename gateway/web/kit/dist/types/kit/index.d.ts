@@ -7,6 +7,7 @@ import { Code } from "../src/proto/wire.js";
 import { GameClient } from "./game.js";
 export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
 export * as protocol from "./protocol.js";
+export type { Announcement } from "./announcements.js";
 export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges.js";
 export type { ChatMessage } from "./chat.js";
 export type { Friend, Invitation } from "./friends.js";
@@ -38,7 +39,7 @@ export interface ConnectOptions {
     standby?: boolean;
     /** With `standby`: whether the current screen needs the session. One that does not leaves it to any other page. Default: always. */
     needsSession?: () => boolean;
-    /** Milliseconds to wait for the first login. Default: 30,000. */
+    /** Milliseconds to wait for the first login. Default: 30,000, or 90,000 if a gateway has begun to answer. */
     timeout?: number;
     /** Name and version of your program, for the operator's logs. */
     program?: string;

@@ -9,7 +9,7 @@ export interface SpectatorEvents<View> {
     /** Anything about the table has changed. */
     table: (table: TableState) => void;
     end: (result: Result<View>) => void;
-    /** A message among the spectators, including the own. */
+    /** A message among the spectators, including the own, unless the player has blocked its sender. */
     chat: (message: ChatMessage) => void;
     /** The table cannot be watched any longer, and no event follows. */
     error: (err: Refused) => void;
@@ -20,6 +20,8 @@ export declare class Spectator<View = unknown> {
     readonly id: bigint;
     private constructor();
     static open<View>(core: Client, id: bigint): Promise<Spectator<View>>;
+    /** @internal Applies a change of the player's blocks to the table that is being watched. */
+    static noteBlock(core: Client, player: bigint, blocked: boolean): void;
     /** Undefined until the delay has passed for the table's start. */
     get table(): TableState | undefined;
     /** How far the spectator may lag behind the players. */

@@ -38,6 +38,8 @@ export interface Output {
 export declare class Farewell extends Error {
     readonly bye: Bye;
     constructor(bye: Bye);
+    /** Whether the cause is a fault of one connection, such as a frame that a proxy has damaged. */
+    get rejected(): boolean;
 }
 /** One player's session across all its connections. */
 export declare class Engine {
@@ -99,6 +101,8 @@ export declare class Engine {
         wait: number;
         final?: unknown;
     };
+    /** The code of the room in which the last login has found the player; 0 = none. */
+    get roomAtLogin(): number;
     /** The logged-in player; 0 = none yet. */
     get player(): {
         id: bigint;

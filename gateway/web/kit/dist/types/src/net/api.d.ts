@@ -41,6 +41,7 @@ export interface Mine {
 }
 export declare class Api {
     private readonly base;
+    private timeouts;
     /** base is an origin such as https://teahouse.example. */
     constructor(base: string);
     guest(name: string): Promise<Known>;
@@ -63,6 +64,9 @@ export declare class Api {
     /** Has something done at a path; a Refused says why not. */
     change(path: string, request: object): Promise<unknown>;
     private login;
-    /** Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. */
+    /**
+     * Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. The answer
+     * of a proxy or a captive portal counts as none, whatever it says.
+     */
     private ask;
 }

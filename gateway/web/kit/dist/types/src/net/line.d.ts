@@ -41,7 +41,7 @@ export declare class Line {
     private every;
     private quiet;
     private idle;
-    constructor(open: (ears: Ears) => Socket, owner: Owner, program: string, timeout: number, // to connect and log in
+    constructor(open: (ears: Ears) => Socket, owner: Owner, program: string, timeout: number, // to log in; `open` limits the time for which a socket may be opening
     viewDeltas?: boolean);
     /** Sends the call that logs in. */
     login(call: Call): void;

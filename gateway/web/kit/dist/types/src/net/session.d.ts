@@ -1,10 +1,12 @@
 import { Engine } from "../engine/engine.js";
 import { type LoginReply, type Notice, type Push } from "../proto/wire.js";
-import { Line, type Ears, type Owner, type Socket } from "./line.js";
+import { Line, type Owner } from "./line.js";
+import { type Open } from "./opening.js";
 import { type Correction } from "./time.js";
 export interface SessionConfig {
     /** Opens a socket. What it throws, or rejects with, says whether to try again. */
-    open: (ears: Ears, failures: number) => Socket;
+    open: Open;
+    site?: string;
     program: string;
     viewDeltas?: boolean;
     name?: string;
@@ -29,11 +31,14 @@ export declare class Session {
     failures: number;
     nextTry: number;
     lastEnd: unknown;
+    private readonly open;
     private line;
     private departure;
     private timer;
     private settling;
     private faults;
+    private rejections;
+    private lastRejection;
     private times;
     private doubtTimer;
     private shownPing;
@@ -66,6 +71,8 @@ export declare class Session {
     moved(line: Line, login: LoginReply): void;
     /** A connection, or the attempt to get one, has ended. */
     lost(line: Line, why: unknown): void;
+    /** Counts one more rejection, and returns the minimum wait before reconnecting. */
+    private afterRejection;
     /** A random part of a span that doubles with each failure. */
     pause(failures: number): number;
     /** Carries out what the engine wants. */

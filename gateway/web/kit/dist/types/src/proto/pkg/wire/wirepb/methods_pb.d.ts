@@ -1,7 +1,7 @@
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import type { Person } from "./people_pb.js";
 import type { RoomLeft } from "./room_pb.js";
-import type { Progress, RoundResult, Unqueued, Unseated, Watched } from "./table_pb.js";
+import type { Progress, RematchOffered, RoundResult, Unqueued, Unseated, Watched } from "./table_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
  * Describes the file pkg/wire/wirepb/methods.proto.
@@ -450,6 +450,12 @@ export type LoginReply = Message<"teahouse.v1.LoginReply"> & {
      * @generated from field: teahouse.v1.RoundResult missed_result = 14;
      */
     missedResult?: RoundResult | undefined;
+    /**
+     * those that wait for the player's answer; a notice for each follows
+     *
+     * @generated from field: repeated teahouse.v1.RematchOffered rematch_offers = 15;
+     */
+    rematchOffers: RematchOffered[];
 };
 /**
  * Describes the message teahouse.v1.LoginReply.
@@ -1723,6 +1729,12 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
      * @generated from field: optional sint64 rating_change = 11;
      */
     ratingChange?: bigint | undefined;
+    /**
+     * of all seats, by seat; equal ones are a draw. Absent = not known
+     *
+     * @generated from field: repeated uint32 places = 13;
+     */
+    places: number[];
     /**
      * In any hand of a correspondence match: Match.id, while the match is open or its result is kept.
      *

@@ -717,13 +717,13 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
      */
     waitMs: number;
     /**
-     * players with which a smaller table may start; 0 = only full tables start
+     * players with which a smaller table may start for this ticket; 0 = only full tables start
      *
      * @generated from field: uint32 min_seats = 7;
      */
     minSeats: number;
     /**
-     * with min_seats: time until a smaller table may start, at least 1
+     * with min_seats: time until a smaller table may start; 0 = as soon as enough players have come
      *
      * @generated from field: uint32 starts_in_ms = 8;
      */
