@@ -155,7 +155,11 @@ func (r Result) Print(out io.Writer) error {
 		for _, what := range r.Swarm.NotAudited {
 			fmt.Fprintf(w, "not audited\t%s\n", what)
 		}
-		fmt.Fprintf(w, "audit\t%v\n", r.Swarm.Audit)
+		verdict := fmt.Sprintf("%v (%d hands)", r.Swarm.Audit, r.Swarm.HandsFinished)
+		if r.Swarm.HandsFinished == 0 {
+			verdict = "not audited: no round was played to its end; a longer --grace lets them finish"
+		}
+		fmt.Fprintf(w, "audit\t%s\n", verdict)
 	} else if err := r.Swarm.Print(out); err != nil {
 		return err
 	}

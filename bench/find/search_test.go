@@ -201,6 +201,14 @@ func TestFailedAuditVoidsTheCapacity(t *testing.T) {
 	}
 }
 
+func TestUnfinishedRoundsAreNotCalledClean(t *testing.T) {
+	for hands, want := range map[int]string{0: "not audited: no round", 7: "clean (7 hands)"} {
+		if text := course(Result{Swarm: report.Summary{HandsFinished: hands}}); !strings.Contains(text, want) {
+			t.Errorf("want %q:\n%s", want, text)
+		}
+	}
+}
+
 func TestGate(t *testing.T) {
 	for given, want := range map[string]string{
 		"":                   "[p99<1s]",
