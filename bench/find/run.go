@@ -28,7 +28,7 @@ type Config struct {
 	Gate    []report.Threshold // without one on the latency of moves, DefaultGate is added
 	Most    int                // players; default 25,000, or as many as may have open files
 	Confirm time.Duration      // how long the result must hold; default 30 s
-	Finish  time.Duration      // time for the last rounds, after which their players resign; default 30 s
+	Finish  time.Duration      // time for the last rounds, after which their players resign; default 20 s
 	Judged  func(Step)         // called after each step; may be nil
 }
 
@@ -63,7 +63,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 		s.rig = r
 		s.seats, _ = players.Seating()
 		err = s.run(ctx)
-		r.leave(ctx, cmp.Or(cfg.Finish, 30*time.Second))
+		r.leave(ctx, cmp.Or(cfg.Finish, 20*time.Second))
 	case <-ended:
 		return Result{}, swarmErr
 	case <-ctx.Done():

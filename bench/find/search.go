@@ -9,6 +9,7 @@ package find
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -17,11 +18,14 @@ import (
 const (
 	firstPlayers = 8
 	// resolution is the gap between a load that held and one that failed at which the search stops narrowing.
-	resolution = 0.07
-	// leastRise is the growth of a step that is expected to reach the limit. It doubles whenever such a step holds.
+	resolution = 0.08
+	// leastRise is the growth of a step that is expected to reach the limit. It doubles whenever such a step holds, but only
+	// once while a resource is full.
 	leastRise = 0.15
 	// A step at most triples the players while its latency is below calm of the gate, and otherwise at most doubles them.
 	calm = 0.1
+	// The latency is extrapolated from strained of the gate. From marginal, a step that held would often fail a longer measurement.
+	strained, marginal = 0.25, 0.9
 	// admits is the utilization from which a node takes no new tables.
 	admits = 0.8
 )
@@ -67,6 +71,9 @@ type search struct {
 
 // run searches until the last of s.held is confirmed, or even one table has failed.
 func (s *search) run(ctx context.Context) error {
+	if s.most < s.seats {
+		return fmt.Errorf("--players must be at least %d, to fill a table", s.seats)
+	}
 	rise, doubted := leastRise, false
 	for {
 		var err error
@@ -82,7 +89,7 @@ func (s *search) run(ctx context.Context) error {
 			if limit < most {
 				length = look
 			}
-			if limit < least {
+			if limit < least && (rise == leastRise || best.Usage.busy() < admits) {
 				rise *= 2
 			}
 			err = s.try(ctx, max(best.Players+s.seats, int(min(max(limit, least), most))), length)
@@ -96,6 +103,8 @@ func (s *search) run(ctx context.Context) error {
 			again := s.ceiling().Players
 			s.failed = s.failed[:len(s.failed)-1]
 			err = s.try(ctx, again, look)
+		case len(s.failed) > 0 && s.gate.strain(best) >= marginal && float64(s.seats) <= resolution*float64(best.Players):
+			return s.confirmFrom(ctx, s.round(int(float64(best.Players)*(1-resolution/2))))
 		default:
 			return s.confirmFrom(ctx, best.Players)
 		}
@@ -105,9 +114,9 @@ func (s *search) run(ctx context.Context) error {
 	}
 }
 
-// confirmFrom holds a load for s.confirm. Each time that this fails, it retreats twice as far as the last time.
+// confirmFrom holds a load for s.confirm. Each time that this fails, it retreats further than the last time.
 func (s *search) confirmFrom(ctx context.Context, players int) error {
-	for retreat := resolution; ; retreat = min(0.5, 2*retreat) {
+	for retreat := resolution; ; retreat = min(0.5, 1.5*retreat) {
 		if last(s.steps).Players != players || last(s.steps).Failure != "" {
 			if err := s.try(ctx, players, glance); err != nil {
 				return err
@@ -131,10 +140,11 @@ func (s *search) confirmFrom(ctx context.Context, players int) error {
 	}
 }
 
-// try brings the swarm to a size, and judges it. A step fails only when a second measurement is no better than the first.
+// try brings the swarm to a size, and judges it. A step fails when a second measurement is no better than the first, or at once if it
+// is far beyond the gate with a full resource.
 func (s *search) try(ctx context.Context, players int, length time.Duration) error {
 	players = s.round(players)
-	lowered := players < last(s.steps).Players
+	overloaded := s.gate.strain(last(s.steps)) > 3
 	if err := s.reach(ctx, players); err != nil {
 		return err
 	}
@@ -145,8 +155,9 @@ func (s *search) try(ctx context.Context, players int, length time.Duration) err
 			return err
 		}
 		improves := s.gate.strain(step) < 0.85*s.gate.strain(before) || step.InLine < 0.85*before.InLine
-		draining := lowered && spent <= 2*look // a backlog's oldest moves are answered last
-		hopeful := spent == length || improves || draining
+		draining := overloaded && spent <= 2*look // a backlog's oldest moves are answered last
+		explained := !overloaded && s.gate.strain(step) > 1.5 && step.Usage.busy() >= admits
+		hopeful := !explained && (spent == length || improves || draining)
 		if step.Failure == "" || !hopeful || spent >= recovering {
 			s.note(step)
 			return nil
@@ -230,7 +241,9 @@ func (s *search) between() int {
 	if ceiling.unplayed || ceiling.Present < ceiling.Players {
 		next = min(float64(ceiling.Present), high-ceiling.InLine)
 	}
-	progresses := func() bool { return float64(s.round(int(next))) > (1+resolution/2)*low && s.round(int(next)) < ceiling.Players }
+	progresses := func() bool {
+		return float64(s.round(int(next))) > (1+resolution/2)*low && s.round(int(next)) < ceiling.Players
+	}
 	if !progresses() && high > (1+leastRise)*low { // a long line may hide that there is more room
 		next = max(low+float64(s.seats), (1+1.5*resolution)*low)
 	}
@@ -254,7 +267,7 @@ func (s *search) expectedLimit() float64 {
 		}
 	}
 	reaches(a.Usage.busy(), b.Usage.busy(), admits)
-	if s.gate.strain(b) >= calm {
+	if s.gate.strain(b) >= strained {
 		reaches(-1/s.gate.strain(a), -1/s.gate.strain(b), -1)
 	}
 	return limit

@@ -107,8 +107,8 @@ func (u *Usage) addNode(was, now host.Status, seconds float64) {
 	for i, script := range now.Scripts[:min(len(was.Scripts), len(now.Scripts))] {
 		took := script.Took.Since(was.Scripts[i].Took)
 		busy := min(1, float64(took.SumUS)/1e6/seconds/float64(max(1, script.Workers)))
-		u.add(Workers, busy, meanMS(took)/max(0.1, 1-busy), "the workers of the game %q were %.0f %% busy on %s, which has %d (--game-workers)",
-			script.Game, 100*busy, name, script.Workers)
+		u.add(Workers, busy, meanMS(took)/max(0.1, 1-busy), "those of the game %q were %.0f %% busy on %s, which has %d (--game-workers); a call took %s ms",
+			script.Game, 100*busy, name, script.Workers, report.Number(meanMS(took)))
 	}
 	if load := now.Load; load != nil {
 		switch percent := 100 * load.Utilization; {
