@@ -2,6 +2,7 @@ package state
 
 import (
 	"testing"
+	"time"
 
 	"teahouse/node/coordinator/coordpb"
 )
@@ -21,6 +22,12 @@ func TestTableLimitChanges(t *testing.T) {
 		w.one(matchWith(1))
 		if c := w.Counts(); c.MaxTables != step.limit || c.Pending != step.tables || c.Waiting != 16-4*step.tables {
 			t.Errorf("limit %d: %+v, want %d tables", step.limit, c, step.tables)
+		}
+		o := w.Overview(nil, time.Time{}, 0)
+		for i, waiter := range o.waiters {
+			if told := o.Progress(waiter.ticket, time.Time{}); !told.Full || int(told.Place) != i+1 {
+				t.Errorf("limit %d: player %d in line is told %v", step.limit, i+1, told)
+			}
 		}
 	}
 }

@@ -74,7 +74,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 		for _, m := range q.GetModes() {
 			if _, known := o.playable[m.GetGame()]; !known {
 				o.playable[m.GetGame()] = s.topology.Playable(m.GetGame())
-				o.full[m.GetGame()] = placer.Room(m.GetGame()).Tables == 0
+				o.full[m.GetGame()] = s.roomFor(placer, m.GetGame()).Tables == 0
 				o.declared[m.GetGame()] = s.config.Declaration(m.GetGame())
 			}
 		}
@@ -103,12 +103,20 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	return o
 }
 
+// roomFor returns the headroom for a game's tables, which is none at the cluster's limit of tables.
+func (s *State) roomFor(placer *capacity.Placer, name string) capacity.Room {
+	if s.capacity.FreeTables() == 0 {
+		return capacity.Room{}
+	}
+	return placer.Room(name)
+}
+
 // addWaiters lists the live tickets whose players are connected. A private table's ticket does not wait for other tickets, so it is
 // listed only while it waits for headroom or is unsettled.
 func (o *Overview) addWaiters(s *State, placer *capacity.Placer) {
 	var rooms []capacity.Room // indexed like kinds
 	for _, key := range s.live.Keys() {
-		room, private := placer.Room(s.gameOf(key)), key.Queue == queueconfig.Private
+		room, private := s.roomFor(placer, s.gameOf(key)), key.Queue == queueconfig.Private
 		listed, pairable := s.live.Queue(key), s.pairable(key)
 		if private && room.Tables > 0 {
 			listed = slices.DeleteFunc(slices.Clone(listed), func(t *tickets.Ticket) bool { return !s.unsettled(t) })
