@@ -74,7 +74,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 		for _, m := range q.GetModes() {
 			if _, known := o.playable[m.GetGame()]; !known {
 				o.playable[m.GetGame()] = s.topology.Playable(m.GetGame())
-				o.full[m.GetGame()] = s.roomFor(placer, m.GetGame()).Tables == 0
+				o.full[m.GetGame()] = s.headroomFor(placer, m.GetGame()).Tables == 0
 				o.declared[m.GetGame()] = s.config.Declaration(m.GetGame())
 			}
 		}
@@ -103,8 +103,8 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	return o
 }
 
-// roomFor returns the headroom for a game's tables, which is none at the cluster's limit of tables.
-func (s *State) roomFor(placer *capacity.Placer, name string) capacity.Room {
+// headroomFor returns the headroom for a game's tables, which is none at the cluster's limit of tables.
+func (s *State) headroomFor(placer *capacity.Placer, name string) capacity.Room {
 	if s.capacity.FreeTables() == 0 {
 		return capacity.Room{}
 	}
@@ -116,7 +116,7 @@ func (s *State) roomFor(placer *capacity.Placer, name string) capacity.Room {
 func (o *Overview) addWaiters(s *State, placer *capacity.Placer) {
 	var rooms []capacity.Room // indexed like kinds
 	for _, key := range s.live.Keys() {
-		room, private := s.roomFor(placer, s.gameOf(key)), key.Queue == queueconfig.Private
+		room, private := s.headroomFor(placer, s.gameOf(key)), key.Queue == queueconfig.Private
 		listed, pairable := s.live.Queue(key), s.pairable(key)
 		if private && room.Tables > 0 {
 			listed = slices.DeleteFunc(slices.Clone(listed), func(t *tickets.Ticket) bool { return !s.unsettled(t) })
