@@ -25,7 +25,7 @@ func (c chain) verify(roots *x509.CertPool, now time.Time) error {
 
 // check returns why no client could accept the chain, whichever roots it trusts.
 func (c chain) check(now time.Time) error {
-	anchors := c[1:]
+	anchors := slices.DeleteFunc(slices.Clone(c[1:]), c.continuesAbove)
 	if len(c) == 1 || selfIssued(c[0]) {
 		anchors = c
 	}
@@ -37,6 +37,13 @@ func (c chain) check(now time.Time) error {
 		return fmt.Errorf("no other certificate in the file has signed the first; put the certificate of its issuer, %q, after it", c[0].Issuer)
 	}
 	return err
+}
+
+// continuesAbove reports whether another intermediate of the chain has signed this one, so that clients check both.
+func (c chain) continuesAbove(lower *x509.Certificate) bool {
+	return !selfIssued(lower) && slices.ContainsFunc(c, func(upper *x509.Certificate) bool {
+		return !selfIssued(upper) && lower.CheckSignatureFrom(upper) == nil
+	})
 }
 
 // checkSuccessor returns why clients that accept this chain would probably reject the next one. The gateway does not know a

@@ -73,26 +73,31 @@ func TestRenewalMustKeepClientsConnecting(t *testing.T) {
 	early := func(c *x509.Certificate) { c.NotBefore = time.Now().Add(time.Hour) }
 	forClients := func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth} }
 	stale := sign(t, "stale", root, expired)
+	last := sign(t, "last", root, func(c *x509.Certificate) { c.MaxPathLenZero = true })
+	underStale, underLast := sign(t, "lower", stale), sign(t, "lower", last)
 	leaf := func(by *issued, edits ...func(*x509.Certificate)) *issued { return sign(t, "leaf", by, edits...) }
 	whole := []*issued{leaf(middle), middle}
 	for name, c := range map[string]struct {
 		inUse, renewed []*issued
 		fault          string // "" = the renewal is used
 	}{
-		"another intermediate":     {whole, []*issued{leaf(second), second}, ""},
-		"with its root first":      {whole, []*issued{leaf(middle), root, middle}, ""},
-		"signed by the root":       {whole, []*issued{leaf(root)}, ""},
-		"the root is left out":     {[]*issued{leaf(middle), middle, root}, []*issued{leaf(second), second}, ""},
-		"self-signed":              {[]*issued{leaf(nil)}, []*issued{leaf(nil), middle}, ""},
-		"for an expired one":       {[]*issued{leaf(middle, expired), middle}, []*issued{leaf(second)}, ""},
-		"the wrong intermediate":   {whole, []*issued{leaf(middle), second}, `issuer, "CN=middle"`},
-		"one with the right name":  {whole, []*issued{leaf(middle), namesake}, `issuer, "CN=middle"`},
-		"no intermediate":          {whole, []*issued{leaf(second)}, `lacks the certificate of "CN=second"`},
-		"the wrong upper one":      {[]*issued{leaf(lower), lower, middle}, []*issued{leaf(lower), lower, second}, `lacks the certificate of "CN=middle"`},
-		"an expired intermediate":  {whole, []*issued{leaf(stale), stale}, "expired"},
-		"expired":                  {whole, []*issued{leaf(middle, expired), middle}, "expired"},
-		"not valid yet":            {whole, []*issued{leaf(middle, early), middle}, "not yet valid"},
-		"a certificate for client": {whole, []*issued{leaf(middle, forClients), middle}, "key usage"},
+		"another intermediate":      {whole, []*issued{leaf(second), second}, ""},
+		"with its root first":       {whole, []*issued{leaf(middle), root, middle}, ""},
+		"signed by the root":        {whole, []*issued{leaf(root)}, ""},
+		"the root is left out":      {[]*issued{leaf(middle), middle, root}, []*issued{leaf(second), second}, ""},
+		"self-signed":               {[]*issued{leaf(nil)}, []*issued{leaf(nil), middle}, ""},
+		"for an expired one":        {[]*issued{leaf(middle, expired), middle}, []*issued{leaf(second)}, ""},
+		"the wrong intermediate":    {whole, []*issued{leaf(middle), second}, `issuer, "CN=middle"`},
+		"one with the right name":   {whole, []*issued{leaf(middle), namesake}, `issuer, "CN=middle"`},
+		"no intermediate":           {whole, []*issued{leaf(second)}, `lacks the certificate of "CN=second"`},
+		"the wrong upper one":       {[]*issued{leaf(lower), lower, middle}, []*issued{leaf(lower), lower, second}, `lacks the certificate of "CN=middle"`},
+		"an expired intermediate":   {whole, []*issued{leaf(stale), stale}, "expired"},
+		"an expired upper one":      {whole, []*issued{leaf(underStale), underStale, stale}, "expired"},
+		"an upper one for no CA":    {whole, []*issued{leaf(underLast), underLast, last}, "too many intermediates"},
+		"with a needless stale one": {whole, []*issued{leaf(lower), lower, stale, middle}, ""},
+		"expired":                   {whole, []*issued{leaf(middle, expired), middle}, "expired"},
+		"not valid yet":             {whole, []*issued{leaf(middle, early), middle}, "not yet valid"},
+		"a certificate for client":  {whole, []*issued{leaf(middle, forClients), middle}, "key usage"},
 	} {
 		file := filepath.Join(t.TempDir(), "chain.pem")
 		k := serveChain(t, serveChain(t, nil, file, c.inUse...), file, c.renewed...)
