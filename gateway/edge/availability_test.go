@@ -202,10 +202,11 @@ func TestPagesCanReadEveryRefusal(t *testing.T) {
 		cfg    Config
 		status int
 	}{
-		"slots":          {Config{MaxConns: 1, Trust: thisHost}, 503},
-		"memory":         {Config{MaxUnread: 1 << 20, Trust: thisHost}, 503},
-		"address":        {Config{Addresses: oneEach}, 429},
-		"behind a proxy": {Config{Addresses: oneEach, TrustedProxies: thisHost}, 429},
+		"slots":           {Config{MaxConns: 1, Trust: thisHost}, 503},
+		"memory":          {Config{MaxUnread: 1 << 20, Trust: thisHost}, 503},
+		"address":         {Config{Addresses: oneEach}, 429},
+		"behind a proxy":  {Config{Addresses: oneEach, TrustedProxies: thisHost}, 429},
+		"no PROXY header": {Config{Proxies: thisHost}, 400},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.cfg.Origins = []string{"https://Play.Example:443/"}

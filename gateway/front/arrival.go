@@ -59,6 +59,11 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		if why.counter != nil {
 			d.count(why.counter)
 		}
+		if speaks == isHTTP && why.bye != nil {
+			conn.SetDeadline(time.Now().Add(refusalTimeout))
+			d.sendHTTPBye(conn, conn, why.bye)
+			return
+		}
 		sendBye(conn, speaks, why.bye)
 	case errors.As(err, &away):
 		d.dismiss(ctx, raw, conn, visit, limit.Refusal(away))

@@ -388,7 +388,8 @@ func TestRefusedOverTLS(t *testing.T) {
 
 func TestTLSOnly(t *testing.T) {
 	server, client := credentials(t)
-	_, addr := echo(t, Config{TLS: server, TLSOnly: true})
+	const page = "https://play.example"
+	_, addr := echo(t, Config{TLS: server, TLSOnly: true, Origins: []string{page}})
 	plain := dialFrom(t, "127.0.0.1", addr)
 	plain.Write([]byte("\x00"))
 	if got, err := io.ReadAll(plain); err != nil || !strings.Contains(string(got), "requires TLS") {
@@ -412,6 +413,18 @@ func TestTLSOnly(t *testing.T) {
 	r.Body.Close()
 	if r.StatusCode != 400 || r.Header.Get("Location") != "" { // no redirect, or the client would keep sending such requests in clear text first
 		t.Error(r.Status)
+	}
+	for method, status := range map[string]int{"GET": 307, "OPTIONS": 204, "POST": 400} {
+		request, _ := http.NewRequest(method, "http://"+addr+"/login", nil)
+		request.Header.Set("Origin", page)
+		r, err = web.Do(request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Body.Close()
+		if r.StatusCode != status || r.Header.Get("Access-Control-Allow-Origin") != page {
+			t.Errorf("a page's %s gets %s, %v", method, r.Status, r.Header)
+		}
 	}
 	c := tls.Client(dialFrom(t, "127.0.0.1", addr), client)
 	c.Write([]byte{0})

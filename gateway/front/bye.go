@@ -73,6 +73,13 @@ func sendBye(conn net.Conn, p protocol, bye *wirepb.Bye) {
 	finish(conn, words)
 }
 
+// sendHTTPBye is sendBye for an HTTP request. A page on an allowed origin can read the response.
+func (d *Door) sendHTTPBye(conn net.Conn, request io.Reader, bye *wirepb.Bye) {
+	refusal := d.cfg.Origins.Adapt(request, encodeBye(isHTTP, bye))
+	conn.SetDeadline(time.Now().Add(refusalTimeout))
+	finish(conn, refusal)
+}
+
 // finish writes a last response and waits for the client to close. Closing with unread input would reset the connection and
 // destroy the response in transit.
 func finish(conn net.Conn, words []byte) {
@@ -98,7 +105,7 @@ func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	}
 	d.count(func(s *Stats) *uint64 { return &s.NotUnderstood })
 	if !reads || r.Host == "" {
-		return encodeBye(isHTTP, never(wirepb.Code_BAD_FRAME, "Use https."))
+		return d.cfg.Origins.AdaptTo(r, encodeBye(isHTTP, never(wirepb.Code_BAD_FRAME, "Use https.")))
 	}
 	defer visit.record.End(access.Cause{Reason: access.HTTPDone})
 	challenge := d.cfg.Authority(r)
@@ -107,7 +114,8 @@ func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 		return plainText(r.Method, http.StatusOK, string(challenge))
 	}
 	to := url.URL{Scheme: "https", Host: r.Host, Path: r.URL.Path, RawPath: r.URL.RawPath, RawQuery: r.URL.RawQuery}
-	return fmt.Appendf(nil, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", &to)
+	redirect := fmt.Appendf(nil, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", &to)
+	return d.cfg.Origins.AdaptTo(r, redirect)
 }
 
 // plainText encodes a plain-text HTTP response with "Connection: close".

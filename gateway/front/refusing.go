@@ -127,12 +127,9 @@ func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, wh
 func (d *Door) dismissHTTP(conn net.Conn, visit *Visit, bye *wirepb.Bye) {
 	var start bytes.Buffer
 	conn.SetDeadline(time.Now().Add(refusalTimeout))
-	if visit.AnswerCheck(conn, &start) {
-		return
+	if !visit.AnswerCheck(conn, &start) {
+		d.sendHTTPBye(conn, io.MultiReader(&start, conn), bye)
 	}
-	refusal := d.cfg.Origins.Adapt(io.MultiReader(&start, conn), encodeBye(isHTTP, bye))
-	conn.SetDeadline(time.Now().Add(refusalTimeout))
-	finish(conn, refusal)
 }
 
 // retryElsewhere is the shortest wait for a refused client whose next attempt may reach a gateway with room, as on a shared port.

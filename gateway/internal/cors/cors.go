@@ -108,9 +108,14 @@ func (o Origins) Adapt(request io.Reader, refusal []byte) []byte {
 	if len(o) == 0 {
 		return refusal
 	}
+	r, _ := http.ReadRequest(bufio.NewReader(io.LimitReader(request, maxHead)))
+	return o.AdaptTo(r, refusal)
+}
+
+// AdaptTo is Adapt for a request that has been read; nil = it was malformed.
+func (o Origins) AdaptTo(r *http.Request, refusal []byte) []byte {
 	h := make(http.Header)
-	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(request, maxHead)))
-	if err != nil || !o.Allow(h, r) {
+	if r == nil || !o.Allow(h, r) {
 		return refusal
 	}
 	if r.Method == http.MethodOptions {
