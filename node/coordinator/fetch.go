@@ -46,7 +46,11 @@ func (c call) who(m *coordpb.Who) *linkpb.Response {
 	out := new(coordpb.WhoReply)
 	for _, id := range m.GetPlayers() {
 		p := c.Who(game.PlayerID(id))
-		out.Players = append(out.Players, &coordpb.WhoReply_Player{Name: p.Name, Table: uint64(p.Table), Unwatched: p.Unwatched})
+		one := &coordpb.WhoReply_Player{Name: p.Name, Table: uint64(p.Table), Unwatched: p.Unwatched, Room: p.Room}
+		for _, kicked := range p.Kicked {
+			one.Kicked = append(one.Kicked, uint64(kicked))
+		}
+		out.Players = append(out.Players, one)
 	}
 	return encoded(out)
 }

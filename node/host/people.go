@@ -52,6 +52,9 @@ func (n *node) makePeople() (err error) {
 		Tables: func(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
 			return n.roster.Tables(ctx, players...)
 		},
+		Kicked: func(ctx context.Context, member game.PlayerID, room uint32, other game.PlayerID) bool {
+			return n.roster.Kicked(ctx, member, room, other)
+		},
 		Seated:  func(ctx context.Context, player game.PlayerID) bool { return n.roster.Seated(ctx, player) },
 		Publish: n.topics.Publish,
 	})

@@ -73,6 +73,8 @@ type Config struct {
 	Tables func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID
 	// Seated reports whether a player has a seat at a live table, even one that cannot be watched. Default: no player has.
 	Seated func(context.Context, game.PlayerID) bool
+	// Kicked reports whether a member's room, which has this code, has kicked another player. Default: it has not.
+	Kicked func(ctx context.Context, member game.PlayerID, room uint32, other game.PlayerID) bool
 	// Publish sends a notice to all subscribers of a topic. Default: it is dropped.
 	Publish func(topic string, n *wirepb.Notice)
 	Now     func() time.Time // default time.Now
@@ -110,6 +112,9 @@ func New(cfg Config) (*Service, error) {
 	}
 	if cfg.Seated == nil {
 		cfg.Seated = func(context.Context, game.PlayerID) bool { return false }
+	}
+	if cfg.Kicked == nil {
+		cfg.Kicked = func(context.Context, game.PlayerID, uint32, game.PlayerID) bool { return false }
 	}
 	if cfg.Here == nil {
 		cfg.Here = func(context.Context, []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence { return nil }
@@ -314,6 +319,9 @@ func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb
 	}
 	if state != game.Friends {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only friends can be invited")
+	}
+	if s.cfg.Kicked(ctx, player, want.Room, friend) {
+		return nil, game.Errorf(wirepb.Code_KICKED, "the host has removed this friend from the room")
 	}
 	by := &wirepb.Person{Player: uint64(player), Name: s.cfg.Names.Of(ctx, player)[player]}
 	reached := s.cfg.Tell(ctx, []game.PlayerID{friend}, &wirepb.Notice{Body: &wirepb.Notice_Invited{Invited: &wirepb.Invited{By: by, Room: want.Room}}})

@@ -87,6 +87,9 @@ func newRig(t *testing.T) *rig {
 			}
 			return tables
 		},
+		Kicked: func(_ context.Context, member game.PlayerID, room uint32, other game.PlayerID) bool {
+			return member == 7 && room == 666 && other == 8
+		},
 		Seated: func(_ context.Context, player game.PlayerID) bool { return player == 7 },
 		Here: func(_ context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence {
 			return r.here
@@ -203,6 +206,7 @@ func TestFriends(t *testing.T) {
 		code wirepb.Code
 	}{
 		{&wirepb.InviteRequest{Player: 9, Room: 12345}, wirepb.Code_NOT_FOUND},
+		{&wirepb.InviteRequest{Player: 8, Room: 666}, wirepb.Code_KICKED},
 		{&wirepb.InviteRequest{Player: 8}, wirepb.Code_BAD_REQUEST},
 		{&wirepb.InviteRequest{Player: 8, Room: 1_000_000}, wirepb.Code_BAD_REQUEST},
 	} {

@@ -120,6 +120,13 @@ func (r *Roster) Seated(ctx context.Context, player game.PlayerID) bool {
 	return r.who(ctx, []game.PlayerID{player})[player].Table != 0
 }
 
+// Kicked reports whether a member's room, which has this code, has kicked another player. It reports false while the coordinator's
+// leader is unreachable.
+func (r *Roster) Kicked(ctx context.Context, member game.PlayerID, room uint32, other game.PlayerID) bool {
+	who := r.askWho(ctx, []game.PlayerID{member})[member]
+	return who.Room == room && slices.Contains(who.Kicked, other)
+}
+
 // who looks up the players that the coordinator remembers.
 func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.PlayerID]state.Who {
 	all := make(map[game.PlayerID]state.Who, len(players))
@@ -154,8 +161,12 @@ func (r *Roster) askWho(ctx context.Context, players []game.PlayerID) map[game.P
 			break
 		}
 		for i, p := range answer.Players {
+			who := state.Who{Name: p.Name, Table: game.TableID(p.Table), Unwatched: p.Unwatched, Room: p.Room}
+			for _, kicked := range p.Kicked {
+				who.Kicked = append(who.Kicked, game.PlayerID(kicked))
+			}
 			if p.Name != "" {
-				all[some[i]] = state.Who{Name: p.Name, Table: game.TableID(p.Table), Unwatched: p.Unwatched}
+				all[some[i]] = who
 			}
 		}
 	}

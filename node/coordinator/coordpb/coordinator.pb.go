@@ -9390,9 +9390,11 @@ func (x *TransferStep_Decide) GetMoves() []*MatchMove {
 
 type WhoReply_Player struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`            // empty = the coordinator does not remember the player
-	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`         // 0 = the player is at no table
-	Unwatched     bool                   `protobuf:"varint,3,opt,name=unwatched,proto3" json:"unwatched,omitempty"` // the table admits no spectators
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`             // empty = the coordinator does not remember the player
+	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`          // 0 = the player is at no table
+	Unwatched     bool                   `protobuf:"varint,3,opt,name=unwatched,proto3" json:"unwatched,omitempty"`  // the table admits no spectators
+	Room          uint32                 `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`            // the code of the player's room; 0 = none
+	Kicked        []uint64               `protobuf:"varint,5,rep,packed,name=kicked,proto3" json:"kicked,omitempty"` // the players that may not enter that room again
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9446,6 +9448,20 @@ func (x *WhoReply_Player) GetUnwatched() bool {
 		return x.Unwatched
 	}
 	return false
+}
+
+func (x *WhoReply_Player) GetRoom() uint32 {
+	if x != nil {
+		return x.Room
+	}
+	return 0
+}
+
+func (x *WhoReply_Player) GetKicked() []uint64 {
+	if x != nil {
+		return x.Kicked
+	}
+	return nil
 }
 
 var File_node_coordinator_coordpb_coordinator_proto protoreflect.FileDescriptor
@@ -10265,13 +10281,15 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arevoked\x18\x02 \x01(\v2\x1e.teahouse.link.v1.RevokedReplyR\arevoked\x12#\n" +
 	"\rpublic_queues\x18\x03 \x03(\tR\fpublicQueues\"\x1f\n" +
 	"\x03Who\x12\x18\n" +
-	"\aplayers\x18\x01 \x03(\x04R\aplayers\"\xa0\x01\n" +
+	"\aplayers\x18\x01 \x03(\x04R\aplayers\"\xcc\x01\n" +
 	"\bWhoReply\x12B\n" +
-	"\aplayers\x18\x01 \x03(\v2(.teahouse.coordinator.v1.WhoReply.PlayerR\aplayers\x1aP\n" +
+	"\aplayers\x18\x01 \x03(\v2(.teahouse.coordinator.v1.WhoReply.PlayerR\aplayers\x1a|\n" +
 	"\x06Player\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12\x1c\n" +
-	"\tunwatched\x18\x03 \x01(\bR\tunwatched\"U\n" +
+	"\tunwatched\x18\x03 \x01(\bR\tunwatched\x12\x12\n" +
+	"\x04room\x18\x04 \x01(\rR\x04room\x12\x16\n" +
+	"\x06kicked\x18\x05 \x03(\x04R\x06kicked\"U\n" +
 	"\bKeptView\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x121\n" +
 	"\x04view\x18\x02 \x01(\v2\x1d.teahouse.coordinator.v1.ViewR\x04view\"p\n" +

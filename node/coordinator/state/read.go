@@ -128,6 +128,9 @@ type Who struct {
 	Origin uint64       // hash of the newest login's address; 0 = no limit per address applies
 
 	Unwatched bool // Table is for practice, or admits no spectators
+
+	Room   uint32          // the code of the player's room; 0 = none
+	Kicked []game.PlayerID // the players that may not enter Room again; read-only
 }
 
 // Who looks a player up.
@@ -136,7 +139,7 @@ func (s *State) Who(id game.PlayerID) Who {
 	if p == nil {
 		return Who{}
 	}
-	who := Who{Name: p.Name, Table: p.Table, Origin: p.Origin()}
+	who := Who{Name: p.Name, Table: p.Table, Origin: p.Origin(), Room: p.Room.Code(), Kicked: p.Room.AllKicked()}
 	switch t := s.tables.Get(p.Table); {
 	case t == nil:
 	case t.Unwatched:

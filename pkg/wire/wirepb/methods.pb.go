@@ -5317,7 +5317,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x01!\x12\x17As for account.profile.\xaa\xb5\x18\x16\n" +
 	"\x14/api/v1/chat/blocked\x90\x02\x01\x12\xf4\x01\n" +
 	"\x06Report\x12\x1e.teahouse.v1.ReportLineRequest\x1a\x1c.teahouse.v1.ReportLineReply\"\xab\x01\x88\xb5\x18\x01\x92\xb5\x18\vchat.report\xa2\xb5\x18\x90\x01\n" +
-	"\x02 !\x12\x89\x01The text has at most 500 characters. One report per reporter and message is kept. A burst of 6, then one every 2 s, shared with chat.say.\x90\x02\x022\xcd\a\n" +
+	"\x02 !\x12\x89\x01The text has at most 500 characters. One report per reporter and message is kept. A burst of 6, then one every 2 s, shared with chat.say.\x90\x02\x022\x87\b\n" +
 	"\x06People\x12\xb9\x01\n" +
 	"\aFriends\x12\x1b.teahouse.v1.FriendsRequest\x1a\x19.teahouse.v1.FriendsReply\"v\x88\xb5\x18\x01\x92\xb5\x18\vfriend.list\xa2\xb5\x18G\n" +
 	"\x01!\x12BAt most 200 friends and requests together; as for account.profile.\xaa\xb5\x18\x11\n" +
@@ -5326,9 +5326,9 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"friend.ask\xa2\xb5\x185\n" +
 	"\x02[!\x12/A burst of 10, then one every 10 s (TOO_OFTEN).\x90\x02\x02\x12|\n" +
 	"\x04Drop\x12\x1e.teahouse.v1.DropFriendRequest\x1a\x1c.teahouse.v1.DropFriendReply\"6\x88\xb5\x18\x01\x92\xb5\x18\vfriend.drop\xa2\xb5\x18\x1c\n" +
-	"\x01!\x12\x17As for account.profile.\x90\x02\x02\x12\xc7\x01\n" +
-	"\x06Invite\x12\x1a.teahouse.v1.InviteRequest\x1a\x18.teahouse.v1.InviteReply\"\x86\x01\x88\xb5\x18\x01\x92\xb5\x18\rfriend.invite\xa2\xb5\x18j\n" +
-	"\x02 !\x12dA burst of 10, then one every 10 s, shared with friend.ask. NOT_FOUND if the player is not a friend.\x90\x02\x02\x12\x8f\x01\n" +
+	"\x01!\x12\x17As for account.profile.\x90\x02\x02\x12\x81\x02\n" +
+	"\x06Invite\x12\x1a.teahouse.v1.InviteRequest\x1a\x18.teahouse.v1.InviteReply\"\xc0\x01\x88\xb5\x18\x01\x92\xb5\x18\rfriend.invite\xa2\xb5\x18\xa3\x01\n" +
+	"\x03 !X\x12\x9b\x01A burst of 10, then one every 10 s, shared with friend.ask. NOT_FOUND if the player is not a friend, and KICKED if the caller's room has kicked the friend.\x90\x02\x02\x12\x8f\x01\n" +
 	"\x06Person\x12\x1a.teahouse.v1.PersonRequest\x1a\x18.teahouse.v1.PersonReply\"O\x88\xb5\x18\x01\x92\xb5\x18\x0eplayer.profile\xa2\xb5\x18\x1d\n" +
 	"\x02 !\x12\x17As for account.profile.\xaa\xb5\x18\x11\n" +
 	"\x0f/api/v1/players\x90\x02\x01\x12\x98\x01\n" +

@@ -81,6 +81,14 @@ func (r *Room) RematchOf() game.TableID      { return r.rematch }
 func (r *Room) Next() *coordpb.Lineup        { return r.next }
 func (r *Room) Listed() bool                 { return r.listing != nil }
 
+// AllKicked returns the players that may not enter again, or none for nil.
+func (r *Room) AllKicked() []game.PlayerID {
+	if r == nil {
+		return nil
+	}
+	return r.kicked
+}
+
 // AbsentHost returns the player that the room is kept for, or 0.
 func (r *Room) AbsentHost() game.PlayerID { return game.PlayerID(r.claim.GetPlayer()) }
 
