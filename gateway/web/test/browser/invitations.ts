@@ -3,6 +3,7 @@ import { expect } from "vitest";
 import type { Player } from "./player.ts";
 
 const shown = (p: Player, selector: string, text: string | RegExp = ""): Promise<void> => p.page.locator(selector).filter({ hasText: text }).first().waitFor();
+const go = (p: Player, hash: string): Promise<string> => p.page.evaluate((to) => (location.hash = to), hash);
 const roomCode = async (p: Player): Promise<string> => /\d{6}/.exec(await p.page.locator(".room h1").innerText())![0];
 
 async function leave(p: Player): Promise<void> {
@@ -15,10 +16,14 @@ async function openRoom(p: Player): Promise<string> {
   return roomCode(p);
 }
 
-async function invite(from: Player, to: Player): Promise<void> {
+async function sendInvitation(from: Player): Promise<void> {
   await from.tap("[data-does=inviteFriend]");
   await from.tap("dialog li button");
   await from.tap("dialog header button");
+}
+
+async function invite(from: Player, to: Player): Promise<void> {
+  await sendInvitation(from);
   await shown(to, "[data-invited]", await roomCode(from));
 }
 
@@ -62,21 +67,62 @@ export async function invitations(url: string, host: Player, guest: Player): Pro
     await p.page.locator("[data-invited]").waitFor({ state: "detached" });
   }
 
-  // A removed player reads why the invitation fails, and stays in the present room.
+  // Both read why a removed player cannot return, who stays in the present room.
   const [owner, removed] = (await roomCode(host)) === code ? [host, guest] : [guest, host];
   await owner.tap(".room li > .button");
   await owner.tap(".room li > .button");
   await removed.tap(".none form + .button");
   const refuge = await roomCode(removed);
-  await invite(owner, removed);
+  await Promise.all([shown(owner, ".toast", /was removed from this room|已被移出本房间/), sendInvitation(owner)]);
+  await owner.check("invitation-to-removed");
+  const closed = await roomCode(owner);
+  await go(removed, `#/room/${closed}`);
   await removed.tap("[data-invited] [data-does=accept]");
   await shown(removed, ".toast", /can't join it again|无法再次加入/);
   await removed.check("invitation-removed");
-  const closed = await roomCode(owner);
   await leave(owner);
-  await removed.page.evaluate((gone) => (location.hash = `#/room/${gone}`), closed);
+  await go(removed, `#/room/${closed}`);
   await removed.tap("[data-invited] [data-does=accept]");
   await shown(removed, ".toast", /no longer valid|已失效/);
   await removed.check("invitation-over");
   expect(await roomCode(removed)).toBe(refuge);
+
+  if (owner === guest) {
+    await leave(host);
+    await openRoom(guest);
+  }
+  await whileEngaged(guest, host);
+}
+
+/** The host sees a room at the start, and the friend the lobby. No bots may end a search. */
+async function whileEngaged(host: Player, friend: Player): Promise<void> {
+  const code = await roomCode(host);
+  await friend.tap(".cards .card");
+  await friend.tap(".hero .main");
+  await invite(host, friend);
+  await shown(friend, "[data-invited]", /ends your search|匹配将取消/);
+  await friend.check("invitation-in-queue");
+  await friend.tap("[data-invited] [data-does=accept]");
+  await shown(friend, ".room h1", code);
+
+  // During a round, the invitation waits in the lobby.
+  await leave(friend);
+  await openRoom(friend);
+  await invite(friend, host);
+  await friend.tap(".room footer .main");
+  await shown(friend, ".mine");
+  await Promise.all([shown(friend, ".toast", /after this round|本轮结束后/), sendInvitation(host)]);
+  await friend.check("invitation-in-round");
+  await go(friend, "#/");
+  await shown(friend, "[data-invited] [data-does=accept]:disabled");
+
+  // An invitation ends with the friendship, of which the other player gets no notice.
+  const { player } = await host.page.evaluate(async () => (await (await fetch("/api/v1/me")).json()) as { player: string });
+  await go(friend, `#/person/${player}`);
+  await friend.page.getByRole("button", { name: /Remove friend|删除好友/ }).click();
+  await friend.page.getByRole("button", { name: /Add friend|加好友/ }).waitFor();
+  await host.tap("[data-invited] [data-does=accept]");
+  await shown(host, ".toast", /no longer friends|已不是好友/);
+  await host.check("invitation-no-friend");
+  expect(await roomCode(host)).toBe(code);
 }

@@ -70,9 +70,14 @@ export class Cluster {
   }
 
   /** hasten takes the pause out of new tables that follows each discard, which is most of a hand with bots that do not think. */
-  async hasten(): Promise<void> {
+  hasten(): Promise<void> {
+    return this.editQueues(/"min_claim_ms": *\d+/g, '"min_claim_ms": 0');
+  }
+
+  /** editQueues replaces text in the JSON of the cluster's queues. */
+  async editQueues(pattern: RegExp, replacement: string): Promise<void> {
     const file = join(this.#folder, "queues.json");
-    await writeFile(file, (await this.tell("admin", "queues")).replace(/("min_claim_ms": *)\d+/g, (_, key: string) => `${key}0`));
+    await writeFile(file, (await this.tell("admin", "queues")).replace(pattern, replacement));
     await this.tell("admin", "queues", "set", file);
   }
 

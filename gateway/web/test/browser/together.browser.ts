@@ -12,7 +12,7 @@ import { absence, listedRoom, spectatedRoom } from "./rooms.ts";
 process.env.TEAHOUSE_ROOM_ABSENCE ??= "10s"; // in place of two minutes; only a scripted build reads it
 
 // Two friends in a room watch a hand of one of them in step: whoever moves on does so for both. And one watches while the other one plays.
-const on = stage("--nodes", "1", "--gateways", "1", "--watch-delay", "1s", ...swift);
+const on = stage("--nodes", "1", "--gateways", "1", "--watch-delay", "1s", "--bots-after", "1s", ...swift);
 beforeAll(() => on.cluster.hasten());
 afterEach(() => closePages(on.browser));
 
@@ -71,6 +71,8 @@ test("a replay in step, then invitations to a busy player", async () => {
     await p.check("together");
     await p.page.evaluate(() => (location.hash = "#/room"));
   }
+  await host.page.reload(); // ends the hurry
+  await on.cluster.editQueues(/("bots_after": *)"1s"/g, '$1"10m"');
   await invitations(on.cluster.url, host, guest);
   expect([host.wrong, guest.wrong]).toEqual([{}, {}]);
 });

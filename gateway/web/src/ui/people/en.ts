@@ -26,6 +26,8 @@ export const en = {
   noneToInvite: "No friends yet. Add some in the lobby, or share the invite link.",
   allInRoom: "All your friends are already in this room.",
   invited: "Invitation sent to {name}.",
+  wasRemoved: "{name} was removed from this room and can't join it again. Open a new room to play together.",
+  noFriend: "You and {name} are no longer friends.",
   notThere: "{name} is offline.",
 
   chat: "Chat",

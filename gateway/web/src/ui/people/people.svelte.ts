@@ -469,8 +469,26 @@ export class People {
   }
 
   async invite(friend: Friend, room: number): Promise<void> {
-    const done = await this.#try(this.#ask("friend.invite", InviteRequestSchema, { player: friend.player, room }, InviteReplySchema));
-    if (done) toast(t(done.there ? "invited" : "notThere", { name: playerName(friend.name) }));
+    const name = playerName(friend.name);
+    const about = `invitation to ${friend.player}`;
+    try {
+      const { there } = await this.#ask("friend.invite", InviteRequestSchema, { player: friend.player, room }, InviteReplySchema);
+      toast(t(there ? "invited" : "notThere", { name }), { about });
+    } catch (err) {
+      const code = codeOf(err);
+      if (code === Code.KICKED) toast(t("wasRemoved", { name }), { about, ms: 15_000, holds: () => this.room === room });
+      else if (code === Code.NOT_FOUND && (await this.isNoFriend(friend.player))) toast(t("noFriend", { name }), { about });
+      else toast(this.refusal(err));
+    }
+  }
+
+  /** Asks the server, because no notice tells of a friendship's end. False if it does not answer. */
+  async isNoFriend(other: bigint): Promise<boolean> {
+    const player = this.#player;
+    const reply = await this.#ask("friend.list", FriendsRequestSchema, {}, FriendsReplySchema).catch(() => undefined);
+    if (!reply || player !== this.#player) return false;
+    this.friends = reply.friends;
+    return !reply.friends.some((f) => f.player === other && f.state === Friend_State.FRIENDS);
   }
 
   person(player: bigint): Promise<PersonReply> {

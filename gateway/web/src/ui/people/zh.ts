@@ -28,6 +28,8 @@ export const zh: Record<keyof typeof en, string> = {
   noneToInvite: "暂无好友。可以在大厅添加好友，或分享邀请链接。",
   allInRoom: "你的好友都已在房间里。",
   invited: "已邀请 {name}。",
+  wasRemoved: "{name} 已被移出本房间，无法再次加入。如需同玩，请另开房间。",
+  noFriend: "你和 {name} 已不是好友。",
   notThere: "{name} 不在线。",
 
   chat: "聊天",

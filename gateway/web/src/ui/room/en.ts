@@ -131,6 +131,7 @@ export const en = {
   decline: "Decline",
   notNow: "Not now",
   invitationOver: "The invitation to room {code} is no longer valid. The room may have closed or changed its code.",
+  noLongerFriends: "You and {name} are no longer friends, so this invitation has ended.",
   invitedButRemoved: "The host removed you from room {code}, so you can't join it again.",
 
   // after an absence

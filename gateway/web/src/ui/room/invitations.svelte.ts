@@ -2,6 +2,7 @@
 import { tick } from "svelte";
 import type { Client, ClientState } from "../../net/client";
 import { Code } from "../../proto/wire";
+import { peopleOf } from "../people/people.svelte";
 import { address } from "../route.svelte";
 import { isOptional, isPractice } from "../table/leave";
 import { playerName } from "../texts";
@@ -74,8 +75,14 @@ export function headline({ by, code }: Invitation): string {
   return by ? t("invites", { name: playerName(by.name), code: spoken(code) }) : t("invitedTo", { code: spoken(code) });
 }
 
-/** Enters the room of an invitation or a link, or says why that is impossible. A blocked player reads what a late one does. */
+/** Enters the room of an invitation or a link, or says why that is impossible. A blocked player reads what a late or removed one does. */
 export async function accept(client: Client, code: number): Promise<void> {
+  const by = invitations.of(client.state.player?.id).find((invitation) => invitation.code === code)?.by;
+  if (by && (await peopleOf(client).isNoFriend(BigInt(by.player)))) {
+    invitations.drop((invitation) => invitation.code === code);
+    toast(t("noLongerFriends", { name: playerName(by.name) }), { about: "room", ms: 15_000 });
+    return;
+  }
   const outcome = await enterRoom(client, code);
   if (outcome === Code.OK) location.hash = address("room");
   const final = outcome === Code.ROOM_UNKNOWN || outcome === Code.KICKED;

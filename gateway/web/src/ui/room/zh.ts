@@ -131,6 +131,7 @@ export const zh: Translation<typeof en> = {
   decline: "拒绝",
   notNow: "暂不加入",
   invitationOver: "房间 {code} 的邀请已失效，房间可能已关闭或更换了房间号。",
+  noLongerFriends: "你和 {name} 已不是好友，邀请已失效。",
   invitedButRemoved: "房主已将你移出房间 {code}，你无法再次加入。",
 
   whileAway: "你离开期间",
