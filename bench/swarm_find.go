@@ -53,6 +53,9 @@ func findCapacity(cmd *cobra.Command, players swarm.Config, out outputs) (starte
 func findResult(r find.Result) result {
 	p := page.Swarm(r.Swarm)
 	p.Title, p.Warnings = "Capacity: "+r.Capacity(), nil
+	if r.Warning != "" {
+		p.Warnings = []string{r.Warning}
+	}
 	p = p.WithFailure(r.Check())
 	p.Tiles = []page.Tile{
 		{Name: "Players", Value: fmt.Sprint(r.Players), Note: r.Capacity()},

@@ -12,6 +12,9 @@ import (
 	"teahouse/bench/report"
 )
 
+// unsteady is the ratio of the highest load that held to the result, from which chance does not explain it.
+const unsteady = 1.4
+
 // Result is what bench swarm --find writes with --json.
 type Result struct {
 	// Players and MovesPerS are the load that the cluster holds. They are 0 if it holds none, or if the audit failed.
@@ -24,6 +27,8 @@ type Result struct {
 	Held       Step     `json:"held,omitzero"`   // the measurement of Players
 	Failed     Step     `json:"failed,omitzero"` // the measurement that shows Limit
 	Steps      []Step   `json:"steps"`
+	// Warning says why the result should be repeated.
+	Warning string `json:"warning,omitempty"`
 	// Error is why the search ended early.
 	Error string `json:"error,omitempty"`
 	// Swarm has the audit. Its other figures cover all steps, including the overloads.
@@ -49,6 +54,15 @@ func (s *search) result(err error) Result {
 		r.Limit = Limit{NotReached, fmt.Sprintf("the swarm may have at most %d players (--players, ulimit -n)", s.most)}
 	default:
 		r.Failed, r.Limit = s.limit()
+	}
+	peak := 0
+	for _, step := range s.steps {
+		if step.Failure == "" {
+			peak = max(peak, step.Players)
+		}
+	}
+	if float64(peak) > unsteady*float64(r.Players+s.seats) {
+		r.Warning = fmt.Sprintf("%d players held earlier, so the cluster or its machines changed during the search; repeat it", peak)
 	}
 	r.LowerBound = err != nil || r.Limit.Resource == NotReached || r.Limit.Resource == Generator
 	return r
@@ -172,5 +186,8 @@ func (r Result) Print(out io.Writer) error {
 		fmt.Fprintf(w, "failed\twith %d players, %s\n", r.Failed.Players, r.Failed.Failure)
 	}
 	fmt.Fprintf(w, "limit\t%v\n", r.Limit)
+	if r.Warning != "" {
+		fmt.Fprintf(w, "warning\t%s\n", r.Warning)
+	}
 	return w.Flush()
 }

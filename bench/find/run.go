@@ -60,7 +60,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	select {
 	case <-players.Playing():
 		r := &swarmRig{Swarm: players, ended: ended, survey: survey{state: cfg.Swarm.State, pages: cfg.Swarm.Status, token: cfg.Swarm.StatusToken}}
-		s.rig = r
+		s.rig, r.wholeTables = r, len(cfg.Swarm.Mix) < 2
 		s.seats, _ = players.Seating()
 		err = s.run(ctx)
 		r.leave(ctx, cmp.Or(cfg.Finish, 20*time.Second))
@@ -84,6 +84,8 @@ type swarmRig struct {
 	*swarm.Swarm
 	ended  <-chan struct{} // closed when the swarm's Run has returned
 	survey survey
+
+	wholeTables bool // the players fill their tables, because they are in one queue
 }
 
 func (r *swarmRig) resize(players int) { r.Resize(players) }
@@ -100,7 +102,11 @@ func (r *swarmRig) play(ctx context.Context, d time.Duration) (Step, error) {
 		case <-tick:
 			r.survey.glance()
 		case <-over:
-			step := stepOf(r.Measure())
+			interval := r.Measure()
+			if r.wholeTables {
+				interval.Spare /= 2 // else one more table than fits would hold
+			}
+			step := stepOf(interval)
 			step.Usage = r.survey.usage(ctx)
 			return step, nil
 		}

@@ -168,6 +168,7 @@ func TestSearchWithoutACapacity(t *testing.T) {
 		"no limit":             {model{serves: 6000, serviceMS: 1}, 501, true, NotReached, "at least 500 players"},
 		"fewer than the first": {model{serves: 6000, serviceMS: 1}, 4, true, NotReached, "at least 4 players"},
 		"less than a table":    {model{serves: 6000, serviceMS: 1}, 1, true, Unknown, "--players must be at least 2"},
+		"a lasting fault":      {model{serves: 600, serviceMS: 5, stalls: [2]time.Duration{time.Minute, 3 * time.Minute}}, 5000, false, Workers, "players held earlier"},
 		"generator":            {model{serves: 6000, serviceMS: 1, generates: 100}, 1000, true, Generator, "the load generator, not the cluster"},
 		"logins":               {model{serves: 6000, serviceMS: 1, logins: 100, blind: true}, 1000, false, Unknown, "capacity        100 players"},
 		"interrupted":          {model{serves: 6000, serviceMS: 1, endsAt: 20 * time.Second}, 1000, true, Unknown, "on 3 nodes; not confirmed"},

@@ -115,6 +115,9 @@ func (p Plan) nodesRow() [3]string {
 // basis is the part of Plan.Basis about the search.
 func (f *found) basis(p Plan) string {
 	text := fmt.Sprintf("Based on a search that found %s, with the bots' work included. Its limit: %v.", f.Capacity(), f.Limit)
+	if f.Warning != "" {
+		text += "\nWARNING: " + f.Warning + "."
+	}
 	if p.Beyond > 1 {
 		text += fmt.Sprintf("\nThis is EXTRAPOLATED to %s times the measured move rate; the gateways and the database must keep up.", report.Number(p.Beyond))
 	}
