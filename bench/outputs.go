@@ -53,7 +53,7 @@ func outputFlags(cmd *cobra.Command, o *outputs) {
 
 // write writes the output files. The error includes any unmet thresholds.
 func (o *outputs) write(r result) error {
-	unmet := errors.Join(report.CheckThresholds(o.thresholds, r.figures), r.doubts.Check(o.thresholds))
+	unmet := errors.Join(report.CheckThresholds(o.thresholds, r.figures), r.doubts.OfValues().Check(o.thresholds))
 	if len(o.thresholds) > 0 {
 		r.unmet = unmet
 	}

@@ -76,6 +76,9 @@ func readResult(file string) (r result, print func(*cobra.Command) error, err er
 		var s report.Summary
 		read(&s)
 		s.MarkUnaudited()
+		if s.Turnout.Asked == 0 && s.Phases != nil { // up to 0.9.0, a swarm judged its lag by a fixed limit
+			s.GeneratorShort = s.GeneratorShort || s.Phases.Steady.Starved()
+		}
 		return swarmResult(s), func(cmd *cobra.Command) error { return s.Print(cmd.OutOrStdout()) }, err
 	case find.IsResult(keys):
 		var f find.Result

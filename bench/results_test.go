@@ -125,3 +125,19 @@ func TestThresholdsNeedThePlayersToPlay(t *testing.T) {
 		}
 	}
 }
+
+// A generator's lag only adds to a latency, so a limit that is met is met, unless the lag has also lowered the load.
+func TestGeneratorsLagFailsOnlyWhatItCouldHaveDistorted(t *testing.T) {
+	const run = `{"duration_s": 30, "hands_finished": 5, "moves_acked": 9, "audit": {}, "move_latency_ms": {"p99": 35}, `
+	kept := writeFile(t, "kept.json", run+`"generator_short_of_cpu": true, "load_kept": true}`)
+	if text, err := runBench("report", kept, "--threshold", "p99<1s"); err != nil || !strings.Contains(text, "short of CPU") {
+		t.Errorf("%v\n%s", err, text)
+	}
+	if _, err := runBench("compare", kept, kept, "--threshold", "p99<1.2"); err == nil || !strings.Contains(err.Error(), "short of CPU") {
+		t.Errorf("a ratio: %v", err)
+	}
+	earlier := writeFile(t, "earlier.json", run+`"phases": {"steady": {"move_latency_ms": {"p50": 12, "p90": 22, "p99": 35}, "generator_lag_ms": {"p50": 10}}}}`)
+	if _, err := runBench("report", earlier, "--threshold", "p99<1s"); err == nil || !strings.Contains(err.Error(), "short of CPU") {
+		t.Errorf("a result of 0.9.0: %v", err)
+	}
+}

@@ -38,6 +38,8 @@ const (
 	CheckTimeouts
 	CheckHidden
 	AllChecks Checks = 1<<iota - 1
+
+	recordChecks = AllChecks &^ (CheckFinished | CheckTimeouts) // they need a hand's record
 )
 
 // count is one of an audit's counts, with its names in JSON, in a verdict and in a table.
@@ -80,7 +82,7 @@ func (a *Audit) Add(b Audit) {
 // String lists the counts that are not zero, or returns "clean" or "not audited".
 func (a Audit) String() string {
 	switch {
-	case a == Audit{Skipped: AllChecks}:
+	case a.Clean() && a.Skipped&recordChecks == recordChecks:
 		return notAudited
 	case a.Clean():
 		return "clean"
@@ -144,6 +146,8 @@ var skippedBy = map[string]Checks{
 	"events and views":                 CheckEvents | CheckHidden,
 	"shows no seat hidden information": CheckHidden,
 	"seats left to auto-play":          CheckMoves | CheckTimeouts,
+	"still in play at the end":         CheckFinished,
+	"resigned to lower the load":       CheckFinished,
 }
 
 // MarkUnaudited sets Audit.Skipped from the rest of the summary, so that no report shows a zero for a check that was not made.
@@ -153,17 +157,18 @@ func (s *Summary) MarkUnaudited() {
 			s.Audit.Skipped |= checks
 		}
 	}
-	if s.HandsFinished == 0 { // the other checks need a hand's record
-		s.Audit.Skipped |= AllChecks &^ (CheckFinished | CheckTimeouts)
+	if s.HandsFinished == 0 {
+		s.Audit.Skipped |= recordChecks
 	}
 	if s.Error != "" {
 		s.Audit.Skipped = AllChecks
 	}
 	for i := range s.Queues {
-		s.Queues[i].Audit.Skipped |= s.Audit.Skipped
-	}
-	for i := range s.Queues {
-		s.Queues[i].Audit.Skipped |= s.Audit.Skipped
+		q := &s.Queues[i]
+		q.Audit.Skipped |= s.Audit.Skipped
+		if q.HandsFinished == 0 {
+			q.Audit.Skipped |= recordChecks
+		}
 	}
 }
 

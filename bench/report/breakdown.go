@@ -44,7 +44,7 @@ func (s Summary) Breakdowns() (all []Breakdown) {
 		t := Breakdown{Title: "Queues", Note: "latencies in milliseconds", Head: slices.Concat([]string{"queue", "weight", "players"}, moves, []string{"hands", "audit"})}
 		for _, q := range s.Queues {
 			row := slices.Concat([]string{printable(q.Name), fmt.Sprint(q.Weight), fmt.Sprint(q.Players)}, cells(q.MovesPerS, q.MoveLatencyMS, q.MatchWaitMS))
-			t.Rows = append(t.Rows, append(row, fmt.Sprint(q.HandsFinished), q.verdict()))
+			t.Rows = append(t.Rows, append(row, fmt.Sprint(q.HandsFinished), q.Audit.String()))
 		}
 		all = append(all, t)
 	}
@@ -65,13 +65,6 @@ func printable(name string) string {
 		return strconv.Quote(name)
 	}
 	return name
-}
-
-func (q Queue) verdict() string {
-	if q.Audit.Clean() && q.HandsFinished == 0 {
-		return notAudited
-	}
-	return q.Audit.String()
 }
 
 func (b Breakdown) print(out io.Writer) {
@@ -139,6 +132,8 @@ func (s *Stage) add(o Stage) {
 	s.Players += o.Players
 	s.Playing += o.Playing
 	s.Waiting += o.Waiting
+	s.InLine += o.InLine
+	s.Spare = max(s.Spare, o.Spare)
 	s.MovesAcked += o.MovesAcked
 	s.MovesPerS += o.MovesPerS
 	s.Hands += o.Hands

@@ -17,6 +17,8 @@ func savedDay(t *testing.T, start, took time.Duration) Summary {
 	for _, path := range []string{"stages.0.move_latency_ms", "queues.a/b.move_latency_ms", "drops.resume_ms"} {
 		s.Histograms[path] = s.Histograms["move_latency_ms"]
 	}
+	s.HandsFinished = 10
+	s.MarkUnaudited()
 	return s
 }
 

@@ -1,12 +1,17 @@
 package report
 
-import "fmt"
+import (
+	"fmt"
+	"time"
+)
 
 const (
 	// shortShare is the load generator's share of a result from which the result no longer measures the cluster.
 	shortShare = 0.5
 	// fullyBusy is the use of its cores from which the load generator limits the move rate.
 	fullyBusy = 0.85
+	// slowedShare is the load generator's lag, as a share of the think time, from which it lowers the load.
+	slowedShare = 0.1
 	// longStall is the lag, in milliseconds, from which a single stall of the load generator gets a warning.
 	longStall = 500
 )
@@ -36,6 +41,12 @@ func (p Phase) GeneratorShare() float64 {
 
 // Starved reports whether the phase's move rate and latencies are those of the load generator rather than of the cluster.
 func (p Phase) Starved() bool { return p.GeneratorShare() >= shortShare }
+
+// HeldBack reports whether a starved load generator has also put less load on the cluster than players with that think time would.
+func (p Phase) HeldBack(pace time.Duration) bool {
+	slowed := p.LagMS.P90 >= slowedShare*1000*pace.Seconds()
+	return Phase{Effort: p.Effort}.Starved() || p.Starved() && slowed
+}
 
 // GeneratorLimit returns an error if the load generator was short of CPU in steady play.
 func (s Summary) GeneratorLimit() error {

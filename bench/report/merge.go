@@ -47,6 +47,7 @@ func Merge(results map[string]Summary) (Summary, error) {
 		}
 	}
 	all.Error = strings.Join(failures, "; ")
+	all.LoadKept = !slices.ContainsFunc(parts, func(p Summary) bool { return p.GeneratorShort && !p.LoadKept })
 	all.countHands(parts)
 	all.mergeRates(parts)
 	all.mergeParts(parts)

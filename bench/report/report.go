@@ -82,6 +82,8 @@ type Summary struct {
 	// GeneratorShare is Phase.GeneratorShare of steady play, and GeneratorShort its Phase.Starved. A merge keeps the worst swarm's.
 	GeneratorShare float64 `json:"generator_share,omitempty"`
 	GeneratorShort bool    `json:"generator_short_of_cpu,omitempty"`
+	// LoadKept says that the load generator has played at the requested pace, even if its lag is much of the latencies.
+	LoadKept bool `json:"load_kept,omitempty"`
 	// Histograms has the samples behind each set of quantiles, by its JSON path, for Merge; nil up to release 0.4.0.
 	Histograms map[string]map[int64]int64 `json:"histograms,omitempty"`
 	// Cluster identifies the cluster; "" = the swarm had no access to its database.

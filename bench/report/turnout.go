@@ -3,11 +3,15 @@ package report
 import (
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 )
 
 // lineShare is the share of the players that may be waiting for a table, beyond Turnout.Spare, in a run that counts as played.
 const lineShare = 0.05
+
+// judgedStage is the length, in seconds, from which a stage's line counts by itself. That of a shorter one may be only the logins of a jump.
+const judgedStage = 5
 
 // Turnout says whether the requested players played. A player is kept waiting if the cluster has put its ticket in line for
 // capacity or has not seated it for a few seconds although it has opponents, and while its login is pending.
@@ -70,18 +74,45 @@ func (s Summary) turnout() Turnout {
 	return t
 }
 
-// Unplayed returns an error if the requested players did not play: they did not log in, were never seated, or waited in line.
-func (s Summary) Unplayed() error { return s.turnout().Shortfall() }
+// Unplayed returns an error if the requested players did not play: they did not log in, were never seated, or waited in line. Each stage and
+// each queue counts too, because its players may be few beside the whole run's.
+func (s Summary) Unplayed() error {
+	if err := s.turnout().Shortfall(); err != nil {
+		return err
+	}
+	for i, stage := range s.Stages {
+		err := Turnout{Asked: max(stage.From, stage.To), InLine: stage.InLine, Spare: s.Turnout.Spare}.Shortfall()
+		if err != nil && math.Round(stage.DurationS) >= judgedStage {
+			return fmt.Errorf("stage %d: %w", i+1, err)
+		}
+	}
+	for _, q := range s.Queues {
+		if q.Players > 0 && q.MovesAcked == 0 && q.HandsFinished == 0 {
+			return fmt.Errorf("none of the %d players of %s played; give that queue more players or more time", q.Players, printable(q.Name))
+		}
+	}
+	return nil
+}
 
 // Doubts are the reasons why a run's figures cannot meet thresholds, whatever their values.
 type Doubts struct {
 	Unplayed  error // fails every threshold
 	Generator error // fails the thresholds on the move rate and latencies
+	loadKept  bool  // see Summary.LoadKept
 }
 
 // Doubts returns the summary's doubts.
 func (s Summary) Doubts() Doubts {
-	return Doubts{Unplayed: s.Unplayed(), Generator: s.GeneratorLimit()}
+	return Doubts{Unplayed: s.Unplayed(), Generator: s.GeneratorLimit(), loadKept: s.LoadKept}
+}
+
+// OfValues returns the doubts about thresholds on the figures themselves, rather than on their ratios to another run's. A load
+// generator that has kept up the load can only have made them worse, so a threshold that is met stays met.
+func (d Doubts) OfValues() Doubts {
+	if d.loadKept {
+		d.Generator = nil
+	}
+	return d
 }
 
 // Check returns an error for each threshold that the doubts fail.

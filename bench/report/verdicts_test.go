@@ -27,19 +27,28 @@ func TestGeneratorShare(t *testing.T) {
 }
 
 func TestDoubtsFailThresholds(t *testing.T) {
+	day := func(seconds, line float64) Summary {
+		calm := Stage{From: 500, To: 400, Interval: Interval{DurationS: seconds, InLine: line}}
+		return Summary{Turnout: Turnout{Asked: 6000, Spare: 3, InLine: line}, Stages: []Stage{calm}}
+	}
+	idle := Summary{Turnout: Turnout{Asked: 40, Spare: 4, NeverSeated: 3}, Queues: []Queue{{Name: "a/b", Players: 37, MovesAcked: 9}, {Name: "a/c", Players: 3}}}
 	for name, c := range map[string]struct {
 		run          Summary
 		why          string
 		otherFigures bool // a threshold on disconnects fails too
 	}{
-		"all played":        {run: Summary{Turnout: Turnout{Asked: 400, Spare: 3}}},
-		"left over":         {run: Summary{Turnout: Turnout{Asked: 7, Spare: 3, NeverSeated: 3, InLine: 3, InLineAtEnd: 3}}},
-		"in line":           {Summary{Turnout: Turnout{Asked: 400, Spare: 3, InLine: 248}}, "248 were waiting in line", true},
-		"a late line":       {Summary{Turnout: Turnout{Asked: 400, Spare: 3, InLine: 9, InLineAtEnd: 60}}, "60 were waiting in line", true},
-		"never seated":      {Summary{Turnout: Turnout{Asked: 400, Spare: 3, NeverSeated: 4}}, "4 were never seated", true},
-		"not logged in":     {Summary{Turnout: Turnout{Asked: 400, Spare: 3, Absent: 1}}, "1 did not log in", true},
-		"an earlier result": {Summary{Players: 400, Unseated: Unseated{248, 30_000}}, "248 were waiting in line", true},
-		"generator":         {Summary{GeneratorShort: true, GeneratorShare: 0.8}, "short of CPU (its share of the result is 80 %)", false},
+		"all played":              {run: Summary{Turnout: Turnout{Asked: 400, Spare: 3}}},
+		"left over":               {run: Summary{Turnout: Turnout{Asked: 7, Spare: 3, NeverSeated: 3, InLine: 3, InLineAtEnd: 3}}},
+		"in line":                 {Summary{Turnout: Turnout{Asked: 400, Spare: 3, InLine: 248}}, "248 were waiting in line", true},
+		"a late line":             {Summary{Turnout: Turnout{Asked: 400, Spare: 3, InLine: 9, InLineAtEnd: 60}}, "60 were waiting in line", true},
+		"never seated":            {Summary{Turnout: Turnout{Asked: 400, Spare: 3, NeverSeated: 4}}, "4 were never seated", true},
+		"not logged in":           {Summary{Turnout: Turnout{Asked: 400, Spare: 3, Absent: 1}}, "1 did not log in", true},
+		"an earlier result":       {Summary{Players: 400, Unseated: Unseated{248, 30_000}}, "248 were waiting in line", true},
+		"a line before the peak":  {day(60, 248), "stage 1: not all of the 500 players played", true},
+		"a short line in a stage": {run: day(60, 25)},
+		"the logins of a jump":    {run: day(1, 248)},
+		"a queue without play":    {idle, "none of the 3 players of a/c played", true},
+		"generator":               {Summary{GeneratorShort: true, GeneratorShare: 0.8}, "short of CPU (its share of the result is 80 %)", false},
 	} {
 		for text, fails := range map[string]bool{"p99<50ms": c.why != "", "moves_per_second>1": c.why != "", "disconnects=0": c.otherFigures} {
 			gate, _ := ParseThresholds([]string{text}, false)
@@ -58,5 +67,24 @@ func TestMergeKeepsTheLine(t *testing.T) {
 	a.Turnout, b.Turnout = Turnout{Asked: 100, InLine: 40}, Turnout{Asked: 100, InLine: 20}
 	if err := mustMerge(t, a, b).Unplayed(); err == nil || !strings.Contains(err.Error(), "60 were waiting") {
 		t.Error(err)
+	}
+	stages := []Stage{{To: 100, Interval: Interval{DurationS: 10, InLine: 40}}}
+	a.Turnout, a.Stages, b.Turnout, b.Stages = Turnout{Asked: 5000}, stages, Turnout{Asked: 5000}, stages
+	if err := mustMerge(t, a, b).Unplayed(); err == nil || !strings.Contains(err.Error(), "80 were waiting") {
+		t.Errorf("in a stage: %v", err)
+	}
+}
+
+func TestUnfinishedRoundsAreNotCalledClean(t *testing.T) {
+	open := []string{"moves, events and results of 4 rounds that were still in play at the end"}
+	none := Summary{HandsUnfinished: 4, NotAudited: open}
+	none.MarkUnaudited()
+	if verdict := none.Audit.String(); verdict != notAudited {
+		t.Errorf("no hand was finished, but the verdict is %q", verdict)
+	}
+	some := Summary{HandsFinished: 9, HandsUnfinished: 4, NotAudited: open, Queues: []Queue{{HandsFinished: 9}, {}}}
+	some.MarkUnaudited()
+	if some.Audit.String() != "clean" || some.Audit.Skipped != CheckFinished || some.Queues[0].Audit != some.Audit || some.Queues[1].Audit != none.Audit {
+		t.Errorf("%#v, %#v", some.Audit, some.Queues)
 	}
 }

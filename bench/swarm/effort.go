@@ -36,8 +36,18 @@ func (s *Swarm) judgeGenerator(sum *report.Summary) {
 	}
 	steady := &sum.Phases.Steady
 	steady.Effort = s.effort.steady.end(sum.CPUPerMove.Swarm * sum.MovesPerS / 1e6)
-	sum.GeneratorShare, sum.GeneratorShort = steady.GeneratorShare(), steady.Starved()
+	parts := []report.Phase{*steady}
 	for _, stage := range sum.Stages {
-		sum.GeneratorShare, sum.GeneratorShort = max(sum.GeneratorShare, stage.GeneratorShare()), sum.GeneratorShort || stage.Starved()
+		parts = append(parts, report.Phase{MoveLatencyMS: stage.MoveLatencyMS, LagMS: stage.LagMS, Effort: stage.Effort})
+	}
+	pace := s.cfg.Pace
+	if s.cfg.Rate > 0 {
+		pace = 0 // it has no think time to compare the lag with
+	}
+	sum.LoadKept = true
+	for _, part := range parts {
+		sum.GeneratorShare = max(sum.GeneratorShare, part.GeneratorShare())
+		sum.GeneratorShort = sum.GeneratorShort || part.Starved()
+		sum.LoadKept = sum.LoadKept && !part.HeldBack(pace)
 	}
 }

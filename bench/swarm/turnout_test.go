@@ -69,11 +69,23 @@ func TestGeneratorIsJudgedByItsWorstStage(t *testing.T) {
 	}
 }
 
+func TestLagLowersTheLoadOnlyBesideAShortThinkTime(t *testing.T) {
+	lagging := report.Phase{MoveLatencyMS: report.Millis{P50: 12, P90: 22, P99: 35}, LagMS: report.Millis{P50: 10, P90: 17, P99: 19}}
+	for pace, kept := range map[time.Duration]bool{0: false, 100 * time.Millisecond: false, time.Second: true} {
+		sum := report.Summary{Phases: &report.Phases{Steady: lagging}}
+		s := &Swarm{cfg: Config{Pace: pace}}
+		s.judgeGenerator(&sum)
+		if !sum.GeneratorShort || sum.LoadKept != kept {
+			t.Errorf("pace %v: short %v, load kept %v", pace, sum.GeneratorShort, sum.LoadKept)
+		}
+	}
+}
+
 func TestSlowChoiceOfMovesIsTheGeneratorsShare(t *testing.T) {
 	s, sum := new(Swarm), report.Summary{Phases: new(report.Phases)}
 	s.effort.add(9*time.Millisecond, 10*time.Millisecond)
 	s.judgeGenerator(&sum)
-	if !sum.GeneratorShort || sum.GeneratorShare != 0.9 {
+	if !sum.GeneratorShort || sum.LoadKept || sum.GeneratorShare != 0.9 {
 		t.Errorf("a share of %v", sum.GeneratorShare)
 	}
 }
