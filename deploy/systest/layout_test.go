@@ -95,7 +95,7 @@ var directions = []struct {
 		why: "bounds are pure"},
 	{from: "gateway/session", never: []string{"registry", "gateway/edge"},
 		why: "only edge chooses technologies"},
-	{from: "gateway/httpapi", never: []string{"registry", "gateway"}, except: []string{"gateway/session", "gateway/websocket", "gateway/internal/access", "gateway/internal/availability", "gateway/internal/slowlink"},
+	{from: "gateway/httpapi", never: []string{"registry", "gateway"}, except: []string{"gateway/session", "gateway/websocket", "gateway/internal/access", "gateway/internal/availability", "gateway/internal/cors", "gateway/internal/slowlink"},
 		why: "HTTP is one way to speak to a gateway, and knows nothing of the others"},
 	{from: "pkg/admin", never: []string{"registry", "pkg/client"},
 		why: "operators are no clients"},
