@@ -30,6 +30,8 @@ type lane struct {
 	handsSeen  atomic.Int64 // finished hands, counted by our players in seat 0
 	autoPlayed atomic.Bool  // some player could not choose a move
 
+	fullAt atomic.Pointer[time.Time] // when a player was last told that there is no capacity for its table; nil = never
+
 	headcount              // guarded by crew.mu
 	measured  tally        // steady play of a swarm with several lanes; guarded by meter.mu
 	audited   audit.Result // guarded by book.mu
@@ -37,6 +39,13 @@ type lane struct {
 
 // churns reports whether the lane plays at open tables.
 func (l *lane) churns() bool { return l.mode.GetOpenSeats() }
+
+// full reports whether the lane has a waiting line. The cluster says so only about once a second, so in a line that moves quickly,
+// many players are seated before they are told.
+func (l *lane) full(now time.Time) bool {
+	told := l.fullAt.Load()
+	return told != nil && now.Sub(*told) < keptWaiting
+}
 
 func (l *lane) name() string { return l.queue.GetName() + "/" + l.mode.GetName() }
 

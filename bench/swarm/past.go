@@ -3,6 +3,7 @@ package swarm
 import (
 	"slices"
 	"sync"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -39,6 +40,9 @@ func (p *player) notice(push *wirepb.Push) {
 	}
 	if progress := n.GetProgress(); progress != nil {
 		p.seating.progress.Store(progress)
+		if progress.Full {
+			p.lane.fullAt.Store(new(time.Now()))
+		}
 	}
 	if m := n.GetMatched(); m != nil && p.past.holds(game.TableID(m.Table)) {
 		p.s.book.stray("player %d was called to table %v after leaving it", p.id, game.TableID(m.Table))

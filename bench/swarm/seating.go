@@ -35,10 +35,10 @@ func (s *seating) endAt(at time.Time) {
 }
 
 // kept reports whether the player is kept waiting for a table, other than by a lack of opponents. Any goroutine may call it.
-func (s *seating) kept(now time.Time) bool {
+func (s *seating) kept(now time.Time, l *lane) bool {
 	waited, waiting := s.waited(now)
 	told := s.progress.Load()
-	return waiting && (told.GetFull() || waited >= keptWaiting && told.GetPeople() >= told.GetSeats())
+	return waiting && (told.GetFull() || l.full(now) || waited >= keptWaiting && told.GetPeople() >= told.GetSeats())
 }
 
 // waited returns the length of the wait at a given time, and whether the player was waiting then. Any goroutine may call it.

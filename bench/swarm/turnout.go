@@ -62,7 +62,7 @@ func mean(samples []int) float64 {
 func (s *Swarm) line(now time.Time) int {
 	n := max(0, s.crew.size()-int(s.meter.players.Load())) + int(s.turnout.paused.Load())
 	for _, p := range s.players {
-		if p.seating.kept(now) {
+		if p.seating.kept(now, p.lane) {
 			n++
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/bench/report"
@@ -44,6 +45,24 @@ func TestTimeToBeSeated(t *testing.T) {
 			t.Errorf("%s: no hand was finished, but the moves count as audited", name)
 		}
 	}
+}
+
+func TestLineCountsThoseWhoWereNotToldYet(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := unconnected(t, Config{Players: 4, Mix: []Share{{"a", 1}, {"b", 1}}})
+		full := &wirepb.Notice{Body: &wirepb.Notice_Progress{Progress: &wirepb.Progress{Full: true}}}
+		s.players[0].notice(&wirepb.Push{Payload: payloadOf(full)})
+		for _, want := range []int{1, 0} { // only in the queue that is full, and only while it is
+			time.Sleep(1100 * time.Millisecond)
+			for _, p := range s.players[1:] {
+				p.seating.end()
+				p.seating.begin()
+			}
+			if got := s.line(time.Now()); got != want {
+				t.Errorf("%d are in line, want %d", got, want)
+			}
+		}
+	})
 }
 
 func TestLineAtAPeakOfALongRun(t *testing.T) {
