@@ -60,6 +60,8 @@ func TestDiagnosis(t *testing.T) {
 		"disk":                   {func(s *scene) { s.node.Raft.Synced = calls(100, 60*time.Millisecond) }, Disk, "an fsync took 60"},
 		"full disk":              {func(s *scene) { s.node.Disk.Low = true; s.node.Replicas[0].Refused = 3 }, Disk, "--min-free"},
 		"slow database":          {func(s *scene) { s.node.Database.WaitedMS = 50_000 }, Database, "waited for a database connection"},
+		"busy database":          {func(s *scene) { s.node.Database.Refused = 40 }, Database, "rejected 40 calls"},
+		"one rejection":          {func(s *scene) { busyWorkers(s); s.node.Database.Refused = 1 }, Workers, "80 % busy"},
 		"settlement":             {func(s *scene) { s.node.Replicas[0].Delayed = true }, Database, "stopped dealing"},
 		"max-tables":             {func(s *scene) { s.node.Queues.MaxTables = 50; s.step.starved = true }, Configured, "--max-tables"},
 		"shard tables":           {func(s *scene) { s.node.Replicas[0].Refused = 3 }, Configured, "--max-shard-tables"},

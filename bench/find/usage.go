@@ -137,7 +137,7 @@ func (u *Usage) addNode(was, now host.Status, seconds float64) {
 		u.refused(Disk, "%s has less free space than --min-free", name)
 	case slices.ContainsFunc(now.Replicas, func(g host.GroupStatus) bool { return g.Delayed }):
 		u.refused(Database, "a shard of %s stopped dealing, because too many hands waited for the database", name)
-	case now.Database.Refused > was.Database.Refused:
+	case float64(now.Database.Refused-was.Database.Refused) >= seconds: // any stall causes a few
 		u.refused(Database, "%s rejected %d calls for lack of a database connection (--db-connections)", name, now.Database.Refused-was.Database.Refused)
 	case tablesRefused(now) > tablesRefused(was):
 		u.refused(Configured, "a shard of %s refused new tables (--max-shard-tables)", name)
