@@ -26,7 +26,7 @@ afterAll(() => void project.close());
 const projectURL = `http://127.0.0.1:${(project.address() as AddressInfo).port}`;
 
 const quiz = `node ${join(web, "kit/run.js")} ${join(import.meta.dirname, "endless.ts")}`;
-const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--origin", projectURL, "--game", quiz);
+const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--watch-delay", "1s", "--origin", projectURL, "--game", quiz);
 const laptop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
 const phone: Look = { size: "360x740", theme: "day", language: "zh", still: true };
 const [standby, takeOver, atTable] = ["[data-standby]", "[data-does=takeOver]", "[data-call=suggest]"];
@@ -294,35 +294,66 @@ test("the page of a new project shares its session, cancels a join and stops aut
   await late.click("#again");
   await status(late, "The server is under maintenance.");
   expect(errors).toEqual([expect.stringContaining("MAINTENANCE")]); // for the author
+  await on.cluster.tell("admin", "maintenance", "off");
+  await late.locator("#maintenance").waitFor({ state: "hidden" });
+  expect(await late.innerText("#status")).toBe("");
 
   // The dashboard's Watch link, an operator's reason for an ending, and a ban.
   const { player } = (await (await on.cluster.request(bob, "/api/v1/me")).json()) as { player: string };
   const { table } = JSON.parse(await on.cluster.tell("admin", "why", player, "--json")) as { table: { id: string } };
   await late.goto(`${projectURL}/#/watch/${table.id}`);
-  await shows(late, "#watching");
+  await late.locator("#watching", { hasText: "Spectators see play, and its end, 1 s late." }).waitFor();
+  await status(late, "Questions left");
   await expect.poll(() => late.locator("#points li").count()).toBe(2);
   expect([await late.isVisible("#again"), await late.isVisible("#busy")]).toEqual([false, false]);
   await on.cluster.tell("admin", "end-table", table.id, "--reason", "Wrong deck");
-  await status(bob, "The round was canceled: Wrong deck");
+  for (const page of [bob, late]) await status(page, "The round was canceled: Wrong deck");
   await on.cluster.tell("admin", "ban", player, "--for", "24h");
   await bob.locator("#out", { hasText: /You are banned until .*\d{4}/ }).waitFor();
+  expect(await bob.isVisible("#anew")).toBe(false);
   await bob.reload();
   await status(bob, /You are banned until .*\d{4}/);
 });
 
-test("the page of a new project names the hand, and says what a table waits for", async () => {
+test("the page of a new project names the hand, and says what it waits for", async () => {
   const { page } = await open(on.browser, laptop);
-  const client = "{ on: (name, listener) => name === 'table' && (globalThis.report = listener), listRooms: async () => undefined }";
-  await page.route("**/teahouse.js", (route) => route.fulfill({ contentType: "text/javascript", body: `export const Code = {}, connect = () => (${client});` }));
+  await page.clock.install();
+
+  // Behind a proxy that refuses it, the page outlasts the timeout of connect.
+  const warning = page.waitForEvent("console", (message) => message.text().includes("no login at"));
+  await page.route("**/api/v1/**", (route) => route.fulfill({ status: 401 }));
   await page.goto(projectURL);
+  await page.clock.fastForward(31_000);
+  await warning;
+  expect(await page.innerText("#status")).toBe("The server cannot be reached or is full. Still trying…");
+  await page.unroute("**/api/v1/**");
   await shows(page, "#again");
+  expect(await page.innerText("#status")).toBe("");
+
+  const body = `
+    export const Code = new Proxy({}, { get: (_, name) => name }), connect = async () => client;
+    globalThis.report = {};
+    globalThis.client = { on: (name, listener) => (report[name] = listener), listRooms: async () => undefined };`;
+  await page.route("**/teahouse.js", (route) => route.fulfill({ contentType: "text/javascript", body }));
+  await page.reload();
+  await shows(page, "#again");
+  for (const [script, text] of [
+    ["client.capacityWait = { place: 3 }; report.capacityWait()", "The servers are full. You are number 3 in line."],
+    ["client.capacityWait = undefined; report.capacityWait()", ""],
+    ["report.lost({ code: 'ROOM_UNREADY' })", "Not all players are ready."], ["report.room({ members: [] })", ""],
+    ["report.lost({ code: 'IN_ROOM' }); report.room({ members: [] })", "You are already in a room."], ["report.room()", ""],
+    ["report.lost({ code: 'AT_TABLE' }); report.table()", ""],
+  ]) {
+    await page.evaluate(script!);
+    expect(await page.innerText("#status"), script).toBe(text);
+  }
   for (const [fields, selector, text] of [
     ["delayed: 74", "#delayed", "Play will continue"], ["delayed: 74, endDelayed: true", "#delayed", "Saving the result"], ["waiting: true", "#delayed", "Play will continue"],
     ["hand: 2, hands: 3", "#hand", "Hand 2 of 3"], ["hand: 1, between: true", "#turn", "Waiting for the next hand"],
   ]) {
-    await page.evaluate(`report({ seats: [], ${fields} })`);
+    await page.evaluate(`report.table({ seats: [], ${fields} })`);
     await page.locator(selector!, { hasText: text }).waitFor();
   }
-  await page.evaluate("report({ ended: true })");
+  await page.evaluate("report.table({ ended: true })");
   expect(await page.isVisible("#delayed")).toBe(false);
 });

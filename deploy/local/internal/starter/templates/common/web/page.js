@@ -64,13 +64,15 @@ const refusals = new Map([
   [Code.WAS_AWAY, "You lost your place in the queue while you were offline."],
 ]);
 
+const banned = /banned (?:until (\S+)|indefinitely)$/;
+
 /**
  * Returns the text for a refused call or an ended session, if this page has one.
  * @param {{ code: Code, detail?: string }} error
  */
 function explain({ code, detail = "" }) {
   if (code === Code.APP_REFUSED) return detail; // your own text, as from an inventory's change function
-  const ban = /banned (?:until (\S+)|indefinitely)$/.exec(detail);
+  const ban = banned.exec(detail);
   if (ban) return ban[1] ? `You are banned until ${when(ban[1])}.` : "You are banned permanently.";
   return refusals.get(code);
 }
@@ -79,6 +81,14 @@ function explain({ code, detail = "" }) {
 function showError(error) {
   showStatus((error && explain(error)) ?? "Something went wrong. If this lasts, reload the page.");
   byId("busy").hidden = true;
+}
+
+/**
+ * Removes a refusal whose cause has passed.
+ * @param {Code} code
+ */
+function retract(code) {
+  if (byId("status").textContent === refusals.get(code)) showStatus("");
 }
 
 addEventListener("unhandledrejection", ({ reason }) => showError(reason));
@@ -91,9 +101,23 @@ document.body.classList.toggle("watching", watching);
 byId("lobby").hidden = !watching;
 addEventListener("hashchange", () => location.reload());
 
-// The player is a guest, and stays the same after a reload. With `standby`, a second tab does not interrupt a game in the first.
-/** @type {import("./teahouse.js").GameClient<View, number>} */
-const client = await connect(location.origin, { standby: true });
+/**
+ * Logs in as a guest, who stays the same after a reload. With `standby`, a second tab does not interrupt a game in the first.
+ * @returns {Promise<import("./teahouse.js").GameClient<View, number>>}
+ */
+async function logIn() {
+  for (;;) {
+    try {
+      return await connect(location.origin, { standby: true });
+    } catch (error) {
+      if (/** @type {import("./teahouse.js").Refused} */ (error).code !== Code.UNAVAILABLE) throw error;
+      console.warn(error); // connect has tried until its timeout
+    }
+  }
+}
+
+const slowLogin = setTimeout(showStatus, 5000, "The server cannot be reached or is full. Still trying…");
+const client = await logIn().finally(() => clearTimeout(slowLogin));
 const title = document.title;
 let hasList = false; // the cluster offers a list of open rooms
 showStatus("");
@@ -105,7 +129,9 @@ client.on("connection", (connection) => {
   byId("offline").hidden = connection.stage === "online" || over || !!client.standby;
   byId("out").hidden = !over || !!client.standby;
   byId("why").textContent = explain(connection) ?? "Your session has ended.";
+  byId("anew").hidden = banned.test(connection.detail ?? "");
   byId("game").hidden = over || !!client.standby;
+  if (connection.stage !== "online") retract(Code.UNAVAILABLE); // the notice of the connection replaces it
   showButtons();
 });
 
@@ -120,6 +146,7 @@ client.on("maintenance", (starts) => {
   const from = starts && starts > Date.now() ? ` from ${when(starts)}` : "";
   byId("maintenance").hidden = !starts;
   byId("maintenance").textContent = `Maintenance${from}: no new games start. Running games continue.`;
+  if (!starts || from) retract(Code.MAINTENANCE);
 });
 
 client.on("standby", (standby) => {
@@ -163,6 +190,7 @@ function showTable(table) {
   byId("delayed").textContent = table?.endDelayed
     ? "Saving the result is taking longer than usual. It is safe, and will appear here."
     : "Waiting for the server. Play will continue automatically.";
+  if (!isPlaying()) retract(Code.AT_TABLE);
   showButtons();
 }
 
@@ -173,6 +201,7 @@ function showTable(table) {
 function awaited({ ended, released, question, hand, between, tooFew, turn, seats, seat }) {
   if (ended || released || question) return "";
   if (tooFew) return "Waiting for more players…";
+  if (watching && !hand) return "Play appears here after the delay.";
   if (between) return `Waiting for the ${hand ? "next" : "first"} hand…`;
   const names = seats.filter((other) => other.seat !== seat && turn?.seats.includes(other.seat)).map(({ name }) => name);
   return names.length > 0 ? `Waiting for ${names.join(", ")}…` : "";
@@ -258,6 +287,8 @@ client.on("room", (room) => {
   byId("members").replaceChildren(...lines.map((line) => element("li", line)));
   byId("start").hidden = !room?.isHost;
   byId("ready").hidden = !!room?.isHost || members.some(({ player, ready }) => player === client.player?.id && ready);
+  retract(Code.ROOM_UNREADY);
+  if (!room) retract(Code.IN_ROOM);
   showButtons();
 });
 
@@ -314,7 +345,7 @@ async function showRooms() {
 async function watch(id) {
   const spectator = await client.watch(id);
   const { delayMs, table } = spectator;
-  byId("lag").textContent = delayMs ? `, ${Math.round(delayMs / 1000)} s behind its players` : "";
+  byId("lag").textContent = delayMs ? `Spectators see play, and its end, ${Math.round(delayMs / 1000)} s late.` : "";
   byId("watching").hidden = false;
   byId("points").replaceChildren(...(table?.seats ?? []).map(({ name }) => element("li", name))); // until the first view
   spectator.on("table", showTable);
