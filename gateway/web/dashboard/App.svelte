@@ -196,7 +196,7 @@
     <button class="button small" aria-pressed={long} aria-label={`${t("range")}: ${long ? t("quarter") : t("minute")}`} onclick={() => (long = !long)}>{long ? t("quarter") : t("minute")}</button>
     <button class="button small" aria-label={t("theme")} onclick={() => (settings.theme = document.documentElement.dataset.theme === "day" ? "night" : "day")}><Icon name="theme" size={16} /></button>
     <button class="button small" lang={speaks() === "zh" ? "en" : "zh-CN"} onclick={() => (settings.language = speaks() === "zh" ? "en" : "zh")}>{t("otherLanguage")}</button>
-    <button class="button small" aria-label={t("keys")} aria-expanded={keys} onclick={() => (keys = !keys)}><Icon name="keyboard" size={16} /></button>
+    <button class="button small keys" aria-label={t("keys")} aria-expanded={keys} onclick={() => (keys = !keys)}><Icon name="keyboard" size={16} /></button>
   </div>
 </header>
 {#if keys}<p class="note">{t("keysSay")}</p>{/if}
@@ -360,10 +360,36 @@
   @media (max-width: 700px) {
     .top {
       position: static;
-      padding: var(--s2) var(--s3);
+      gap: var(--s1);
+      padding: var(--s1) var(--s2) 0;
+    }
+    h1 {
+      gap: var(--s1);
+      font-size: var(--fs-s);
     }
     nav {
+      order: 1;
+      width: 100%;
       margin-left: 0;
+    }
+    nav a {
+      padding: 6px 5px;
+      font-size: var(--fs-xs);
+    }
+    .tools {
+      display: contents;
+    }
+    .tools input {
+      flex: 1 1 64px;
+      width: 0;
+      padding: 0 var(--s2);
+    }
+    .tools .button {
+      flex: auto;
+      padding-inline: 6px;
+    }
+    .keys {
+      display: none;
     }
     /* The nodes come before the charts, which fill a phone's screen. */
     main > :global(:is([aria-labelledby="health"], [aria-labelledby="maintenance"], [aria-labelledby="cluster"])) {

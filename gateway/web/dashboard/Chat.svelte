@@ -13,6 +13,7 @@
   interface Limit { allow: "everyone" | "established" | "accounts"; hands: number }
   const limits: Limit[] = [{ allow: "everyone", hands: 0 }, ...[1, 5, 20].map((hands) => ({ allow: "established" as const, hands })), { allow: "accounts", hands: 0 }];
   const describe = (l: Limit) => t(`c_${l.allow}`, { n: l.hands });
+  const choice = (l: Limit) => (l.allow === "established" ? t("guestsAfter", { n: l.hands }) : describe(l)); // an option cannot wrap
 
   const current = new Polled<Limit>();
   const limit = $derived(current.value);
@@ -37,7 +38,7 @@
     desk.confirm({
       title: t("publicChat"),
       says: t("publicChatSays", { now: describe(from) }),
-      field: { label: t("mayPost"), choices: [["", t("choose")], ...others.map((l, i) => [String(i), describe(l)] as const)] },
+      field: { label: t("mayPost"), choices: [["", t("choose")], ...others.map((l, i) => [String(i), choice(l)] as const)] },
       act: (i) => live.post("rpc/public-chat", others[Number(i)]!),
     });
   }

@@ -104,6 +104,7 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
       expect.soft(await offscreen(page), name).toEqual([]);
       await shoot(page, `dashboard-small-${name}`);
     }
+    expect((await page.locator("header.top").boundingBox())!.height, "the header leaves room").toBeLessThan(740 / 4);
   }
   await page.evaluate(() => (location.hash = "overview"));
   await page.locator("[data-name]").first().waitFor();

@@ -5,7 +5,7 @@ import { en } from "../../dashboard/en.ts";
 import { zh } from "../../dashboard/zh.ts";
 import { shoot } from "./browser.ts";
 
-/** offscreen lists the elements with text that reach sideways beyond the window, or beyond an ancestor that scrolls or clips. */
+/** offscreen lists the elements with text that reach sideways beyond the window, or beyond an ancestor that scrolls or clips, and a dialog's cut options. */
 export function offscreen(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))); // tables adapt after they are measured
@@ -19,7 +19,13 @@ export function offscreen(page: Page): Promise<string[]> {
       return leaves(0, document.documentElement.clientWidth);
     };
     const shown = [...document.querySelectorAll("#app *:not(.hidden, .hidden *)")].filter((e) => e.textContent!.trim() || e.matches("input, video"));
-    return shown.filter(cut).map((e) => `${e.tagName}: ${e.textContent!.trim().slice(0, 40)}`);
+    const pen = document.createElement("canvas").getContext("2d")!;
+    const overlong = [...document.querySelectorAll<HTMLOptionElement>("dialog option")].filter((option) => {
+      const select = option.closest("select")!;
+      pen.font = getComputedStyle(select).font;
+      return pen.measureText(option.text).width > select.clientWidth - 36; // its padding and arrow
+    });
+    return [...shown.filter(cut), ...overlong].map((e) => `${e.tagName}: ${e.textContent!.trim().slice(0, 40)}`);
   });
 }
 
