@@ -4,9 +4,8 @@
   const { columns, marks, asked } = JSON.parse(document.getElementById("data").textContent);
   const waitColour = columns.outage_ms.some((ms) => ms >= 1000) ? "--bad" : "--one"; // every run has a longest wait, and a short one is no fault
   const staged = columns.stage.some(Boolean);
-  const players = { title: "Players", unit: "", series: [["logged in", "players", "--one"], ["wanted", "players_wanted", "--three"], ["waiting for a table", "players_waiting", "--two"]] };
   const charts = [
-    ...(staged ? [players] : []),
+    { title: "Players", unit: "", series: [["logged in", "players", "--one"], ["wanted", "players_wanted", "--three"], ["waiting for a table", "players_waiting", "--two"]] },
     { title: asked, unit: "per second", series: [["answered", "moves_per_s", "--one"]], fill: true },
     { title: `${asked}: latency`, unit: "ms", log: true, series: [["p99", "p99_ms", "--strong"], ["p90", "p90_ms", "--mid"], ["p50", "p50_ms", "--soft"]] },
     { title: "Longest wait of a player", unit: "ms", series: [["for a reply or an event", "outage_ms", waitColour], ["lag of the load generator", "swarm_lag_ms", "--three"]], fill: true },
@@ -32,11 +31,10 @@
   const column = (name) => rows.map(([, i]) => (i < 0 ? null : columns[name][i]));
 
   const number = (v) => (v == null ? "" : Math.abs(v) >= 100 || Number.isInteger(v) ? Math.round(v).toLocaleString("en") : v.toPrecision(v < 1 ? 2 : 3));
-  // A logarithmic axis marks the powers of ten, and on a short axis also their doubles and halves.
-  const logTicks = (_, all) => {
-    const digits = all.length > 20 ? "1" : "125";
-    return all.map((v) => (v && digits.includes(v.toExponential(0)[0]) ? v : null));
-  };
+  // A logarithmic axis runs from one round value to another. It marks them all, or on a long axis only the powers of ten.
+  const round = Array.from({ length: 11 }, (_, i) => [1, 2, 5].map((digit) => Number(`${digit}e${i - 4}`))).flat();
+  const logRange = (_, low, high) => [round.findLast((v) => v < (low || 1)), round.find((v) => v > (high || 1))];
+  const logTicks = (_, __, low, high) => round.filter((v, i) => v >= low && v <= high && (i % 3 === 0 || high / low <= 100));
   const clock = (s) => {
     const whole = Math.abs(s - Math.round(s)) < 0.05 ? Math.round(s) : s.toFixed(1);
     if (s < 60) return `${whole} s`;
@@ -129,10 +127,10 @@
             padding: [i > numberedChart ? 8 : 18, 18, 0, 0],
             cursor: { sync: { key: "time" }, y: false, points: { size: 6 } },
             legend: { mount: (_, legend) => head.append(legend) },
-            scales: { x: { time: false }, y: log ? { distr: 3, range: (_, low, high) => [(low || 1) * 0.8, (high || 1) * 1.25] } : { range: (_, __, top) => [0, top > 0 ? top * 1.08 : 1] } },
+            scales: { x: { time: false }, y: log ? { distr: 3, range: logRange } : { range: (_, __, top) => [0, top > 0 ? top * 1.08 : 1] } },
             axes: [
               { ...axis, size: 26, values: (_, all) => all.map(clock) },
-              { ...axis, size: 52, space: 30, values: (_, all) => all.map(number), ...(log && { grid: { ...axis.grid, filter: logTicks }, filter: logTicks }) },
+              { ...axis, size: 52, space: 30, values: (_, all) => all.map(number), ...(log && { splits: logTicks, filter: (_, all) => all }) },
             ],
             series: [
               { label: "at", value: (_, v) => (v == null ? "" : clock(v)) },

@@ -24,14 +24,14 @@ func played() report.Summary {
 	for i := range 20 {
 		at = at.Add(time.Second)
 		took := report.Coarse()
-		took.Record(time.Duration(i+1) * time.Millisecond)
-		r.Add(report.Step{End: at, Length: time.Second, Took: took, Moves: 10 * i, Outage: time.Duration(i) * time.Millisecond, Cores: report.CPU{Nodes: 1}, Memory: report.CPU{Nodes: 2}})
+		took.Record(time.Duration(139+50*i) * time.Millisecond)
+		r.Add(report.Step{End: at, Length: time.Second, Took: took, Moves: 10 * i, Players: 8, Outage: time.Duration(i) * time.Millisecond, Cores: report.CPU{Nodes: 1}, Memory: report.CPU{Nodes: 2}})
 		r.Mark(at, report.Fault, hostile)
 	}
 	return report.Summary{
 		Players: 8, HandsFinished: 1, Errors: map[string]int{hostile: 1}, NotAudited: []string{hostile},
 		Queues: []report.Queue{{Name: hostile}},
-		Run: &report.Run{Command: hostile, Version: hostile, Machine: hostile}, Timeline: r.Timeline(),
+		Run:    &report.Run{Command: hostile, Version: hostile, Machine: hostile}, Timeline: r.Timeline(),
 	}
 }
 
@@ -102,7 +102,9 @@ func TestBrowser(t *testing.T) {
 		chromium = "/usr/bin/chromium"
 	}
 	file := filepath.Join(t.TempDir(), "report.html")
-	if err := WriteFile(file, Swarm(played())); err != nil {
+	// The spy collects the labels that are drawn on each canvas.
+	const spy = `<script>CanvasRenderingContext2D.prototype.fillText = function (text) { this.canvas.title += "|" + text };</script><script`
+	if err := os.WriteFile(file, []byte(strings.Replace(written(t, Swarm(played())), "<script", spy, 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(t.Context(), chromium, "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir="+t.TempDir(), "--dump-dom", "file://"+file)
@@ -112,9 +114,12 @@ func TestBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, errors.String())
 	}
-	// One chart each for moves, latency, outages, CPU and memory.
-	if got := bytes.Count(page, []byte("<canvas")); got != 5 {
+	// One chart each for players, moves, latency, outages, CPU and memory.
+	if got := bytes.Count(page, []byte("<canvas")); got != 6 {
 		t.Errorf("%d charts\n%s", got, errors.String())
+	}
+	if !bytes.Contains(page, []byte("|100|200|500|1,000|2,000")) {
+		t.Errorf("the latency axis lacks round ticks: %s", regexp.MustCompile(`<canvas[^>]*>`).FindAll(page, -1))
 	}
 }
 
@@ -155,5 +160,23 @@ func TestMergedSwarmsShowTheirOverlap(t *testing.T) {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("the page lacks %q", want)
 		}
+	}
+}
+
+func TestCountsExplainEachOther(t *testing.T) {
+	ramp := &report.Phases{RampUp: report.RampUp{Logins: 1}}
+	overloaded := report.Summary{Unseated: report.Unseated{Players: 350}, Turnout: report.Turnout{Asked: 400, InLineAtEnd: 344}}
+	for want, s := range map[string]report.Summary{
+		"0 resumed; also 74 dropped on purpose, 73 resumed": {Drops: &report.Drops{Count: 74, Resumed: 73}},
+		"344 of them in line":                               overloaded,
+		"1 logins":                                          {Players: 1, DurationS: 30, Phases: ramp},
+	} {
+		if !strings.Contains(written(t, Swarm(s)), want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+	search := written(t, Swarm(report.Summary{Players: 160, DurationS: 30, Phases: ramp}))
+	if strings.Contains(search, "1 logins") || strings.Contains(search, "Login latency") {
+		t.Error("the first login of a search stands for all")
 	}
 }

@@ -31,7 +31,7 @@ func Swarm(s report.Summary) Page {
 		{"Move latency p50", millis(m.P50), "in steady play, from send to reply"},
 		{"Move latency p99", millis(m.P99), "in steady play; maximum " + millis(m.Max)},
 		{"Longest wait", report.Number(s.LongestOutageMS) + " ms", waitNote(s.Outages)},
-		{"Connections lost", fmt.Sprint(s.Disconnects), fmt.Sprintf("%d resumed", s.Resumes)},
+		{"Connections lost", fmt.Sprint(s.Disconnects), resumeNote(s)},
 		{"Hands finished", fmt.Sprint(s.HandsFinished), s.Unfinished()},
 	}
 	if s.GeneratorShort {
@@ -45,7 +45,7 @@ func Swarm(s report.Summary) Page {
 	for _, table := range s.Breakdowns() {
 		p.Tables = append(p.Tables, Table(table))
 	}
-	if ph := s.Phases; ph != nil && len(s.Stages) == 0 {
+	if ph := s.Phases; s.RampedUp() {
 		rampUp := []string{"Ramp-up", ph.RampUp.String(), ""}
 		if play := ph.RampUp.Play; play != (report.Phase{}) {
 			rampUp = []string{"Ramp-up", ph.RampUp.String() + "; " + play.String(), report.Number(play.Outages.LongestMS) + " ms"}
@@ -69,6 +69,13 @@ func millis(ms float64) string {
 		return "not measured"
 	}
 	return report.Number(ms) + " ms"
+}
+
+func resumeNote(s report.Summary) string {
+	if s.Drops == nil {
+		return fmt.Sprintf("%d resumed", s.Resumes)
+	}
+	return fmt.Sprintf("%d resumed; also %d dropped on purpose, %d resumed", s.Resumes, s.Drops.Count, s.Drops.Resumed)
 }
 
 func waitNote(o report.Outages) string {
@@ -100,7 +107,7 @@ func latencies(s report.Summary) Table {
 		if m := s.Phases.RampUp.Play.MoveLatencyMS; m != (report.Millis{}) {
 			add("Move latency in the ramp-up", m)
 		}
-		if len(s.Stages) == 0 { // stages have their own logins
+		if s.RampedUp() {
 			add("Login latency", s.Phases.RampUp.LoginMS)
 		}
 		if m := s.Phases.Steady.LagMS; m != (report.Millis{}) {
@@ -112,7 +119,7 @@ func latencies(s report.Summary) Table {
 	}
 	add("Match wait, all phases", s.MatchWaitMS)
 	if s.Unseated.Players > 0 {
-		t.Note += "; the match wait includes " + s.Unseated.String()
+		t.Note += "; the match wait includes " + s.StillWaiting()
 	}
 	if s.MovesUnanswered > 0 {
 		t.Note += fmt.Sprintf("; the move latencies include %d unanswered moves", s.MovesUnanswered)

@@ -21,6 +21,14 @@ type RampUp struct {
 	Play Phase `json:"play,omitzero"`
 }
 
+// RampedUp reports whether the players logged in during the ramp-up. With stages or in a search, only the first one does.
+func (s Summary) RampedUp() bool {
+	if s.Phases == nil || len(s.Stages) > 0 {
+		return false
+	}
+	return s.Phases.RampUp.Logins != 1 || s.Players <= 1
+}
+
 // String gives the count, duration and rate.
 func (r RampUp) String() string {
 	text := throughput(r.Logins, "logins", r.DurationS)

@@ -16,7 +16,7 @@ func (s Summary) Print(out io.Writer) error {
 	p := s.Phases
 	if p == nil {
 		p = &Phases{Steady: Phase{DurationS: s.DurationS, MovesAcked: int(math.Round(s.MovesPerS * s.DurationS)), Outages: s.Outages}}
-	} else if len(s.Stages) == 0 { // stages have their own logins
+	} else if s.RampedUp() {
 		fmt.Fprintf(w, "\nramp-up\t%v\nlogin latency\t%v\n", p.RampUp, p.RampUp.LoginMS)
 		if play := p.RampUp.Play; play != (Phase{}) {
 			fmt.Fprintf(w, "play on arrival\t%v\nmove latency\t%v\nlongest wait\t%v\n", play, play.MoveLatencyMS, play.Outages)
@@ -63,7 +63,7 @@ func (s Summary) Print(out io.Writer) error {
 	}
 	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
 	if s.Unseated.Players > 0 {
-		fmt.Fprintf(w, "match wait\tincludes %v\n", s.Unseated)
+		fmt.Fprintf(w, "match wait\tincludes %s\n", s.StillWaiting())
 	}
 	if s.HandWaitMS != (Millis{}) {
 		fmt.Fprintf(w, "hand wait\t%v\nvanished\t%d times\n", s.HandWaitMS, s.Vanished)

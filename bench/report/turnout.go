@@ -32,10 +32,14 @@ func (t Turnout) Shortfall() error {
 	if t.Absent > 0 {
 		why = append(why, fmt.Sprintf("%d did not log in or gave up", t.Absent))
 	}
-	if t.NeverSeated > t.Spare {
+	line := max(t.InLine, float64(t.InLineAtEnd))
+	long, unseated := line > float64(t.Spare)+lineShare*float64(t.Asked), t.NeverSeated > t.Spare
+	switch {
+	case long && unseated && math.Round(line) > float64(t.NeverSeated):
+		why = append(why, fmt.Sprintf("%.0f were waiting in line, including %d who were never seated", line, t.NeverSeated))
+	case unseated:
 		why = append(why, fmt.Sprintf("%d were never seated", t.NeverSeated))
-	}
-	if line := max(t.InLine, float64(t.InLineAtEnd)); line > float64(t.Spare)+lineShare*float64(t.Asked) {
+	case long:
 		why = append(why, fmt.Sprintf("%.0f were waiting in line", line))
 	}
 	if why == nil {
@@ -80,6 +84,9 @@ func (s Summary) Unplayed() error {
 	if err := s.turnout().Shortfall(); err != nil {
 		return err
 	}
+	if s.StoppedEarly && len(s.Stages) > 0 { // without stages, the load is the same at any time
+		return fmt.Errorf("the run was stopped in stage %d, so the figures lack the rest of the requested load", len(s.Stages))
+	}
 	for i, stage := range s.Stages {
 		err := Turnout{Asked: max(stage.From, stage.To), InLine: stage.InLine, Spare: s.Turnout.Spare}.Shortfall()
 		if err != nil && math.Round(stage.DurationS) >= judgedStage {
@@ -92,6 +99,15 @@ func (s Summary) Unplayed() error {
 		}
 	}
 	return nil
+}
+
+// StillWaiting describes Unseated, and how many of those players the cluster kept waiting.
+func (s Summary) StillWaiting() string {
+	line := s.Turnout.InLineAtEnd
+	if line == 0 || line >= s.Unseated.Players {
+		return s.Unseated.String()
+	}
+	return fmt.Sprintf("%v (%d of them in line, the others in ordinary matchmaking)", s.Unseated, line)
 }
 
 // Doubts are the reasons why a run's figures cannot meet thresholds, whatever their values.

@@ -47,6 +47,8 @@ func TestDoubtsFailThresholds(t *testing.T) {
 		"a line before the peak":  {day(60, 248), "stage 1: not all of the 500 players played", true},
 		"a short line in a stage": {run: day(60, 25)},
 		"the logins of a jump":    {run: day(1, 248)},
+		"stopped in the stages":   {Summary{StoppedEarly: true, Stages: make([]Stage, 2)}, "stopped in stage 2", true},
+		"a line of newcomers":     {Summary{Turnout: Turnout{Asked: 400, NeverSeated: 188, InLineAtEnd: 344}}, ": 344 were waiting in line, including 188 who", true},
 		"a queue without play":    {idle, "none of the 3 players of a/c played", true},
 		"generator":               {Summary{GeneratorShort: true, GeneratorShare: 0.8}, "short of CPU (its share of the result is 80 %)", false},
 	} {
@@ -86,5 +88,11 @@ func TestUnfinishedRoundsAreNotCalledClean(t *testing.T) {
 	some.MarkUnaudited()
 	if some.Audit.String() != "clean" || some.Audit.Skipped != CheckFinished || some.Queues[0].Audit != some.Audit || some.Queues[1].Audit != none.Audit {
 		t.Errorf("%#v, %#v", some.Audit, some.Queues)
+	}
+}
+
+func TestPlainRunMayBeStopped(t *testing.T) {
+	if err := (Summary{Players: 20, StoppedEarly: true}).Unplayed(); err != nil {
+		t.Error(err)
 	}
 }

@@ -120,7 +120,7 @@ func (l *lane) adopt(queues []*wirepb.QueueInfo, cfg Config) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("this cluster does not offer %q; it offers %s", cmp.Or(l.Queue, cfg.Queue+"/"+cfg.Mode), strings.Join(names, ", "))
+	return fmt.Errorf("this cluster does not offer %q; it offers %s", cmp.Or(l.Queue, strings.TrimSuffix(cfg.Queue+"/"+cfg.Mode, "/")), strings.Join(names, ", "))
 }
 
 // churns reports whether any lane plays at open tables.

@@ -126,7 +126,7 @@ func (s *Swarm) ownNotAudited(l *lane) (not []string) {
 	not = append(not, fmt.Sprintf("that %s shows no seat hidden information (only the game's own tests can)", name))
 	if r.Scripted {
 		not = append(not, fmt.Sprintf("that the recorded positions follow the rules of %s (the audit does not run its script)", name))
-	} else if s.own[name] == nil && r.WithheldTables == 0 { // no binary can replay a withheld record
+	} else if s.own[name] == nil && r.WithheldTables == 0 && r.HandsFinished > 0 { // no binary can replay a withheld record, or one that is not there
 		not = append(not, fmt.Sprintf("that events and views equal a replay of each hand (needs --binary FILE with the game %s)", name))
 	}
 	if l.autoPlayed.Load() {
