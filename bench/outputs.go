@@ -69,11 +69,11 @@ func (o *outputs) write(r result) error {
 	return errors.Join(err, page.WriteFile(o.html, r.page.WithFailure(r.unmet)), unmet)
 }
 
-// keepExisting leaves out the output files that exist, so that a run that has not started replaces no earlier result.
+// keepExisting leaves out the output files that exist, so that a run that has measured nothing replaces no earlier result.
 func (o *outputs) keepExisting(warnings io.Writer) {
 	for _, file := range []*string{&o.json, &o.html, &o.csv} {
 		if info, err := os.Stat(*file); err == nil && info.Mode().IsRegular() {
-			fmt.Fprintf(warnings, "warning: the run did not start, so %s is unchanged\n", *file)
+			fmt.Fprintf(warnings, "warning: nothing was measured, so %s is unchanged\n", *file)
 			*file = ""
 		}
 	}

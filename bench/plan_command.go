@@ -28,12 +28,12 @@ spare. The built-in costs are those of mahjong. With --measure, it first measure
 MariaDB), and --json saves them for later use with --costs.`,
 		Example: "  bench plan --players 10000\n  bench plan --players 10000 --costs capacity.json   # from bench swarm --find --json capacity.json\n  bench plan --matches 1000000\n  bench plan --measure --json costs.json",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if _, err := plan.Make(plan.Known(), load); err != nil {
-				return err // reject an invalid load before measuring
-			}
 			c := plan.Known()
 			switch {
 			case measure:
+				if _, err := plan.Make(c, load); err != nil {
+					return err // reject an invalid load before measuring
+				}
 				if cfg.Executable, err = os.Executable(); err != nil {
 					return err
 				}
@@ -54,6 +54,10 @@ MariaDB), and --json saves them for later use with --costs.`,
 				return errors.New("plan: --measured-nodes needs --costs with the result of bench swarm --find")
 			case pace > 0 && !cmd.Flags().Changed("pace"):
 				load.Pace = pace
+			case pace > 0:
+				if load.Pace, err = c.PaceFor(load.Pace); err != nil {
+					return err
+				}
 			}
 			if c.FoundPace() > 0 && cmd.Flags().Changed("use") {
 				load.Fill = load.Use
@@ -73,9 +77,9 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags := cmd.Flags()
 	flags.IntVar(&load.Players, "players", 1000, "concurrent seated players")
 	flags.IntVar(&load.Matches, "matches", 0, "open correspondence matches")
-	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player, including the other players' turns; the result of --find has its own default")
+	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player, including the other players' turns (default 10s); with the result of --find, the mean think time, as for bench swarm (default: that of the search)")
 	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine; with the result of --find, per gateway")
-	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down; if set, also the share of a --find result's capacity")
+	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down (default 0.5); with the result of --find, also the share of its capacity that the nodes may use (default 1)")
 	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default: as many as needed, up to the coordinator's measured ceiling)")
 	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 4096)")
 	flags.IntVar(&load.MaxShardMatches, "max-shard-matches", 0, "the nodes' limit on correspondence matches in a shard (default 100000)")
@@ -89,6 +93,7 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags.DurationVar(&cfg.Duration, "measure-duration", 30*time.Second, "duration of each --measure round")
 	flags.IntVar(&cfg.Rounds, "measure-rounds", 3, "number of --measure rounds; the medians are used")
 	flags.StringVar(&file, "json", "", "write the plan, or with --measure the costs, to `FILE` as JSON")
+	flags.Lookup("pace").DefValue, flags.Lookup("use").DefValue = "0", "0" // their texts give two defaults each
 	cmd.MarkFlagsMutuallyExclusive("measure", "costs")
 	return cmd
 }

@@ -21,7 +21,7 @@ func findFlag(cmd *cobra.Command, finds *bool) {
 	}
 }
 
-// findCapacity runs bench swarm --find, and reports whether the play started.
+// findCapacity runs bench swarm --find, and reports whether it has measured anything.
 func findCapacity(cmd *cobra.Command, players swarm.Config, out outputs) (started bool, err error) {
 	run, stdout := report.Begin(), cmd.OutOrStdout()
 	cfg := find.Config{Swarm: players, Gate: out.thresholds, Confirm: players.Duration, Finish: players.Grace}
@@ -37,16 +37,24 @@ func findCapacity(cmd *cobra.Command, players swarm.Config, out outputs) (starte
 		fmt.Fprintln(stdout, find.Line(s.Row()))
 	}
 	r, err := find.Run(cmd.Context(), cfg)
-	if r.Swarm.DurationS == 0 {
+	r.Swarm.Run = run
+	return showSearch(cmd, r, err, out)
+}
+
+// showSearch prints and writes the result of a search that has ended with err, and reports whether it has measured anything.
+func showSearch(cmd *cobra.Command, r find.Result, err error, out outputs) (measured bool, _ error) {
+	measured = len(r.Steps) > 0 || !r.Swarm.Audit.Clean()
+	if !measured {
 		out.keepExisting(cmd.ErrOrStderr())
+	}
+	if r.Swarm.DurationS == 0 {
 		return false, err
 	}
-	r.Swarm.Run = run
 	out.thresholds = nil // the search has applied them
 	if err == nil {
 		err = r.Check()
 	}
-	return true, errors.Join(err, r.Print(stdout), out.write(findResult(r)))
+	return measured, errors.Join(err, r.Print(cmd.OutOrStdout()), out.write(findResult(r)))
 }
 
 // findResult has the figures of the load that held, and the charts of the whole search.

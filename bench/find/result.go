@@ -20,6 +20,8 @@ type Result struct {
 	// Players and MovesPerS are the load that the cluster holds. They are 0 if it holds none, or if the audit failed.
 	Players   int     `json:"players"`
 	MovesPerS float64 `json:"moves_per_s"`
+	// PaceS is the players' mean think time.
+	PaceS *float64 `json:"pace_s,omitempty"`
 	// LowerBound means that the cluster may hold more, because something else ended the search.
 	LowerBound bool     `json:"lower_bound"`
 	Limit      Limit    `json:"limit"`

@@ -74,7 +74,9 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	if err == errSwarmEnded {
 		err = cmp.Or(swarmErr, err)
 	}
-	return s.result(err).withSwarm(sum), cmp.Or(err, swarmErr)
+	result := s.result(err).withSwarm(sum)
+	result.PaceS = new(cfg.Swarm.Pace.Seconds())
+	return result, cmp.Or(err, swarmErr)
 }
 
 var errSwarmEnded = errors.New("the swarm has ended")

@@ -62,6 +62,20 @@ func (c Costs) FoundPace() time.Duration {
 	return time.Duration(math.Ceil(float64(c.found.Players) / c.found.MovesPerS * float64(time.Second)))
 }
 
+// PaceFor returns FoundPace for players with another think time. Between two of its moves, a player waits for those at its table to
+// think, as far as the measured time shows that they take turns. The rest, such as latencies and bots, stays as measured.
+func (c Costs) PaceFor(think time.Duration) (time.Duration, error) {
+	f := c.found
+	switch {
+	case think < 0:
+		return 0, errors.New("plan: --pace must not be negative")
+	case f.PaceS == nil:
+		return 0, errors.New("plan: the search's result lacks its --pace; leave that out, or search again")
+	}
+	turns := min(c.playersPerTable(), c.FoundPace().Seconds()/(*f.PaceS+f.Held.MoveLatencyMS.P50/1000))
+	return c.FoundPace() + time.Duration(turns*(think.Seconds()-*f.PaceS)*float64(time.Second)), nil
+}
+
 // hasTotals reports whether the search saw every node, and gateways.
 func (f *found) hasTotals() bool { return f.Held.Usage != nil && len(f.Held.Usage.Unseen) == 0 }
 
@@ -117,6 +131,11 @@ func (f *found) basis(p Plan) string {
 	text := fmt.Sprintf("Based on a search that found %s, with the bots' work included. Its limit: %v.", f.Capacity(), f.Limit)
 	if f.Warning != "" {
 		text += "\nWARNING: " + f.Warning + "."
+	}
+	percent := 100 * p.MovesPerS / f.movesPerNode()
+	text += fmt.Sprintf("\nWith one down, the nodes run at %.0f %% of their measured capacity, and with all up at %.0f %%.", percent/float64(p.Nodes-1), percent/float64(p.Nodes))
+	if p.Load.Fill == 0 {
+		text += " For headroom, give --use, such as 0.7."
 	}
 	if p.Beyond > 1 {
 		text += fmt.Sprintf("\nThis is EXTRAPOLATED to %s times the measured move rate; the gateways and the database must keep up.", report.Number(p.Beyond))
