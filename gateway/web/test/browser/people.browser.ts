@@ -41,6 +41,7 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await ann.tap("dialog .toast:has-text('Bob sent you a friend request') .button");
   await ann.tap("dialog header button");
   await bob.page.locator(".toast", { hasText: "now friends" }).waitFor();
+  await bob.page.getByRole("button", { name: "Remove friend" }).waitFor(); // "Cancel request" would end the friendship
   await bob.tap(".button:has-text('Message')");
   await say(bob, "psst");
   await ann.tap(".toast:has-text('psst') .button");

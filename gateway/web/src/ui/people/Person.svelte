@@ -31,7 +31,13 @@
     }
   }
   $effect(() => {
+    void id;
     person = undefined; // what its buttons do would be done to the next one
+  });
+  // One call cancels a request and ends a friendship, so the buttons must follow the other player's answer.
+  const listed = $derived(people.friends.find((f) => f.player === id)?.state);
+  $effect(() => {
+    void listed;
     void load(id);
   });
   const does = async (work: Promise<boolean>) => {
@@ -77,14 +83,14 @@
     <section class="card">
       <h2>{t("record")}</h2>
       <dl>
-        <div><dt>{common("rating")}</dt><dd>{count(person.rating)}</dd></div>
+        {#if person.modes.length === 0}<div><dt>{common("rating")}</dt><dd>{count(person.rating)}</dd></div>{/if}
         <div><dt>{common("handsPlayed")}</dt><dd>{count(person.hands)}</dd></div>
         <div><dt>{common("score")}</dt><dd class={signed(person.score)}>{count(person.score, true)}</dd></div>
       </dl>
       <p class="quiet">{profile("ratingSays")} {profile("scoreSays")} {profile("counted")}</p>
       {#if person.modes.length > 0}
         <table>
-          <thead class="hidden"><tr><th>{t("byGame")}</th><th>{common("rating")}</th><th>{common("score")}</th></tr></thead>
+          <thead><tr><th>{t("byGame")}</th><th>{common("rating")}</th><th>{common("score")}</th></tr></thead>
           <tbody>
             {#each person.modes as m (m.mode)}
               <tr><td>{nameOf(m.mode)}</td><td>{count(m.rating)}</td><td class={signed(m.score)}>{count(m.score, true)}</td></tr>
@@ -156,7 +162,9 @@
   dl div {
     flex: 1 0 auto;
   }
-  dt {
+  dt,
+  th {
+    font-weight: 400;
     color: var(--text-2);
     font-size: var(--fs-s);
   }
@@ -175,6 +183,13 @@
   }
   td + td {
     font-weight: 700;
+  }
+  th:first-child {
+    text-align: left;
+  }
+  th + th,
+  td + td {
+    padding-left: var(--s2);
     text-align: right;
   }
 </style>

@@ -19,7 +19,7 @@ export const en = {
   toMatch: "Open game",
   placed: "Place {place}",
   sharedPlace: "Shared place {place}",
-  ratingSays: "A rating measures playing strength. It starts at 1,000, and rises or falls with the result of each rated round.",
+  ratingSays: "A rating measures playing strength, separately for each game and mode. It starts at 1,000, and rises or falls with the result of each rated round.",
   scoreSays: "Total score adds up the scores of all hands.",
   pointsSays: "Points are your balance, which follows your scores.",
   ratingChange: "Rating {change}",

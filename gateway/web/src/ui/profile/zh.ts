@@ -19,7 +19,7 @@ export const zh = {
   toMatch: "查看对局",
   placed: "第 {place} 名",
   sharedPlace: "并列第 {place} 名",
-  ratingSays: "等级分衡量水平高低：从 1,000 起步，随每场计等级分对局的胜负升降。",
+  ratingSays: "等级分衡量水平高低，每种游戏和玩法分别计算：从 1,000 起步，随每场计等级分对局的胜负升降。",
   scoreSays: "总得分是各局得分之和。",
   pointsSays: "积分是你的余额，随得分增减。",
   ratingChange: "等级分 {change}",
