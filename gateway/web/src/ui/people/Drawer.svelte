@@ -7,7 +7,7 @@
   import Icon from "../Icon.svelte";
   import { inDialog } from "../keyboard";
   import { address } from "../route.svelte";
-  import { moment, playerName } from "../texts";
+  import { moment, playerName, t as common } from "../texts";
   import Emotes from "./Emotes.svelte";
   import { checkLength } from "./length";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
@@ -68,7 +68,7 @@
   let log: HTMLElement | undefined = $state();
   let below = true;
   $effect(() => {
-    void people.lines;
+    void [people.lines, draft.sending];
     if (below && log) log.scrollTop = log.scrollHeight;
   });
   // Whoever closes it goes on where he was.
@@ -93,8 +93,8 @@
 <svelte:document onvisibilitychange={() => document.hidden || people.markRead()} />
 
 {#snippet tab(at: bigint, label: string, unread = 0)}
-  <button aria-current={people.at === at} onclick={() => people.open(at)} {@attach (button) => void (people.at === at && button.scrollIntoView({ block: "nearest", inline: "nearest" }))}>
-    <bdi>{label}</bdi>
+  <button aria-current={people.at === at} onclick={() => people.open(at)} {@attach (button) => void ((people.at === at || unread > 0) && button.scrollIntoView({ block: "nearest", inline: "nearest" }))}>
+    <bdi data-may-cut>{label}</bdi>
     {#if unread > 0}<b><span aria-hidden="true">{unread}</span><span class="hidden"> {t("unread", { n: unread })}</span></b>{/if}
   </button>
 {/snippet}
@@ -139,13 +139,16 @@
         {/if}
       </div>
     {:else}
-      <p class="quiet">{t("quiet")}</p>
+      {#if !draft.sending}<p class="quiet">{t("quiet")}</p>{/if}
     {/each}
+    {#if draft.sending}
+      <div class="pending quiet"><p class="who">{common("sending")}</p><p dir="auto">{draft.sending}</p></div>
+    {/if}
   </div>
   <form onsubmit={send}>
     <Emotes disabled={emoting} say={emote} />
     <input class="field" bind:this={field} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} autocomplete="off" aria-label={prompt} placeholder={prompt} />
-    <button class="button" disabled={draft.sending || !draft.text.trim()}>{t("send")}</button>
+    <button class="button" disabled={!!draft.sending || !draft.text.trim()}>{t("send")}</button>
   </form>
 </aside>
 
@@ -249,7 +252,17 @@
     font-weight: 600;
     white-space: nowrap;
   }
+  nav bdi {
+    max-width: 6.5em;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  /* The open conversation stays in view when the row scrolls to an unread one. */
   nav button[aria-current="true"] {
+    position: sticky;
+    z-index: 1;
+    inset-inline: 0;
+    background: var(--bg-2);
     border-color: var(--accent);
     color: var(--accent);
   }
@@ -305,7 +318,8 @@
     flex: none;
     margin-left: auto;
   }
-  .text {
+  .text,
+  .pending {
     overflow-wrap: anywhere;
   }
   .seal {

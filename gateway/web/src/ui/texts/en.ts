@@ -15,6 +15,7 @@ export const en = {
   practiceSays: "Practice against bots with no time limit.",
   arenaSays: "Play against people and player-made bots.",
   newcomerSays: "Start with a practice game: three bots and no time limit.",
+  sending: "Sending…",
   rated: "Rated",
   unrated: "Unrated",
   unknownPlayer: "Unknown player",

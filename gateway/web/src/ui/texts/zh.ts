@@ -17,6 +17,7 @@ export const zh: Translation<typeof en> = {
   practiceSays: "与机器人练习，不限时。",
   arenaSays: "与真人或玩家编写的机器人对局。",
   newcomerSays: "先来一场练习：三个机器人陪你，不限时。",
+  sending: "发送中…",
   rated: "计等级分",
   unrated: "不计等级分",
   unknownPlayer: "未知玩家",

@@ -41,7 +41,7 @@
   </div>
   <form onsubmit={(e) => (e.preventDefault(), void draft.send(say))}>
     <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
-    <button class="button" disabled={draft.sending || draft.text.trim() === ""}>{t("send")}</button>
+    <button class="button" disabled={!!draft.sending || draft.text.trim() === ""}>{t("send")}</button>
   </form>
 </section>
 
