@@ -26,6 +26,27 @@ export async function checkUnread(page: Page, url: string): Promise<void> {
   expect(await obscured(page)).toEqual([]);
 }
 
+/** On a phone, the chat leaves these parts of a table in view, and shows both the open conversation and an unread one. */
+export async function checkInView(page: Page, url: string, parts: string): Promise<void> {
+  const hidden = (selector: string) =>
+    page.locator(selector).evaluateAll((all) =>
+      all.map((e) => {
+        const box = e.getBoundingClientRect();
+        const frame = e.closest(".game, nav")!.getBoundingClientRect();
+        return Math.max(frame.top - box.top, box.bottom - frame.bottom, frame.left - box.left, box.right - frame.right) > 1;
+      }),
+    );
+  await page.goto(url);
+  await page.evaluate("client.set((s) => ({ ...s, room: { code: 42817, members: [] } }))");
+  await openChat(page);
+  await choose(page, "Table");
+  await page.evaluate(`client.tell({ case: "said", value: { place: { case: "private", value: 3n }, line: { player: 3n, name: "Old Zhou", number: 3n, key: 3n, text: "Hello", timeMs: 0n } } })`);
+  await page.locator(".toast").waitFor();
+  expect(await hidden(parts), parts).toEqual([false, false, false]);
+  expect(await hidden("[data-chat] nav :is([aria-current=true], b)"), "the tabs").toEqual([false, false]);
+  expect(await obscured(page)).toEqual([]);
+}
+
 /** Each conversation and account has its own draft, and sending loses no text. The chat must be open at a table. */
 export async function checkDrafts(page: Page): Promise<void> {
   const field = page.locator("[data-chat] input");
@@ -51,7 +72,9 @@ export async function checkDrafts(page: Page): Promise<void> {
   }`);
   await field.press("Enter");
   await field.pressSequentially("next");
+  expect(await page.locator("[role=log] .pending p").allInnerTexts()).toEqual(["Sending…", "for Old Zhou"]);
   await page.evaluate("done({})");
+  expect(await page.locator("[role=log] .pending").count()).toBe(0);
   expect(await field.inputValue()).toBe("next");
   await field.press("Enter");
   await field.pressSequentially("more");

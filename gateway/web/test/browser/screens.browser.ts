@@ -5,13 +5,14 @@ import { toBinary } from "@bufbuild/protobuf";
 import type { Browser, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
 import { afterAll, beforeAll, describe, test } from "vitest";
+import { Friend_State } from "../../src/proto/people.ts";
 import { EventsReplySchema } from "../../src/proto/replay.ts";
 import { Code } from "../../src/proto/wire.ts";
 import { screens } from "../../src/states/screens.ts";
 import { states } from "../../src/states/states.ts";
 import { delimited, unzipped } from "../recorded.ts";
 import { faults, launch, named, open, rounds, sample, shoot, touch, type Look } from "./browser.ts";
-import { checkDrafts, checkUnread } from "./chat.ts";
+import { checkDrafts, checkInView, checkUnread } from "./chat.ts";
 import { obscured, obscuredInAnyCase } from "./obscured.ts";
 
 // Every screen and state, without a cluster: see states.html.
@@ -66,7 +67,17 @@ const every: Screen[] = [
   }],
   ["lobby-seated", "seated", "#/"],
   ["daily", "lobby", "#/daily", (page) => page.locator("[data-points]").waitFor()],
-  ["person", "lobby", "#/person/3", (page) => page.locator("dl").first().waitFor()],
+  ["person", "lobby", "#/person/3", async (page) => {
+    await page.locator(".person .card:has(dl) thead:not(.hidden)").waitFor();
+    // The buttons follow a friendship that changes while the profile is open.
+    await page.evaluate(`{
+      const ask = client.ask;
+      const friend = { player: 3n, name: "Old Zhou", state: ${Friend_State.ASKS} };
+      client.ask = async (...call) => ({ ...(await ask(...call)), friend });
+      client.tell({ case: "friend", value: friend });
+    }`);
+    await page.locator(".person .buttons").getByText(/Accept friend|接受好友/).waitFor();
+  }],
   ["block", "lobby", "#/person/3", (page) => page.click("[data-does=block]")],
   ["chat", "lobby", "", async (page) => {
     await page.locator("#friends + span + button").click();
@@ -139,6 +150,8 @@ test("a table marks unread messages, and no draft is lost or shown in another co
   const { page, errors } = await open(browser, { size: "1280x800", theme: "night", language: "en" });
   await page.setViewportSize({ width: 360, height: 640 });
   await checkUnread(page, `${base}?state=credit-cards#/table`);
+  await checkInView(page, `${base}?state=credit#/table`, ".opponent [data-plate]");
+  await checkInView(page, `${base}?state=match-restored#/matches/9`, ".side :is(.time, .ask)");
   await page.setViewportSize({ width: 1280, height: 800 });
   await checkUnread(page, `${base}?state=credit#/table`);
   await checkDrafts(page);
@@ -207,6 +220,19 @@ test.for(["1366x768", "1920x1080", "360x640"])("the gomoku table has all its lin
   expect(resign.x + resign.width, "Resign is not where Cancel was").toBeLessThan(cancel.x);
 
   const change = (fields: string) => page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, ${fields} } }))`);
+  // A confirmation keeps its meaning when the turn changes, or it closes.
+  await change("hands: 4");
+  for (const next of ["hand: s.table.hand + 1", "question: undefined"]) {
+    await page.click("[data-call=quit]");
+    expect(await page.innerText(".ask header")).toMatch(/only this game.*lower your rating/s);
+    await change(next);
+    expect(await page.locator("[data-call=resign]").count(), next).toBe(0);
+  }
+  await page.evaluate("client.set((s) => ({ ...s, room: { table: s.table.id, play: {} } }))");
+  await page.click("[data-call=quit]");
+  expect(await page.innerText(".ask header"), "a private room is unrated").toMatch(/whole match.*whatever the score\.$/s);
+  await page.getByRole("button", { name: "Keep playing" }).click();
+
   await change(`chairs: 2, question: undefined, gomoku: { ...s.table.gomoku, turn: 1 }, seats: s.table.seats.map((seat) => ({ ...seat, name: "W".repeat(32) }))`);
   const right = (selector: string) => page.locator(selector).evaluateAll((all) => Math.max(...all.map((e) => e.getBoundingClientRect().right)));
   expect(await right(".side :is(.plate, .time, .ask, .ask b)")).toBeLessThanOrEqual(await right(".side"));
@@ -344,6 +370,10 @@ test.for(["1440x900", "360x640"])("the room form offers only what the cluster ac
   await page.evaluate("client.set((s) => ({ ...s, room: { ...s.room, members: s.room.members.map((m, i) => ({ ...m, playing: i === 1 })) } }))");
   await page.locator(".room li", { hasText: "Playing at another table" }).waitFor();
   expect(await page.innerText(".room footer [role=status]")).toMatch(/^Waiting for/);
+
+  expect(await page.innerText("[data-play]")).toContain("· Unrated");
+  await page.evaluate("client.set((s) => ({ ...s, room: { ...s.room, play: { ...s.room.play, queue: 'standard' } } }))");
+  expect(await page.innerText("[data-play]")).toContain("· Rated");
 
   await page.goto(`${base}?state=acting#/room`);
   await page.locator("[data-absent-host]").waitFor();

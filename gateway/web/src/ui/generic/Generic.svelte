@@ -12,7 +12,7 @@
   import { isPractice } from "../table/leave";
   import Header from "../table/Header.svelte";
   import LineDown from "../table/LineDown.svelte";
-  import { autoPlaySays } from "../table/result";
+  import { autoPlaySays, ratingAtStake } from "../table/result";
   import RoundEnd from "../table/RoundEnd.svelte";
   import { sitters } from "../table/seat";
   import { shape } from "../table/shape.svelte";
@@ -155,7 +155,7 @@
           {:else if own?.resigned}
             <button class="button accent" disabled={!table.released} onclick={() => void client.leave()}>{common(table.match ? "toMatches" : "toLobby")}</button>
           {:else if resigning}
-            <p>{common(table.hands === 1 ? "resignSure" : "resignRoundSure")}{table.hands === 1 ? "" : ` ${common("resignAllSays")}`}</p>
+            <p>{common(table.hands === 1 ? "resignSure" : "resignRoundSure")}{table.hands === 1 ? "" : ` ${common("resignAllSays")}`} {ratingAtStake(table, current.room)}</p>
             <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>
             <button class="button small accent" data-call="resign" onclick={resign}>{common("resign")}</button>
           {:else if own && !own.finished && !table.released}

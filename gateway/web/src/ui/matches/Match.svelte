@@ -113,7 +113,7 @@
   {#if previous && recalls}<Previous {table} {previous} close={() => (recalls = false)} />{/if}
   {#if resigning && !over}
     <Dialog title={atTable(table.hands > 1 ? "resignMatchSure" : "resignSure")} close={() => (resigning = false)}>
-      <p>{t("resignSays")}</p>
+      <p>{#if listed?.rated}{atTable("resignRated")}{/if} {t("resignSays")}</p>
       <div class="buttons">
         <button class="button" onclick={() => (resigning = false)}>{atTable("keepPlaying")}</button>
         <button class="button accent" data-call="resign" onclick={resign}>{atTable("resign")}</button>

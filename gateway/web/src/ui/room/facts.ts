@@ -1,6 +1,6 @@
 // A room's settings in words.
 import type { ListedRoom, RoomPlay } from "../../proto/wire";
-import { stakeText } from "../lobby/names.svelte";
+import { offered, stakeText } from "../lobby/names.svelte";
 import { catalogues } from "../rules/catalogues";
 import { said, type Value } from "../rules/sheet";
 import { t as rules } from "../rules/words";
@@ -10,11 +10,19 @@ import { exact } from "../texts/times";
 import { openEndedHands } from "./games";
 import { t } from "./words";
 
+/** Whether a room's rounds are rated; "" = its queue is not known yet. */
+function rated({ queue, openSeats }: RoomPlay): string {
+  if (!queue || openSeats) return common("unrated");
+  const known = offered.queues.find(({ name }) => name === queue);
+  return known ? common(known.rated ? "rated" : "unrated") : "";
+}
+
 /** The settings other than the game's options. */
 export const facts = (p: RoomPlay): string[] => [
   p.hands !== openEndedHands && t("rounds", { n: p.hands }, p.game),
   p.openSeats && t("openSeats"),
-  ...(p.queue ? [stakeText(p.stake), t("public")] : [common("unrated"), t(p.bots ? "withBots" : "withoutBots")]),
+  rated(p),
+  ...(p.queue ? [stakeText(p.stake), t("public")] : [t(p.bots ? "withBots" : "withoutBots")]),
   p.untimed && t("isUntimed"),
   p.correspondence && t("isCorrespondence"),
   p.turnMs === 0 && !p.correspondence ? t("bankOnly") : p.turnMs && t("perMove", { time: exact(p.turnMs) }),

@@ -14,11 +14,11 @@
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
-  import { autoPlaySays, awaitsDeal, boardResult } from "./result";
+  import { autoPlaySays, awaitsDeal, boardResult, ratingAtStake } from "./result";
   import RoundEnd from "./RoundEnd.svelte";
   import { sitters } from "./seat";
   import SeatTime from "./SeatTime.svelte";
-  import { shape } from "./shape.svelte";
+  import { brief, shape } from "./shape.svelte";
   import { Sounds } from "./sound";
   import { deadlines, ticks } from "./ticks.svelte";
   import { pointName, t } from "./words";
@@ -128,6 +128,13 @@
     const missedTurn = resigning === "hand" && !table.question && !table.chairs;
     if (table.between || missedTurn) resigning = undefined;
   });
+  // After a reconnect, the next hand may arrive without a pause. The confirmation was not about that one.
+  const hand = $derived(table.hand);
+  $effect(() => {
+    void hand;
+    resigning = undefined;
+  });
+  const tight = $derived(!!exit.chatting && shape() === "portrait" && brief());
   let final = $state(true);
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
   const result = $derived(boardResult(table));
@@ -142,7 +149,7 @@
 
 <svelte:window onpointerdown={() => sounds.wake()} onkeydown={() => sounds.wake()} />
 
-<div class="table {shape()}" data-toasts="below left">
+<div class="table {shape()}" class:tight data-toasts="below left">
   <Header {table} ping={told.connection.ping} {mute} {talk} />
   <main>
     <div class="side" class:timed={!table.untimed}>
@@ -154,7 +161,7 @@
           {#if time}<span class="time"><SeatTime clock={time} unknown={offline} /></span>{/if}
         </div>
       {/each}
-      <div class="question" bind:this={panel} style:min-height={chosen === undefined ? undefined : `${panelHeight}px`}>
+      <div class="question" class:brief={tight} bind:this={panel} style:min-height={chosen === undefined ? undefined : `${panelHeight}px`}>
         {#if offline}
           <LineDown {table} connection={told.connection} now={clock.now} go={() => client.now()} />
         {:else if table.ended}
@@ -185,7 +192,7 @@
           </Ask>
         {:else if resigning}
           {@const says = table.hands === 1 ? "" : t(resigning === "hand" ? "resignHandSays" : "resignAllSays")}
-          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {says} {question} {seatClock} now={clock.now}>
+          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} says={`${says} ${ratingAtStake(table, told.room)}`.trim()} {question} {seatClock} now={clock.now}>
             <button class="button" onclick={() => (resigning = undefined)}>{t("keepPlaying")}</button>
             <button class="button accent" data-call="resign" onclick={giveUp}>{t("resign")}</button>
           </Ask>
@@ -390,6 +397,39 @@
   }
   .portrait .board {
     --cell: calc(min(100cqh - 216px, 100cqw - 16px) / (var(--size) + 1));
+  }
+  /* The chat leaves only the table's lower end in view, so the clocks and the question go there. */
+  .tight {
+    --least: 439px;
+  }
+  .tight main {
+    grid-template-rows: minmax(0, 1fr) auto;
+    gap: 6px;
+  }
+  .tight .board {
+    --cell: calc(min(100cqh - 148px, 100cqw - 16px) / (var(--size) + 1));
+    grid-row: 1;
+    align-self: end;
+  }
+  .tight .side {
+    gap: 4px 8px;
+    --seat-time: 16px;
+  }
+  .tight .timed .who {
+    display: flex;
+    gap: 4px;
+  }
+  .tight .timed :global(.plate .who) {
+    display: none;
+  }
+  .tight .time {
+    align-self: center;
+  }
+  .tight .question {
+    min-height: 96px;
+  }
+  .tight .question :global(.answers) {
+    flex-wrap: wrap;
   }
   .landscape main {
     padding: 44px 8px 8px;

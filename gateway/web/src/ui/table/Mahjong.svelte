@@ -587,6 +587,17 @@
       padding-top: 3px;
       padding-bottom: calc(5px + env(safe-area-inset-bottom));
     }
+    /* The chat leaves only the table's lower end in view, so the opponents, who show whose turn it is, go below the rivers. */
+    :global(body:has([data-chat])) .portrait .felt {
+      grid-template-rows: minmax(0, 1fr) auto auto minmax(var(--ask), auto) auto;
+
+      > :is(.seat-left, .seat-across, .seat-right) {
+        grid-row: 2;
+      }
+      > .rivers {
+        grid-row: 1;
+      }
+    }
     .portrait .me {
       gap: 6px;
       padding: 1px 0 6px;

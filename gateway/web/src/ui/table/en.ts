@@ -290,6 +290,8 @@ export const en = {
   resignRound: "Resign round",
   resignHandSays: "Your other games still count.",
   resignAllSays: "You take last place, whatever the score.",
+  resignRated: "This can lower your rating.",
+  resignIfRated: "In a rated round, this can lower your rating.",
   resignSure: "Resign this game?",
   resignHandSure: "Resign only this game?",
   resignsNext: "You resign this game when your turn comes",

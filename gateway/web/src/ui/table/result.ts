@@ -2,7 +2,7 @@
 import { placeOf } from "../../model/standings";
 import type { Ending, SeatResult, TableState } from "../../model/state";
 import { Over_Reason, type Over } from "../../proto/gomoku";
-import type { HandLine } from "../../proto/wire";
+import type { HandLine, Room } from "../../proto/wire";
 import { quitResult, standing } from "../seats/outcome";
 import { t as seats } from "../seats/words";
 import { sitters, type Sitter } from "./seat";
@@ -53,6 +53,12 @@ function withQuitters(table: TableState): string {
 export function conductOf(table: TableState, seat: number): { result: SeatResult; lostOnTime?: boolean } {
   if (table.voided) return { result: {} };
   return { result: { resigned: table.seats[seat]?.resigned, ...table.seatResults?.[seat] }, lostOnTime: table.lostOnTime?.includes(seat) };
+}
+
+/** What a confirmation of Resign says about the rating; "" = none is at stake. A table reports that only at its end, so the warning is conditional. */
+export function ratingAtStake({ id, untimed, unrated, chairs }: TableState, room?: Room): string {
+  const isPrivate = room?.table === id && !room.play?.queue;
+  return untimed || unrated || chairs || isPrivate ? "" : t("resignIfRated");
 }
 
 /** What the notice about auto-play says. A room's table need not report that it is unrated, so the warning is conditional. */

@@ -276,6 +276,8 @@ export const zh: Translation<typeof en> = {
   resignRound: "认输整场",
   resignHandSays: "其他各局照常计算。",
   resignAllSays: "无论比分如何，你都排在最后。",
+  resignRated: "你的等级分可能因此下降。",
+  resignIfRated: "若本场计等级分，你的等级分可能因此下降。",
   resignSure: "确定认输吗？",
   resignHandSure: "只认输这一局吗？",
   resignsNext: "轮到你时将认输这一局",
