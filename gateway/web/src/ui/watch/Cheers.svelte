@@ -4,7 +4,7 @@
   import { TalkReplySchema, TalkRequestSchema, type ChatLine } from "../../proto/people";
   import { checkLength } from "../people/length";
   import { peopleOf } from "../people/people.svelte";
-  import { playerName } from "../texts";
+  import { playerName, t as common } from "../texts";
   import { toast } from "../toasts.svelte";
   import { t } from "./words";
 
@@ -27,7 +27,7 @@
   }
   let log: HTMLElement;
   $effect(() => {
-    if (seen.length > 0) log.scrollTop = log.scrollHeight;
+    if (seen.length > 0 || draft.sending) log.scrollTop = log.scrollHeight;
   });
 </script>
 
@@ -38,6 +38,7 @@
     {:else}
       <p class="quiet">{t("quiet")}</p>
     {/each}
+    {#if draft.sending}<p class="quiet"><b>{common("sending")}</b> {draft.sending}</p>{/if}
   </div>
   <form onsubmit={(e) => (e.preventDefault(), void draft.send(say))}>
     <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
