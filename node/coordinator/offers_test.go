@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
@@ -51,5 +52,16 @@ func TestLoginRepeatsAnOpenRematchOffer(t *testing.T) {
 				t.Errorf("%s: the login has the offers %v", then, offers)
 			}
 		})
+	}
+}
+
+func TestOldOffersAreForgotten(t *testing.T) {
+	var offers recentOffers
+	began := time.Now()
+	for table := range 10 {
+		offers.put(state.Offer{News: &wirepb.RematchOffered{Table: uint64(table)}}, began.Add(time.Duration(table)*offerLasts))
+	}
+	if len(offers.older) != 1 || len(offers.newer) != 1 || offers.older[8] == nil {
+		t.Errorf("still kept: %v and %v", offers.older, offers.newer)
 	}
 }

@@ -42,3 +42,11 @@ func TestSettingsThatCannotMatchAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestRefusalWithoutOriginsReadsNothing(t *testing.T) {
+	const text = "GET / HTTP/1.0\r\n\r\n"
+	request := strings.NewReader(text)
+	if got := Origins(nil).Adapt(request, []byte("refusal")); string(got) != "refusal" || request.Len() != len(text) {
+		t.Errorf("%q, with %d bytes unread", got, request.Len())
+	}
+}

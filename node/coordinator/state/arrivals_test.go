@@ -215,6 +215,19 @@ func TestOldPartyKeepsItsCompanyFromFreeChairs(t *testing.T) {
 	c.at(6, table)
 }
 
+func TestSmallTableIsAnnouncedUntilItStarts(t *testing.T) {
+	c := newCasino(t, 2)
+	c.joins(0, "cash", wirepb.Code_OK)
+	c.joins(1, "cash", wirepb.Code_OK)
+	o := c.Overview(nil, time.Time{}, 0)
+	o.Count()
+	for later, want := range map[time.Duration]uint32{time.Second: queueconfig.DefaultStartAfterMs - 1000, time.Minute: 1} {
+		if told := o.Progress(o.waiters[0].ticket, time.Time{}.Add(later)); told.GetStartsInMs() != want {
+			t.Errorf("after %v: %v, want a start in %d ms", later, told, want)
+		}
+	}
+}
+
 func TestLateMessagesOfAnOpenTable(t *testing.T) {
 	t.Run("a departure overtakes its confirmation, and is repeated after a return", func(t *testing.T) {
 		c := newCasino(t, 3)
