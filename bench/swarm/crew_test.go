@@ -24,6 +24,7 @@ type arcade struct {
 	moves    map[string]int // per round, by mode
 	full     bool           // the queue seats no one
 	stalled  time.Duration  // from then on, moves are acknowledged but no prompt follows; 0 = never
+	frozen   time.Duration  // from then on, moves get no answer; 0 = never
 	closes   time.Duration  // from then on, logins get no answer; 0 = never
 	unlisted bool           // prompts list no moves, and the game has no bot
 
@@ -108,6 +109,9 @@ func (a *arcade) methods() methods {
 			var m wirepb.MoveRequest
 			proto.Unmarshal(c.Payload, &m)
 			g, now := a.by[l.Conn], time.Since(a.began)
+			if a.frozen > 0 && now > a.frozen {
+				return
+			}
 			g.move++
 			g.left--
 			a.made = append(a.made, now)
@@ -331,11 +335,11 @@ func TestGameWithoutMovesOrBotIsNotBroken(t *testing.T) {
 
 func TestOnlyStalledRoundsFailTheAudit(t *testing.T) {
 	for name, c := range map[string]struct {
-		stalled time.Duration
-		hurry   bool
-		broken  int
-	}{"in play": {}, "stalled": {stalled: time.Second, broken: 4}, "witness": {hurry: true, broken: 4}} {
-		a := &arcade{moves: map[string]int{"short": 10_000}, stalled: c.stalled}
+		stalled, frozen time.Duration
+		hurry           bool
+		broken          int
+	}{"in play": {}, "stalled": {stalled: time.Second, broken: 4}, "frozen": {frozen: 45 * time.Second, broken: 4}, "witness": {hurry: true, broken: 4}} {
+		a := &arcade{moves: map[string]int{"short": 10_000}, stalled: c.stalled, frozen: c.frozen}
 		sum, err := a.run(t, Config{Players: 4, Duration: time.Minute, Grace: time.Second, Pace: time.Second, Hurry: c.hurry}, nil)
 		named := slices.ContainsFunc(sum.NotAudited, func(what string) bool { return strings.Contains(what, "4 rounds that were still in play") })
 		if err != nil || sum.Audit != (report.Audit{HandsUnfinished: c.broken, Skipped: sum.Audit.Skipped}) || sum.HandsUnfinished != 4 || named != (c.broken == 0) {

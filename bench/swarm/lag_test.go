@@ -23,6 +23,9 @@ func TestLagOfAStall(t *testing.T) {
 		t.Errorf("calm: %v", calm.LagMS)
 	}
 	probe(at(10), at(12), func(time.Time) time.Time { return at(12) })
+	if first, next := m.endInterval(), m.endInterval(); first.Max < 1900 || next.Max != 0 {
+		t.Errorf("the interval with the stall: %v, and the next: %v", first, next)
+	}
 	if stalled := (report.Phase{LagMS: m.endPhase(), MoveLatencyMS: took}); !stalled.Starved() || m.recent() != 2*time.Second || m.recent() != 0 {
 		t.Errorf("stalled: %v", stalled.LagMS)
 	}

@@ -59,7 +59,7 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   expect(kept).toMatchObject({ account: { name: "Ann" }, talks: [{ lines: [{ text: "psst" }, { text: "yes?" }] }], hands: [] });
   expect(JSON.stringify(kept.friends)).toContain("Bob");
 
-  // After Bob has blocked her, he cannot write to her either.
+  // A block also stops the messages of the player who has set it.
   await bob.tap("aside header .icon");
   await bob.tap("[data-does=block]");
   await bob.tap("[data-does=blockNow]");
