@@ -59,7 +59,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	s := search{gate: g, most: most, confirm: cmp.Or(cfg.Confirm, 30*time.Second), judged: cfg.Judged}
 	select {
 	case <-players.Playing():
-		r := &swarmRig{Swarm: players, ended: ended, survey: survey{state: cfg.Swarm.State, pages: cfg.Swarm.Status, token: cfg.Swarm.StatusToken}}
+		r := &swarmRig{population: players, ended: ended, survey: survey{state: cfg.Swarm.State, pages: cfg.Swarm.Status, token: cfg.Swarm.StatusToken}}
 		s.rig, r.wholeTables = r, len(cfg.Swarm.Mix) < 2
 		s.seats, _ = players.Seating()
 		err = s.run(ctx)
@@ -81,9 +81,16 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 
 var errSwarmEnded = errors.New("the swarm has ended")
 
+// population is the part of a *swarm.Swarm that a search drives.
+type population interface {
+	Resize(players int)
+	Shed()
+	Measure() report.Interval
+}
+
 // swarmRig implements rig.
 type swarmRig struct {
-	*swarm.Swarm
+	population
 	ended  <-chan struct{} // closed when the swarm's Run has returned
 	survey survey
 
