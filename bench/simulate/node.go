@@ -130,6 +130,12 @@ func (n *node) bootShard(r *replica) {
 		Group: id, Cluster: "cluster", Node: n.name, Games: w.book.games,
 		Results: w.db, Reports: w.db, Pool: pool{n, r},
 		Ended: n.ended,
+		Lanes: func(run func()) { // a real goroutine could be late by any amount of simulated time
+			n.after(0, func() {
+				run()
+				r.stepper.soon()
+			})
+		},
 		Push: func(gateway string, p *linkpb.Push) {
 			if l := n.linkTo(gateway); l != nil {
 				l.push(p)

@@ -99,9 +99,11 @@ type Config struct {
 	// Default: names are empty.
 	Name func(player game.PlayerID, then func(name string))
 	// Pacer is shared by the node's shards, and makes them batch moves under load. Default: every command is proposed at once.
-	Pacer  *raftgroup.Pacer
-	Meter  *usage.Meter // measures the node's load; optional
-	Pool   Pool
+	Pacer *raftgroup.Pacer
+	Meter *usage.Meter // measures the node's load; optional
+	Pool  Pool
+	// Lanes runs the next command of a table whose moves are computed before the log. Default: on a new goroutine.
+	Lanes  func(run func())
 	Tracer *tracing.Tracer  // default: no traces
 	Logger *slog.Logger     // default: discard
 	Now    func() time.Time // monotonic; default time.Now

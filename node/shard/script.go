@@ -142,7 +142,7 @@ func (sc *scripts) laneLocked(id game.TableID) *lane {
 	if l == nil && sc.lanes != nil {
 		l = new(lane)
 		sc.lanes[id] = l
-		sc.s.workers.Go(func() { sc.run(id, l) })
+		sc.start(id, l)
 	}
 	return l
 }
@@ -153,7 +153,7 @@ func (sc *scripts) next(id game.TableID, l *lane) {
 	defer sc.mu.Unlock()
 	l.moving = time.Time{}
 	if sc.lanes != nil && (l.poked || len(l.queue) > 0) {
-		sc.s.workers.Go(func() { sc.run(id, l) })
+		sc.start(id, l)
 	} else {
 		delete(sc.lanes, id)
 	}
@@ -226,6 +226,15 @@ func (sc *scripts) take(id game.TableID, l *lane) (m scriptedMove, w work) {
 		w = sc.prepareLocked(m, false)
 	}
 	return m, w
+}
+
+// start runs a lane's next command. The caller may hold mu.
+func (sc *scripts) start(id game.TableID, l *lane) {
+	spawn := sc.s.cfg.Lanes
+	if spawn == nil {
+		spawn = sc.s.workers.Go
+	}
+	spawn(func() { sc.run(id, l) })
 }
 
 // run computes and proposes one command of a lane.
