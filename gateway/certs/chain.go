@@ -33,6 +33,10 @@ func (c chain) check(now time.Time) error {
 	if err == nil || c.verify(nil, now) == nil {
 		return nil
 	}
+	invalid, _ := errors.AsType[x509.CertificateInvalidError](err)
+	if invalid.Cert != nil && invalid.Reason == x509.Expired { // its own text has the current time, so each check would log it again
+		return fmt.Errorf("the certificate of %q has expired or is not yet valid: it lasts from %v to %v", invalid.Cert.Subject, invalid.Cert.NotBefore, invalid.Cert.NotAfter)
+	}
 	if errors.As(err, new(x509.UnknownAuthorityError)) {
 		return fmt.Errorf("no other certificate in the file has signed the first; put the certificate of its issuer, %q, after it", c[0].Issuer)
 	}
