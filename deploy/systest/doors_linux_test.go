@@ -146,7 +146,7 @@ var gatewayFaults = []gatewayFault{
 	},
 	{
 		name: "expired", title: "Certificate expired", harmless: true,
-		inject: func(s *site) { s.replaceCertificate(-time.Minute) },
+		inject: (*site).expireCertificate,
 		repair: func(s *site) { s.replaceCertificate(time.Hour) },
 	},
 	{
@@ -193,8 +193,25 @@ func (s *site) limitDescriptors(more uint64) {
 }
 
 func (s *site) replaceCertificate(left time.Duration) {
-	metric := fmt.Sprintf("teahouse_public_certificate_until_timestamp_seconds %g\n", float64(s.issue(s.victim, left).Unix()))
-	eventually(s.T, metric, func() bool { return strings.Contains(s.victim.get("/metrics"), metric) })
+	until := s.issue(s.victim, left)
+	eventually(s.T, "the new certificate", func() bool { return s.servesUntil(until) })
+}
+
+func (s *site) servesUntil(until time.Time) bool {
+	metric := fmt.Sprintf("teahouse_public_certificate_until_timestamp_seconds %g\n", float64(until.Unix()))
+	return strings.Contains(s.victim.get("/metrics"), metric)
+}
+
+// expireCertificate lets a certificate expire in use. A gateway refuses one that has expired before it is loaded.
+func (s *site) expireCertificate() {
+	for left := 6 * time.Second; left < 2*time.Minute; left *= 2 {
+		until := s.issue(s.victim, left)
+		time.Sleep(time.Until(until))
+		if s.servesUntil(until) {
+			return
+		}
+	}
+	s.Fatal("the gateway has loaded no certificate before its expiry")
 }
 
 // TestFrontDoors breaks one of two gateways behind each front door, with the shipped configurations and real proxies. New and

@@ -192,7 +192,7 @@ func (s *site) makeAuthority() {
 	s.sign(s.ca, s.authority, time.Hour)
 }
 
-// issue writes a public certificate that expires after the given time, which may be negative.
+// issue writes a public certificate that expires after the given time.
 func (s *site) issue(g *siteGateway, left time.Duration) (until time.Time) {
 	leaf := &x509.Certificate{
 		Subject: pkix.Name{CommonName: g.name}, DNSNames: []string{siteName},
