@@ -13,6 +13,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/planted"
+	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -131,7 +132,8 @@ func (l *leadership) Wait() time.Duration {
 	}
 	idle := leader.Idle
 	if !l.tick.IsZero() { // deadlines wait for the tick too
-		idle, some = l.tick.Sub(l.Now()), false
+		idle, some = l.tick.Sub(l.s.cfg.Now()), false
+		l.s.cfg.Pacer.Expect(raftgroup.GroupID(l.s.cfg.Group), l.tick)
 	}
 	if some && l.tookOver && (!ok || due < next) {
 		next, ok = due, true

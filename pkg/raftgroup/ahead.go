@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"teahouse/pkg/raftgroup/transport"
 )
 
 // Early appends. hashicorp/raft sends entries only after the leader has stored them, so a proposal would wait for two syncs in
@@ -16,36 +18,22 @@ import (
 type early struct {
 	term, prev uint64 // the request's term, and the index of the entry before its first
 	offered    int    // number of entries sent
+	sent       time.Time
 
-	done   chan struct{} // closed once the fields below are set
-	sent   time.Time
-	stored int // entries that the follower has stored; 0 = none, for whatever reason
+	done   chan struct{} // closed once stored is set
+	stored int           // entries that the follower has stored; 0 = none, for whatever reason
 }
 
-// leaderLog is the log as raft writes to it.
-type leaderLog struct{ *trailingLog }
-
-// shareSyncWithin is how long a batching leader's write waits for the entries that other leaders send on the same tick, so that one
-// sync serves them all. Its own follower needs about as long to answer.
-const shareSyncWithin = time.Millisecond
-
-func (l leaderLog) StoreLogs(entries []*raft.Log) error {
-	if l.g.sendAhead(entries) && l.g.batching() {
-		return l.trailingLog.StoreLogsWithin(shareSyncWithin, entries)
-	}
-	return l.trailingLog.StoreLogs(entries)
-}
-
-// sendAhead sends the entries that this leader is about to write to the voters that have all earlier entries. It reports whether
-// there was such a voter, and does nothing on a follower.
-func (g *Group) sendAhead(entries []*raft.Log) (sent bool) {
+// sendAhead queues the entries that this leader is about to write for the voters that have all earlier entries. The caller must flush
+// the requests. It does nothing on a follower.
+func (g *Group) sendAhead(entries []*raft.Log) (queued []*transport.Sending) {
 	for _, e := range entries {
 		if e.Type != raft.LogCommand { // send only commands early: the previous entry is then of this term too, and the members are unchanged
-			return false
+			return nil
 		}
 	}
 	if len(entries) == 0 || !g.leadsFollowers(entries[0].Term) || g.withheld.Load() || g.halting.halted() {
-		return false
+		return nil
 	}
 	term, prev := entries[0].Term, entries[0].Index-1
 	voters, _ := g.otherVoters()
@@ -53,24 +41,28 @@ func (g *Group) sendAhead(entries []*raft.Log) (sent bool) {
 		if g.defers(id, term) {
 			continue
 		}
-		e := &early{term: term, prev: prev, offered: len(entries), done: make(chan struct{})}
+		e := &early{term: term, prev: prev, offered: len(entries), sent: time.Now(), done: make(chan struct{})}
 		if !g.noteEarly(id, e) {
 			continue
 		}
-		sent = true
 		req := &raft.AppendEntriesRequest{Term: term, PrevLogEntry: prev, PrevLogTerm: term, LeaderCommitIndex: g.raft.CommitIndex(), Entries: entries}
+		resp := new(raft.AppendEntriesResponse)
+		sending, err := g.host.net.Peer(id).QueueAppend(uint32(g.id), req, resp)
+		if err != nil {
+			close(e.done)
+			continue
+		}
+		queued = append(queued, sending)
 		if !g.host.net.Go(func() {
 			defer close(e.done)
-			var resp raft.AppendEntriesResponse
-			e.sent = time.Now()
-			if err := g.host.net.Peer(id).Append(uint32(g.id), req, &resp, g.done); err == nil && resp.Success {
+			if sending.Wait(g.done) == nil && resp.Success {
 				e.stored = len(req.Entries)
 			}
 		}) {
 			close(e.done)
 		}
 	}
-	return sent
+	return queued
 }
 
 // answerEarly answers raft's request with the follower's reply to an early append, and cuts the request to the entries that

@@ -95,7 +95,7 @@ func TestDeferredFollowerLearnsThatItHasCaughtUp(t *testing.T) {
 // Between followers that are about equally fast, each leader chooses the next by server id as its fast (never deferred) follower,
 // so that no node is the fast follower of two leaders.
 func TestFastFollowersFormARing(t *testing.T) {
-	for slower, wantNext := range map[time.Duration]bool{shareSyncWithin / 2: true, 4 * shareSyncWithin: false} {
+	for slower, wantNext := range map[time.Duration]bool{gatherWithin / 2: true, 4 * gatherWithin: false} {
 		simulated(t, 1, withGroupCommit, func(t *testing.T, c *cluster, _ []*node) {
 			ring := slices.SortedFunc(slices.Values(c.nodes), func(a, b *node) int { return cmp.Compare(a.id, b.id) })
 			for i, leader := range ring {

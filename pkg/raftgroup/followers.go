@@ -3,6 +3,8 @@ package raftgroup
 import (
 	"maps"
 	"time"
+
+	"teahouse/pkg/raftgroup/transport"
 )
 
 // match records how far a follower's log agrees with this leader's, and when the newest append request that it accepted was sent.
@@ -11,6 +13,9 @@ type match struct {
 	sent  time.Time
 	early *early        // nil = no early append is outstanding
 	took  time.Duration // time that the follower took to acknowledge the last request with new entries
+
+	progress   transport.Progress // its answer to the latest beat
+	progressAt time.Time
 }
 
 // reach returns the highest index that the follower may have stored, counting an early append.
@@ -35,13 +40,24 @@ func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
 	m.sent = sent
 	if index > m.index {
 		m.index, m.took = index, time.Since(sent)
-		tied := index == fast.index && m.took <= fast.took+shareSyncWithin
+		tied := index == fast.index && m.took <= fast.took+gatherWithin
 		winsTie := tied && comesFirst(g.host.self, id, g.fastest)
 		if index > fast.index || winsTie {
 			g.fastest = id
 		}
 	}
 	g.matched[id] = m
+}
+
+// noteProgress records the answer to a beat, if the follower has accepted a request in the term.
+func (g *Group) noteProgress(id ServerID, term uint64, progress transport.Progress) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	m, known := g.matched[id]
+	if known && term == g.matchedTerm {
+		m.progress, m.progressAt = progress, time.Now()
+		g.matched[id] = m
+	}
 }
 
 // comesFirst reports whether a precedes b in the cyclic order of server ids that begins after self. It breaks ties between equally

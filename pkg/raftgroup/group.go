@@ -36,6 +36,7 @@ type Group struct {
 	raft     *raft.Raft    // set before started is closed
 
 	deferral deferral
+	growth   growth
 
 	reconfiguring sync.Mutex
 	snapshots     *checkedSnapshots
@@ -60,6 +61,7 @@ type Group struct {
 	// leaderCommit is the highest commit index that a leader has revealed; 0 = unknown. See noteCommit.
 	leaderCommit atomic.Uint64
 	appended     atomic.Bool // a request other than a heartbeat has arrived
+	following    atomic.Bool // raft is processing a leader's entries
 	lastAtStart  uint64      // index of the last entry when the replica started
 
 	roundTrip atomic.Int64 // round-trip time to the farthest voter; see timings
@@ -118,7 +120,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 		return err
 	}
 	g.log, g.trailing = log, &trailingLog{Log: log, g: g, needs: make(map[ServerID]need)}
-	g.cache = &cachedLog{LogStore: leaderLog{g.trailing}}
+	g.cache = &cachedLog{LogStore: convoyLog{g.trailing}}
 	g.snapshots = &checkedSnapshots{SnapshotStore: snaps, fsm: g.fsm}
 	g.deferral.init()
 	conf := g.raftConfig()
@@ -239,23 +241,29 @@ func (g *Group) shutdown() error {
 	}
 	g.setHeartbeat(nil)
 	close(g.done)
+	g.setTimeouts()
 	err := g.endRaft()
 	g.wg.Wait()
 	g.abandonFutures()
 	return err
 }
 
-// setHeartbeat sets raft's fast path for heartbeats. When it returns, the previous one is not running.
-func (g *Group) setHeartbeat(f func(raft.RPC)) {
-	g.beat.Lock()
-	defer g.beat.Unlock()
-	g.heartbeat = f
+func (g *Group) stopped() bool {
+	select {
+	case <-g.done:
+		return true
+	default:
+		return false
+	}
 }
 
-// observe passes raft's changes of leadership on to notify. It runs inside raft's loop.
+// observe passes raft's changes of leadership on. It runs inside raft's loop.
 func (g *Group) observe(o *raft.Observation) bool {
 	switch o.Data.(type) {
-	case raft.LeaderObservation, raft.RaftState:
+	case raft.RaftState:
+		g.setTimeouts()
+		g.notify()
+	case raft.LeaderObservation:
 		g.notify()
 	}
 	return false

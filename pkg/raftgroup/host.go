@@ -19,6 +19,7 @@ type Host struct {
 	net      *transport.Transport
 	detector *failover.Detector
 	pacer    *Pacer
+	convoy   *convoy
 
 	leftBehind       atomic.Uint64
 	damagedSnapshots atomic.Uint64
@@ -39,9 +40,13 @@ func Open(cfg Config) (*Host, error) {
 		return nil, err
 	}
 	h := &Host{self: cfg.Peers.Self(), cfg: cfg, pacer: NewPacer(cfg.CommitInterval), groups: make(map[GroupID]*Group)}
+	h.convoy = new(convoy)
+	if h.pacer != nil {
+		h.convoy = &h.pacer.convoy
+	}
 	h.net = transport.New(transport.Config{
 		Peers: cfg.Peers, Versions: cfg.Versions, Timeout: cfg.Timings.Heartbeat, Logger: cfg.Logger,
-		Handler: transport.Handler{Request: h.onRequest, Broken: h.PeerLost},
+		Handler: transport.Handler{Request: h.onRequest, Beat: h.onBeat, Broken: h.PeerLost},
 	})
 	h.detector = failover.New(h.net, cfg.Logger)
 	h.net.Start()

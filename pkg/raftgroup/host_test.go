@@ -10,10 +10,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"teahouse/pkg/raftgroup/transport"
-
-	"github.com/hashicorp/raft"
 )
 
 func TestCommitOnAll(t *testing.T) {
@@ -421,45 +417,6 @@ func TestOnState(t *testing.T) {
 	if _, err := c.nodes[0].host.Start(GroupConfig{ID: 1, Machine: newTally()}); !errors.Is(err, ErrExists) {
 		t.Errorf("starting it twice: %v, want ErrExists", err)
 	}
-}
-
-// A heartbeat is skipped only if an append request has just had the same effect.
-func TestHeartbeatLeftOut(t *testing.T) {
-	c := newCluster(t, 1, false, func(cfg *Config) { cfg.Timings.Stall = 1000 * time.Hour }) // or the watchdog would clear g.withheld
-	c.startAll(1)
-	g := c.leader(1).group(1)
-	term := g.State().Term
-	if err := beat(g, "other", term); !errors.Is(err, transport.ErrNoAddress) {
-		t.Fatalf("before any append: %v, want an attempt", err)
-	}
-	g.noteMatched("other", term, 7, time.Now().Add(time.Hour)) // long enough for a slow machine
-	if err := beat(g, "other", term); err != nil {
-		t.Errorf("right after an append: %v", err)
-	}
-	// Do not use Status here: on a busy machine the only member may be in a newer term by now.
-	if matched, _ := g.answers(term, nil); matched["other"] != 7 {
-		t.Errorf("matched %v, want other at 7", matched)
-	}
-	if err := beat(g, "other", term+1); err == nil {
-		t.Error("left out in a newer term")
-	}
-	g.withheld.Store(true)
-	if err := beat(g, "other", term); !errors.Is(err, errWithheld) {
-		t.Errorf("with a stalled store: %v, want errWithheld", err)
-	}
-	g.withheld.Store(false)
-	g.noteMatched("other", term, 6, time.Now().Add(-time.Hour))
-	if err := beat(g, "other", term); err == nil {
-		t.Error("left out although the last append is long ago")
-	}
-	if matched, _ := g.answers(term, nil); len(matched) > 0 {
-		t.Error("a member that has been silent counts as level")
-	}
-}
-
-// beat sends a heartbeat as raft does.
-func beat(g *Group, to ServerID, term uint64) error {
-	return sender{g}.AppendEntries(raft.ServerID(to), raft.ServerAddress(to), &raft.AppendEntriesRequest{Term: term}, &raft.AppendEntriesResponse{})
 }
 
 // Log growth in bytes triggers snapshots, and a large snapshot raises the threshold for the next.

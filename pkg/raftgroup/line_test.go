@@ -15,7 +15,6 @@ import (
 	"teahouse/pkg/internal/pause"
 	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/simnet"
-	"teahouse/pkg/versions"
 )
 
 // These tests use production timings with a simulated network and clock, so they can assert on durations.
@@ -196,20 +195,6 @@ func TestTwoFar(t *testing.T) {
 	}
 }
 
-// With protocol versions that have no control links, a dead leader is still replaced, and one cut-off follower cannot depose a live one.
-func TestOldVoters(t *testing.T) {
-	simulated(t, 1, func(cfg *Config) { cfg.Versions = versions.Range{Min: 2, Max: 3} }, func(t *testing.T, c *cluster, nodes []*node) {
-		term := c.term()
-		c.net.Between(string(nodes[0].id), string(nodes[1].id), simnet.Line{Break: simnet.Vanish})
-		if c.play(time.Second, nil); c.term() != term {
-			t.Error("a leader whom the third voter hears is replaced")
-		}
-		c.net.Mend()
-		nodes[0].kill()
-		c.propose(1, "after")
-	})
-}
-
 // Compaction keeps the entries that a follower still needs, up to Config.TrailingBytes.
 func TestTrailingBytes(t *testing.T) {
 	for bound, snapshots := range map[int]uint64{1 << 20: 0, 100: 1} {
@@ -293,7 +278,7 @@ func TestTimeoutsFollowTheRoundTrip(t *testing.T) {
 			if conf := g.raft.ReloadableConfig(); conf.HeartbeatTimeout != line.timeout || conf.ElectionTimeout != line.timeout || !g.Steady() {
 				t.Errorf("at %v: %+v, steady %v", line.delay, conf, g.Steady())
 			}
-			if every := nodes[0].group(1).raft.ReloadableConfig().HeartbeatTimeout; every != usual || c.term() != term {
+			if every := nodes[0].group(1).raft.ReloadableConfig().HeartbeatTimeout; every != unpaced || c.term() != term {
 				t.Errorf("at %v the leader's heartbeats follow %v, and %d terms have passed", line.delay, every, c.term()-term)
 			}
 		}

@@ -32,6 +32,7 @@ const (
 // A nil Pacer never batches. Its methods are safe for concurrent use.
 type Pacer struct {
 	interval time.Duration
+	convoy   convoy
 
 	mu     sync.Mutex
 	began  time.Time // start of the current window
@@ -95,6 +96,9 @@ func (p *Pacer) Hurry(group GroupID, now time.Time) bool {
 
 // Tick returns the time of the first tick after now.
 func (p *Pacer) Tick(now time.Time) time.Time { return now.Add(phase.Until(now, p.interval)) }
+
+// Expect records that a group will next propose on a tick, or call Expect again then. The other groups' writes on that tick wait for it.
+func (p *Pacer) Expect(group GroupID, tick time.Time) { p.convoy.expect(group, tick) }
 
 func (p *Pacer) advanceLocked(now time.Time) {
 	age := now.Sub(p.began)

@@ -81,7 +81,11 @@ func (g *Group) Propose(data []byte) *Future {
 		g.inFlight.Add(-1)
 		return failed(ErrBusy)
 	}
-	g.deferral.proposed(len(data), g.batching(), inFlight == 1)
+	batching := g.batching()
+	if batching {
+		g.host.convoy.expect(g.id, time.Now())
+	}
+	g.deferral.proposed(len(data), batching, inFlight == 1)
 	f := &Future{done: make(chan struct{}), began: time.Now(), raft: g.raft.ApplyLog(raft.Log{Data: data, Extensions: store.Extensions(g.entryLevel())}, 0)}
 	g.futures <- f // never blocks: the channel has room for maxInFlight
 	return f

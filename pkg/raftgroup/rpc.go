@@ -5,7 +5,6 @@ import (
 	"io"
 	"time"
 
-	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup/transport"
 
 	"github.com/hashicorp/raft"
@@ -20,8 +19,6 @@ var (
 )
 
 var errRewound = errors.New("raftgroup: the member's log ends before what it has acknowledged")
-
-var errWithheld = errors.New("raftgroup: the log store is stalled, heartbeats are withheld")
 
 func (t sender) Consumer() <-chan raft.RPC { return t.g.rpcs }
 
@@ -59,7 +56,7 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 		return err
 	}
 	t.g.trailing.keep(ServerID(to), need{req.Term, req.PrevLogEntry})
-	if t.g.answerEarly(ServerID(to), req, resp) {
+	if t.g.answerEarly(ServerID(to), req, resp) || t.g.answerIdle(ServerID(to), req, resp) {
 		return nil
 	}
 	t.g.deferAppend(ServerID(to), req)
@@ -80,31 +77,6 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 		t.g.noteMatched(ServerID(to), req.Term, req.PrevLogEntry+uint64(len(req.Entries)), sent)
 	}
 	return nil
-}
-
-// heartbeat tells a follower that the leader is alive. Raft renews its lease when this returns nil, which it may do based on an
-// earlier answer. That is safe because no read relies on the lease, and raft's VerifyLeader is not used.
-func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntriesResponse) error {
-	g := t.g
-	// The heartbeats of all groups leave together, so that they share wake-ups and writes.
-	select {
-	case <-phase.Next(g.host.cfg.Timings.Heartbeat / 5):
-	case <-g.done:
-	}
-	if g.withheld.Load() {
-		return errWithheld
-	}
-	resp.Term, resp.Success = term, true
-	// Raft also sends the commit index after Timings.Commit without other requests, and that
-	// serves as a heartbeat too. Skipping the heartbeat then halves the cost of idle groups.
-	if time.Since(g.matchOf(ServerID(to), term).sent) < g.host.cfg.Timings.Heartbeat/5 {
-		return nil
-	}
-	p, err := t.peer(to)
-	if err != nil {
-		return err
-	}
-	return p.Heartbeat(uint32(g.id), term, resp, g.timings().Heartbeat, g.done)
 }
 
 // refused returns err. If err is a transport.Final, it first waits for the next connection to the peer, because the current
@@ -202,10 +174,4 @@ func (t sender) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, req *raf
 	_, next := p.Ready()
 	t.g.trailing.keep(ServerID(to), need{req.Term, req.LastLogIndex})
 	return t.refused(ServerID(to), req.Term, next, p.Install(uint32(t.g.id), req, resp, data, t.g.done))
-}
-
-// isHeartbeat reports whether an append request is a heartbeat, in which raft sets nothing but the term.
-// Heartbeats must not wait for a disk.
-func isHeartbeat(req *raft.AppendEntriesRequest) bool {
-	return req.PrevLogEntry == 0 && req.PrevLogTerm == 0 && len(req.Entries) == 0 && req.LeaderCommitIndex == 0
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"sync/atomic"
+	"time"
 
 	"teahouse/pkg/raftgroup/transport"
 
@@ -54,17 +55,17 @@ func (h *Host) onRequest(r transport.Request) {
 		}
 		in.Command = &req.TimeoutNowRequest
 	case *raft.AppendEntriesRequest:
-		g.noteTerm(req.Term)
-		if req.Term >= g.raft.CurrentTerm() {
-			g.noteCommit(req)
-			g.failover.Heard()
-		}
+		g.noteLeader(req)
 		if why := g.appendRefusal(req.Entries); why != "" {
 			r.Answer(nil, transport.Final(why))
 			return
 		}
-		if isHeartbeat(req) && g.fastHeartbeat(in, req) {
+		if isHeartbeat(req) && g.fastHeartbeat(req) {
+			r.Answer(&raft.AppendEntriesResponse{Term: req.Term, LastLog: g.raft.LastIndex(), Success: true}, nil)
 			return
+		}
+		if len(req.Entries) > 0 {
+			h.convoy.expect(g.id, time.Now())
 		}
 	case *raft.RequestVoteRequest:
 		g.noteTerm(req.Term)
@@ -83,6 +84,15 @@ func (h *Host) onRequest(r transport.Request) {
 }
 
 func (g *Group) noteTerm(term uint64) { raise(&g.newestTerm, term) }
+
+// noteLeader records an append request or a heartbeat.
+func (g *Group) noteLeader(req *raft.AppendEntriesRequest) {
+	g.noteTerm(req.Term)
+	if req.Term >= g.raft.CurrentTerm() {
+		g.noteCommit(req)
+		g.failover.Heard()
+	}
+}
 
 // noteCommit learns the leader's commit index. The transport caps that index at a request's last entry, so if the two are equal
 // the real one may be higher. If such a request also has MaxAppend entries, this replica lags by an unknown amount.
@@ -104,26 +114,6 @@ func raise(v *atomic.Uint64, n uint64) {
 		if n <= old || v.CompareAndSwap(old, n) {
 			return
 		}
-	}
-}
-
-// fastHeartbeat answers a heartbeat without raft's loop, which may be waiting for the disk. It does so only
-// if the heartbeat changes nothing in raft's state, which two goroutines must not change at the same
-// time.
-func (g *Group) fastHeartbeat(in inbound, req *raft.AppendEntriesRequest) bool {
-	g.beat.RLock()
-	defer g.beat.RUnlock()
-	if g.heartbeat == nil || g.raft.State() != raft.Follower || g.raft.CurrentTerm() != req.Term {
-		return false
-	}
-	answer := make(chan raft.RPCResponse, 1)
-	g.heartbeat(raft.RPC{Command: req, RespChan: answer})
-	select {
-	case a := <-answer:
-		g.answer(in, a)
-		return true
-	default: // raft is shutting down
-		return false
 	}
 }
 
@@ -153,6 +143,11 @@ func (g *Group) process(in inbound) raft.RPCResponse {
 	}
 	answer := make(chan raft.RPCResponse, 1)
 	rpc := raft.RPC{Command: in.Command, RespChan: answer}
+	if req, is := in.Command.(*raft.AppendEntriesRequest); is && len(req.Entries) > 0 {
+		g.following.Store(true)
+		defer g.following.Store(false)
+		defer g.host.convoy.excuse(g.id) // raft may refuse the entries, or have them already
+	}
 	if in.stream != nil {
 		defer in.stream.Close()
 		whole, why, err := g.snapshotRefusal(in.stream)

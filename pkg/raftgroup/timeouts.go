@@ -23,22 +23,21 @@ func (g *Group) timings() Timings {
 	return t
 }
 
-// tick is how often a host checks for silent peers.
-func (t Timings) tick() time.Duration { return t.Heartbeat / 10 }
+// beat is how often a host sends heartbeats and checks for silent peers.
+func (t Timings) beat() time.Duration { return transport.BeatEvery(t.Heartbeat) }
 
 // monitor checks the host's connections and adapts its groups' timeouts, until the host closes.
 func (h *Host) monitor() {
-	const adaptEvery = 5 // ticks by the wall clock, because a starved process misses most of its own
+	every, adaptEvery := h.cfg.Timings.beat(), h.cfg.Timings.Heartbeat/2
 	for last := time.Now(); ; {
 		select {
-		case <-phase.Next(h.cfg.Timings.tick()):
+		case <-phase.Next(every):
 		case <-h.net.Done():
 			return
 		}
 		now := time.Now()
-		h.tick(now.Sub(last))
-		every := adaptEvery * h.cfg.Timings.tick()
-		if !now.Truncate(every).Equal(last.Truncate(every)) {
+		every = h.tick(now.Sub(last))
+		if !now.Truncate(adaptEvery).Equal(last.Truncate(adaptEvery)) { // by the wall clock, because a starved process misses most ticks
 			for _, g := range h.all() {
 				g.adapt()
 			}
@@ -47,10 +46,14 @@ func (h *Host) monitor() {
 	}
 }
 
-// tick advances the transport's clock, and acts on the peers that have been silent for too long.
-func (h *Host) tick(passed time.Duration) {
-	h.net.Tick(passed, h.cfg.Timings.tick())
-	h.detector.Tick()
+// tick advances the transport's clock, acts on the peers that have been silent for too long, and returns the time until the next tick.
+func (h *Host) tick(passed time.Duration) (every time.Duration) {
+	every = h.cfg.Timings.beat()
+	h.net.Tick(passed, every)
+	if h.detector.Tick() {
+		return every / 4
+	}
+	return every
 }
 
 // adapt sets Raft's timeouts from the round-trip times and Config.Slack, and starts the snapshots that are due. It also keeps the voters
@@ -72,17 +75,27 @@ func (g *Group) adapt() {
 	if g.host.cfg.Slack != nil {
 		g.slack.Store(int64(g.host.cfg.Slack(voters...)))
 	}
-	t := g.timings()
-	if g.State().Leading { // a leader uses the timeout only to pace heartbeats; keep the base rate, as followers may have shorter timeouts
-		t.Heartbeat = g.host.cfg.Timings.Heartbeat
-	}
-	if err := g.reconfigure(func(c *raft.ReloadableConfig) {
-		c.HeartbeatTimeout, c.ElectionTimeout, c.SnapshotThreshold = t.Heartbeat, t.Election, g.fsm.threshold()
-	}); err != nil {
-		g.host.cfg.Logger.Error("cannot adapt Raft timeouts to the round-trip time", "group", g.id, "error", err)
-	}
+	g.setTimeouts()
 	g.replaceDamagedSnapshot()
 	g.snapshotIfUrgent()
+}
+
+// setTimeouts sets raft's timeouts for the replica's current role. It must run at the end of a leadership, before raft starts the
+// follower's timer.
+func (g *Group) setTimeouts() {
+	if g.tombstone.Load() != nil {
+		return
+	}
+	err := g.reconfigure(func(c *raft.ReloadableConfig) {
+		t := g.timings()
+		c.HeartbeatTimeout, c.ElectionTimeout, c.SnapshotThreshold = t.Heartbeat, t.Election, g.fsm.threshold()
+		if g.raft.State() == raft.Leader && !g.stopped() { // a stopped replica does not wait for beats
+			c.HeartbeatTimeout = unpaced
+		}
+	})
+	if err != nil {
+		g.host.cfg.Logger.Error("cannot adapt Raft timeouts to the round-trip time", "group", g.id, "error", err)
+	}
 }
 
 // otherVoters returns the voters other than this replica, and whether this replica is a voter.

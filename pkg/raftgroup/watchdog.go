@@ -19,9 +19,13 @@ var errStalledToo = errors.New("the log store of this voter is stalled as well")
 func (h *Host) watchdog() {
 	last := time.Now()
 	awake := last // when the process last resumed from a pause, during which no write could finish
-	for {
+	for hurry := false; ; {
+		every := h.cfg.Timings.Stall * 2 / 5
+		if hurry {
+			every /= 2
+		}
 		select {
-		case <-h.cfg.watchdogTick(h.cfg.Timings.Stall / 5):
+		case <-h.cfg.watchdogTick(every):
 		case <-h.net.Done():
 			return
 		}
@@ -30,8 +34,11 @@ func (h *Host) watchdog() {
 			awake = now
 		}
 		last = now
+		hurry = false
 		for _, g := range h.all() {
-			stalled := min(g.log.StalledFor(), now.Sub(awake)) > h.cfg.Timings.Stall
+			writing := min(g.log.StalledFor(), now.Sub(awake))
+			stalled := writing > h.cfg.Timings.Stall
+			hurry = hurry || writing > h.cfg.Timings.Stall/2
 			switch {
 			case stalled && !g.withheld.Load() && g.State().Leading && g.yielding.CompareAndSwap(false, true):
 				if !h.net.Go(func() { defer g.yielding.Store(false); g.handOver() }) {

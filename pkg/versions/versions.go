@@ -20,7 +20,7 @@ import "fmt"
 // older version.
 const (
 	minLink, maxLink = 5, 5 // pkg/link
-	minRaft, maxRaft = 2, 4 // between the hosts of Raft groups, pkg/raftgroup
+	minRaft, maxRaft = 4, 5 // between the hosts of Raft groups, pkg/raftgroup
 	passage          = 1    // the internal HTTP transport, pkg/passage
 )
 

@@ -96,13 +96,24 @@ func (d *Detector) all() (all []*Watch) {
 	return all
 }
 
-// Tick suspects the leaders that have been silent for too long, by the transport's clock.
-func (d *Detector) Tick() {
+// Tick suspects the leaders that have been silent for too long, by the transport's clock. It reports whether a leader has been silent
+// for half of that, so that the next calls should come sooner.
+func (d *Detector) Tick() (doubting bool) {
 	for _, w := range d.all() {
-		if leader, _, _ := w.replica.Leader(); leader != "" && leader != d.net.Self() && w.silence() >= w.replica.Timings().doubt() && w.votersCanTell() {
+		silence, doubt := w.silence(), w.replica.Timings().doubt()
+		if silence < doubt/2 {
+			continue
+		}
+		leader, _, _ := w.replica.Leader()
+		if leader == "" || leader == d.net.Self() {
+			continue
+		}
+		doubting = true
+		if silence >= doubt {
 			w.suspect(leader)
 		}
 	}
+	return doubting
 }
 
 // Lost is a hint that a server has died. It dials the server at once, and looks for new leaders only if the connection is refused.

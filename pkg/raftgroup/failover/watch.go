@@ -36,13 +36,6 @@ func (w *Watch) Heard() { w.ledAt.Store(int64(w.d.net.Now())) }
 
 func (w *Watch) silence() time.Duration { return w.d.net.Now() - time.Duration(w.ledAt.Load()) }
 
-// votersCanTell reports false if a voter runs an old protocol version, which can neither be asked whether it leads nor report
-// whether it hears the leader. A silent leader is then left to raft's timeout.
-func (w *Watch) votersCanTell() bool {
-	others, _ := w.replica.Voters()
-	return !slices.ContainsFunc(others, func(id transport.ServerID) bool { return w.d.net.Peer(id).Old() })
-}
-
 // suspect looks for a successor of the leader, unless that is under way.
 func (w *Watch) suspect(lost transport.ServerID) {
 	if leader, term, _ := w.replica.Leader(); leader == lost && lost != w.d.net.Self() && w.searching.CompareAndSwap(false, true) {

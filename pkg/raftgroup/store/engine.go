@@ -99,6 +99,9 @@ func openStore(fs vfs.FS, dir string, create bool, fatal func(error), logger *sl
 		opts.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression }
 	}
 	opts.Experimental.DisableIngestAsFlushable = func() bool { return true }
+	// The default scheduler wakes up ten times a second to see whether it may run more compactions. With one at a time, it never may.
+	opts.CompactionConcurrencyRange = func() (lower, upper int) { return 1, 1 }
+	opts.Experimental.CompactionScheduler = pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
 	db, err := pebble.Open(dir, opts)
 	if err != nil {
 		if !create && !inaccessible(err) && lost(err) {
@@ -144,10 +147,10 @@ func (s *engine) use() (done func(), err error) {
 }
 
 // write durably commits the batch that fill makes.
-func (s *engine) write(fill func(batch) error) error { return s.writeWithin(0, fill) }
+func (s *engine) write(fill func(batch) error) error { return s.writeAfter(nil, fill) }
 
-// writeWithin is write, but may wait up to patience for another write's sync instead of starting its own.
-func (s *engine) writeWithin(patience time.Duration, fill func(batch) error) error {
+// writeAfter is write, but calls wait, unless it is nil, before the sync.
+func (s *engine) writeAfter(wait Wait, fill func(batch) error) error {
 	done, err := s.use()
 	if err != nil {
 		return err
@@ -160,7 +163,7 @@ func (s *engine) writeWithin(patience time.Duration, fill func(batch) error) err
 	if err := fill(b); err != nil {
 		return err
 	}
-	s.commit(b, patience)
+	s.commit(b, wait)
 	// Pebble reports a failed write to its logger's Fatalf, and if that does not end the process, it
 	// returns nil.
 	if failed := s.failed.Load(); failed != nil {

@@ -88,11 +88,11 @@ func (l *Log) GetLog(index uint64, out *raft.Log) error {
 
 func (l *Log) StoreLog(log *raft.Log) error { return l.StoreLogs([]*raft.Log{log}) }
 
-func (l *Log) StoreLogs(logs []*raft.Log) error { return l.StoreLogsWithin(0, logs) }
+func (l *Log) StoreLogs(logs []*raft.Log) error { return l.StoreLogsAfter(logs, nil) }
 
-// StoreLogsWithin is StoreLogs, but may wait up to patience to share the sync of another group's write. The entries are durable when
-// it returns.
-func (l *Log) StoreLogsWithin(patience time.Duration, logs []*raft.Log) error {
+// StoreLogsAfter is StoreLogs, but calls wait between the write and its sync, so that the writes of other groups can share that. The
+// entries are durable when it returns.
+func (l *Log) StoreLogsAfter(logs []*raft.Log, wait Wait) error {
 	if len(logs) == 0 {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (l *Log) StoreLogsWithin(patience time.Duration, logs []*raft.Log) error {
 			return fmt.Errorf("raftgroup: entry %d after %d would leave a hole", log.Index, last)
 		}
 	}
-	err := l.s.writeWithin(patience, func(b batch) error {
+	err := l.s.writeAfter(wait, func(b batch) error {
 		for _, log := range logs {
 			op := b.SetDeferred(logKeyLen, Size(log))
 			copy(op.Key, logKey(l.id, log.Index))

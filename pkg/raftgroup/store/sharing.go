@@ -2,34 +2,28 @@ package store
 
 import (
 	"sync"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// A write waits to share another write's sync only if a write with patience 0, which syncs at once, began within expectSyncs.
-const expectSyncs = 30 * time.Millisecond
+// Wait delays the sync of a write. synced is closed once the sync of another write has covered it. Wait must return soon in any case.
+type Wait func(synced <-chan struct{})
 
 // sharing lets a write wait for the sync of a later one. The write-ahead log is sequential, so a sync covers every write that was
 // committed before it began.
 type sharing struct {
 	mu   sync.Mutex
 	next chan struct{} // closed when the next sync to begin has ended; nil = no write waits for it
-	last time.Time     // when the last write that syncs at once (patience 0) began
 }
 
 // commit returns once the batch is durable or the engine has failed.
-func (s *engine) commit(b batch, patience time.Duration) {
+func (s *engine) commit(b batch, wait Wait) {
 	h := &s.sharing
-	h.mu.Lock()
-	if patience == 0 {
-		h.last = time.Now()
-	}
-	if patience == 0 || time.Since(h.last) > expectSyncs {
+	if wait == nil {
+		h.mu.Lock()
 		s.syncAndUnlock(b)
 		return
 	}
-	h.mu.Unlock()
 	if err := b.Commit(pebble.NoSync); err != nil {
 		s.fail(err)
 		return
@@ -41,14 +35,9 @@ func (s *engine) commit(b batch, patience time.Duration) {
 	synced := h.next
 	h.mu.Unlock()
 
-	timer := time.NewTimer(patience)
-	defer timer.Stop()
-	select {
-	case <-synced:
-		return
-	case <-timer.C:
-	}
-	if h.mu.Lock(); h.next != synced { // the awaited sync has already begun, so wait for its end
+	wait(synced)
+	h.mu.Lock()
+	if h.next != synced { // the awaited sync has already begun, so wait for its end
 		h.mu.Unlock()
 		<-synced
 		return

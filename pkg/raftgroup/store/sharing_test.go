@@ -23,13 +23,12 @@ func TestAPatientWriteReturnsOnlyAfterASync(t *testing.T) {
 		}
 		before = now
 	}
-	sharing.last = time.Time{}
-	check("no other writer", patient.StoreLogsWithin(time.Hour, []*raft.Log{entry(1, 1)}))
-	sharing.last = time.Now().Add(time.Hour)
-	check("out of patience", patient.StoreLogsWithin(time.Millisecond, []*raft.Log{entry(2, 1)}))
+	check("no other writer", patient.StoreLogsAfter([]*raft.Log{entry(1, 1)}, func(<-chan struct{}) {}))
 
 	done := make(chan error)
-	go func() { done <- patient.StoreLogsWithin(time.Hour, []*raft.Log{entry(3, 1)}) }()
+	go func() {
+		done <- patient.StoreLogsAfter([]*raft.Log{entry(2, 1)}, func(synced <-chan struct{}) { <-synced })
+	}()
 	waits := func() bool {
 		sharing.mu.Lock()
 		defer sharing.mu.Unlock()

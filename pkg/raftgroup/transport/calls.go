@@ -12,18 +12,31 @@ import (
 
 // Append sends entries. It cuts the request to the peer's send window, and raft sends the rest next.
 func (p *Peer) Append(group uint32, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse, cancel <-chan struct{}) error {
-	p.net.counters.appends.Add(1)
-	l, err := p.connect(nil, cancel)
+	if _, err := p.connect(nil, cancel); err != nil {
+		return err
+	}
+	s, err := p.QueueAppend(group, req, resp)
 	if err != nil {
 		return err
 	}
-	return p.bulk(l, kindAppend, group, func(share int) (message, int, error) {
-		size, err := cutAppend(req, share)
-		return appendMsg{req}, size, err
-	}, appendReply{resp}, cancel)
+	s.Flush()
+	return s.Wait(cancel)
 }
 
-// Heartbeat tells the peer that this server leads in a term.
+// QueueAppend begins an Append, so that the requests of several groups can share a write. It neither dials nor blocks.
+func (p *Peer) QueueAppend(group uint32, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (*Sending, error) {
+	l, _ := p.links()
+	if l == nil {
+		return nil, errConnClosed
+	}
+	p.net.counters.appends.Add(1)
+	return p.queue(l, kindAppend, group, func(share int) (message, int, error) {
+		size, err := cutAppend(req, share)
+		return appendMsg{req}, size, err
+	}, appendReply{resp})
+}
+
+// Heartbeat tells the peer that this server leads in a term, for a group that Beat could not serve.
 func (p *Peer) Heartbeat(group uint32, term uint64, resp *raft.AppendEntriesResponse, within time.Duration, cancel <-chan struct{}) error {
 	p.net.counters.heartbeats.Add(1)
 	return p.call(kindAppend, group, appendMsg{&raft.AppendEntriesRequest{Term: term}}, appendReply{resp}, within, cancel)
@@ -49,11 +62,10 @@ func (p *Peer) Relieve(group uint32, within time.Duration, cancel <-chan struct{
 	return p.call(kindRelieve, group, emptyMsg{}, emptyMsg{}, within, cancel)
 }
 
-// Leading returns nil if the peer answers that it leads the group. It does not dial: without a connection, or if the peer's protocol
-// version predates this request, it fails at once.
+// Leading returns nil if the peer answers that it leads the group. It does not dial: without a connection, it fails at once.
 func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{}) error {
 	l, _ := p.links()
-	if l == nil || l.version < controlVersion {
+	if l == nil {
 		return errConnClosed
 	}
 	return p.quickest(l).call(kindLeading, group, emptyMsg{}, emptyMsg{}, time.After(within), cancel)

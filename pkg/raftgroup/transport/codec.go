@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math"
 
 	"teahouse/pkg/raftgroup/internal/hashicorp"
 
@@ -15,7 +16,7 @@ import (
 // them in any order.
 //
 //	frame    = length(4, of what follows) kind(1) group(4) id(8) body
-//	request  = kind 1..10; id counts up from 1 on each connection
+//	request  = kind 1..10 or 12; id counts up from 1 on each connection
 //	response = kind|0x80, the request's group and id; body = status(1) and
 //	           the answer (status 0) or an error text (status 1, or 2 if this
 //	           process will never accept the request, see Final)
@@ -31,13 +32,14 @@ const (
 	kindSnapshot      = 5  // opens a snapshot stream, answered when it is installed
 	kindSnapshotChunk = 6  // one piece of the stream, answered when it is consumed
 	kindPosition      = 7  // after a leader failure, asks another voter for the end of its log; see package failover
-	kindRelieve       = 8  // like kindTimeoutNow, from a leader whose log store is stalled; since version 3
+	kindRelieve       = 8  // like kindTimeoutNow, from a leader whose log store is stalled
 	kindPing          = 9  // answered at once
 	kindLeading       = 10 // answered at once, with an error unless the receiver leads the group
 	kindProgress      = 11 // only as a response, with the id 0: a long request is still arriving
+	kindBeat          = 12 // the heartbeats of many groups, answered at once
 
-	// controlVersion is the protocol version that introduced control links, kindPing and kindLeading.
-	controlVersion = 4
+	// beatVersion is the protocol version that introduced kindBeat.
+	beatVersion = 5
 
 	responseBit = 0x80
 
@@ -287,6 +289,40 @@ func (m snapshotReply) append(b []byte) []byte {
 func (m snapshotReply) decode(r *bodyReader) {
 	m.Term = r.uint()
 	m.Success = r.byte() != 0
+}
+
+type beatMsg []Claim
+
+func (m *beatMsg) append(b []byte) []byte {
+	for _, c := range *m {
+		b = appendUints(b, uint64(c.Group), c.Term)
+	}
+	return b
+}
+
+func (m *beatMsg) decode(r *bodyReader) {
+	*m = nil
+	for len(r.b) > 0 && len(*m) < maxClaims {
+		group, term := r.uint(), r.uint()
+		r.bad = r.bad || group > math.MaxUint32
+		*m = append(*m, Claim{uint32(group), term})
+	}
+}
+
+// beatReply has one element for each claim of the request.
+type beatReply []Progress
+
+func (m beatReply) append(b []byte) []byte {
+	for _, p := range m {
+		b = appendUints(append(b, bit(p.Follows, 1)), p.LastIndex, p.Commit)
+	}
+	return b
+}
+
+func (m beatReply) decode(r *bodyReader) {
+	for i := range m {
+		m[i] = Progress{r.byte() != 0, r.uint(), r.uint()}
+	}
 }
 
 // chunkMsg is one piece of a snapshot; stream is the id of the request that opened it.

@@ -2,6 +2,7 @@ package transport
 
 import (
 	"bytes"
+	"math"
 	"net"
 	"reflect"
 	"testing"
@@ -28,6 +29,8 @@ func TestCodec(t *testing.T) {
 		{snapshotMsg{&raft.InstallSnapshotRequest{SnapshotVersion: 1, Term: 2, LastLogIndex: 3, LastLogTerm: 4, ConfigurationIndex: 5, Size: 6, Configuration: []byte("c")}}, snapshotMsg{&raft.InstallSnapshotRequest{}}},
 		{snapshotReply{&raft.InstallSnapshotResponse{Term: 1, Success: true}}, snapshotReply{&raft.InstallSnapshotResponse{}}},
 		{&chunkMsg{stream: 1, last: true, data: []byte("d")}, &chunkMsg{}},
+		{&beatMsg{{1, 2}, {math.MaxUint32, 4}}, new(beatMsg)},
+		{beatReply{{true, 2, 1}, {}}, make(beatReply, 2)},
 		{&Survey{Lost: "x", Term: 3}, &Survey{}},
 		{&Position{Term: 1, LastTerm: 2, LastIndex: 3}, &Position{}},
 	} {
@@ -67,11 +70,12 @@ func TestAppendBounds(t *testing.T) {
 // FuzzFrame gives a connection's reader arbitrary bytes: it must end with an error and not crash.
 func FuzzFrame(f *testing.F) {
 	seed := &conn{wake: make(chan struct{}, 1)}
-	seed.send(kindAppend, 1, 2, appendMsg{&raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: 1, Data: []byte("x")}}}})
-	seed.send(kindSnapshotChunk, 1, 3, &chunkMsg{stream: 2, data: []byte("chunk")})
-	seed.send(kindPosition, 1, 4, &Survey{Lost: "n"})
-	seed.send(kindPreVote, 1, 6, preVoteMsg{&raft.RequestPreVoteRequest{Term: 2, LastLogIndex: 3}})
-	seed.send(kindSnapshot, 1, 7, snapshotMsg{&raft.InstallSnapshotRequest{Term: 2, Configuration: []byte("c"), Size: 9}})
+	seed.enqueue(kindAppend, 1, 2, nil, appendMsg{&raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: 1, Data: []byte("x")}}}})
+	seed.enqueue(kindSnapshotChunk, 1, 3, nil, &chunkMsg{stream: 2, data: []byte("chunk")})
+	seed.enqueue(kindPosition, 1, 4, nil, &Survey{Lost: "n"})
+	seed.enqueue(kindPreVote, 1, 6, nil, preVoteMsg{&raft.RequestPreVoteRequest{Term: 2, LastLogIndex: 3}})
+	seed.enqueue(kindSnapshot, 1, 7, nil, snapshotMsg{&raft.InstallSnapshotRequest{Term: 2, Configuration: []byte("c"), Size: 9}})
+	seed.enqueue(kindBeat, 0, 8, nil, &beatMsg{{Group: 1, Term: 2}})
 	seed.reply(frame{kind: kindVote, group: 1, id: 5}, voteReply{&raft.RequestVoteResponse{Term: 3}}, nil)
 	f.Add(seed.queue)
 	f.Add([]byte{0xff, 0xff, 0xff, 0xff})
@@ -87,7 +91,7 @@ func FuzzFrame(f *testing.F) {
 				voteMsg{&raft.RequestVoteRequest{}}, voteReply{&raft.RequestVoteResponse{}},
 				preVoteMsg{&raft.RequestPreVoteRequest{}}, preVoteReply{&raft.RequestPreVoteResponse{}},
 				snapshotMsg{&raft.InstallSnapshotRequest{}}, snapshotReply{&raft.InstallSnapshotResponse{}},
-				&chunkMsg{}, &Survey{}, &Position{},
+				&chunkMsg{}, &Survey{}, &Position{}, new(beatMsg), make(beatReply, 2),
 			} {
 				if decodeBody(fr.body, m) != nil {
 					continue

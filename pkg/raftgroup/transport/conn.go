@@ -8,9 +8,12 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"teahouse/pkg/peer"
 	"teahouse/pkg/planted"
@@ -40,8 +43,9 @@ type conn struct {
 	nc      net.Conn
 	br      *bufio.Reader
 	peer    ServerID
-	version uint32        // the protocol version; set only on connections that this host has dialed
-	done    chan struct{} // closed with the connection
+	head    raft.RPCHeader // of the peer's requests
+	version uint32         // the protocol version; set only on connections that this host has dialed
+	done    chan struct{}  // closed with the connection
 
 	// drained is closed once an incoming connection's last request has been passed to its group.
 	drained chan struct{}
@@ -60,7 +64,11 @@ type conn struct {
 }
 
 func newConn(nc net.Conn, peer ServerID) *conn {
-	return &conn{nc: nc, br: bufio.NewReaderSize(nc, 64<<10), peer: peer, done: make(chan struct{}), drained: make(chan struct{}), wake: make(chan struct{}, 1)}
+	return &conn{
+		nc: nc, br: bufio.NewReaderSize(nc, 64<<10), peer: peer,
+		head: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(peer), Addr: []byte(peer)},
+		done: make(chan struct{}), drained: make(chan struct{}), wake: make(chan struct{}, 1),
+	}
 }
 
 func (c *conn) close() {
@@ -83,13 +91,9 @@ func abort(nc net.Conn) {
 	nc.Close()
 }
 
-// send queues a request.
-func (c *conn) send(kind byte, group uint32, id uint64, m message) error {
-	return c.enqueue(kind, group, id, nil, m)
-}
-
-// reply queues the answer to a request: the error text of failure if that is not nil, otherwise m.
+// reply sends the answer to a request: the error text of failure if that is not nil, otherwise m.
 func (c *conn) reply(f frame, m message, failure error) error {
+	defer c.flush()
 	if failure != nil {
 		status := byte(statusError)
 		if _, is := failure.(Final); is {
@@ -126,13 +130,20 @@ func (c *conn) enqueue(kind byte, group uint32, id uint64, status []byte, m mess
 	}
 	binary.BigEndian.PutUint32(b[start:], uint32(n))
 	c.queue = b
-	if start == 0 {
-		select {
-		case c.wake <- struct{}{}:
-		default:
-		}
-	}
 	return nil
+}
+
+// flush has the queued frames written.
+func (c *conn) flush() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.queue) == 0 {
+		return
+	}
+	select {
+	case c.wake <- struct{}{}:
+	default:
+	}
 }
 
 // writeLoop writes the queued frames until the connection ends, and adds the bytes to sent. Writes have no deadline, so a slow
@@ -145,6 +156,7 @@ func (c *conn) writeLoop(sent *atomic.Uint64) {
 		case <-c.done:
 			return
 		}
+		runtime.Gosched() // the groups that one sync has released answer one after the other
 		c.mu.Lock()
 		b := c.queue
 		c.queue = c.spare[:0]

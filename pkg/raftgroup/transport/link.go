@@ -9,6 +9,7 @@ import (
 type link struct {
 	*conn
 	clock *clock
+	beats beats // used on bulk links
 
 	mu      sync.Mutex
 	waiting map[uint64]*call // nil once the link is broken
@@ -31,6 +32,13 @@ func (l *link) silence() time.Duration {
 	return l.clock.now() - l.since
 }
 
+// idle reports whether the peer owes no answer.
+func (l *link) idle() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return !l.owed
+}
+
 // call is one request that waits for its answer. The goroutine that removes it from the link's map must
 // finish it.
 type call struct {
@@ -48,10 +56,14 @@ func (l *link) call(kind byte, group uint32, req, reply message, expired <-chan 
 	return l.wait(c, expired, cancel)
 }
 
+// start sends a request.
 func (l *link) start(kind byte, group uint32, req, reply message) (*call, error) {
-	if kind == kindRelieve && l.version < 3 {
-		kind = kindTimeoutNow
-	}
+	defer l.flush()
+	return l.queue(kind, group, req, reply)
+}
+
+// queue queues a request, which leaves with the next flush.
+func (l *link) queue(kind byte, group uint32, req, reply message) (*call, error) {
 	c := &call{reply: reply, done: make(chan error, 1)}
 	l.mu.Lock()
 	if l.waiting == nil {
@@ -65,7 +77,7 @@ func (l *link) start(kind byte, group uint32, req, reply message) (*call, error)
 	c.id = l.nextID
 	l.waiting[c.id] = c
 	l.mu.Unlock()
-	if err := l.send(kind, group, c.id, req); err != nil {
+	if err := l.enqueue(kind, group, c.id, nil, req); err != nil {
 		l.take(c.id)
 		return nil, err
 	}

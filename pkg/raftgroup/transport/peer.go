@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"teahouse/pkg/peer"
-	"teahouse/pkg/phase"
 )
 
 const (
@@ -42,7 +41,7 @@ type Peer struct {
 
 	mu      sync.Mutex
 	link    *link         // live connection or nil
-	control *link         // nil until it is connected, and for a peer older than controlVersion
+	control *link         // nil until it is connected
 	dialing chan struct{} // closed when the current dial ends; nil without one
 	retryAt time.Time     // calls fail with lastErr until then
 	lastErr error
@@ -88,62 +87,6 @@ func (p *Peer) Steady() bool {
 	shortest, longest := p.roundTrips.extremes()
 	bulk, _ := p.links()
 	return bulk != nil && max(longest, p.quickest(bulk).silence())-shortest < p.stretched(p.net.timeout*2/5)
-}
-
-// bulk sends entries or a snapshot chunk, which cut trims to this call's share of the window. It has no timeout, so that a
-// follower that writes slowly does not get the same request twice.
-func (p *Peer) bulk(l *link, kind byte, group uint32, cut func(share int) (message, int, error), reply message, cancel <-chan struct{}) error {
-	var c *call
-	err := p.paced(func(share int) (int, error) {
-		if l.version < controlVersion { // such a peer answers no pings, so throughput cannot be measured
-			share = maxAppendBytes
-		}
-		req, size, err := cut(share)
-		if err == nil {
-			c, err = l.start(kind, group, req, reply)
-		}
-		// A ping right after the request shows when it has arrived. The request's own answer also waits for the peer's disk,
-		// which smaller requests would not speed up.
-		if err != nil || size < minShare/2 || l.version < controlVersion || l.call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, cancel) != nil {
-			return 0, err
-		}
-		return size, nil
-	})
-	if err != nil {
-		return err
-	}
-	return l.wait(c, nil, cancel)
-}
-
-// paced calls call with its share of the window. call returns the number of bytes sent once they have arrived, or 0 if it cannot
-// measure their arrival.
-func (p *Peer) paced(call func(share int) (int, error)) error {
-	share, mark := p.window.open()
-	began := time.Now()
-	sent, err := call(share)
-	shortest, _ := p.roundTrips.extremes()
-	p.window.close(mark, sent, time.Since(began), shortest)
-	return err
-}
-
-// ping measures the round trip as long as the link lasts.
-func (p *Peer) ping(bulk *link) {
-	for {
-		began, late := time.Now(), p.net.clock.late.Load()
-		err := p.quickest(bulk).call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, bulk.done)
-		took := time.Since(began)
-		if err != nil && took < p.net.timeout { // the peer has gone, which says nothing about the network
-			took = 0
-		}
-		if took > 0 && late == p.net.clock.late.Load() {
-			p.roundTrips.add(took)
-		}
-		select {
-		case <-phase.Next(p.net.timeout / 2):
-		case <-bulk.done:
-			return
-		}
-	}
 }
 
 // dialControl opens the control link for a bulk link, and closes each of them when the other ends.
@@ -281,10 +224,10 @@ func (p *Peer) dial(done chan struct{}) {
 		p.mu.Lock()
 		p.link = nil
 		p.mu.Unlock()
-	} else if c.version >= controlVersion {
-		p.net.Go(func() { p.dialControl(l) })
-		p.net.Go(func() { p.ping(l) })
+		return
 	}
+	p.net.Go(func() { p.dialControl(l) })
+	p.net.Go(func() { p.beat(l) })
 }
 
 // dial opens an authenticated connection to a server.
@@ -301,12 +244,6 @@ func (n *Transport) dial(id ServerID, protocol peer.Protocol) (*conn, error) {
 
 // Reachable reports whether there is a live connection from or to the peer.
 func (p *Peer) Reachable() bool { return p.net.incoming(p.id) != nil || p.Connected() }
-
-// Old reports whether the peer is connected with a protocol version that has no control links.
-func (p *Peer) Old() bool {
-	l, _ := p.links()
-	return l != nil && l.version < controlVersion
-}
 
 // RoundTrip returns the shortest recent round-trip time to the peer; 0 = unknown.
 func (p *Peer) RoundTrip() time.Duration {

@@ -63,18 +63,23 @@ func (n *Transport) Snapshot(r Request, cancel <-chan struct{}) io.ReadCloser {
 	return n.streams.open(r.from, r.frame, cancel)
 }
 
+// appendRequest returns an empty append request from the peer.
+func (c *conn) appendRequest(term uint64) *raft.AppendEntriesRequest {
+	//lint:ignore SA1019 raft falls back to it if the header has no address
+	return &raft.AppendEntriesRequest{RPCHeader: c.head, Leader: c.head.Addr, Term: term}
+}
+
 // onFrame runs on the reader of an incoming connection. An error means that the peer violates the protocol, and ends the connection.
 func (n *Transport) onFrame(c *conn, f frame) error {
-	head := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(c.peer), Addr: []byte(c.peer)}
+	head := c.head
 	r := Request{Group: f.group, from: c, frame: frame{kind: f.kind, group: f.group, id: f.id}}
 	var m message = emptyMsg{}
 	switch f.kind {
 	case kindAppend:
-		//lint:ignore SA1019 raft falls back to it if the header has no address
-		req := &raft.AppendEntriesRequest{RPCHeader: head, Leader: head.Addr}
+		req := c.appendRequest(0)
 		r.Command, m = req, appendMsg{req}
 	case kindVote:
-		//lint:ignore SA1019 as above
+		//lint:ignore SA1019 raft falls back to it if the header has no address
 		req := &raft.RequestVoteRequest{RPCHeader: head, Candidate: head.Addr}
 		r.Command, m = req, voteMsg{req}
 	case kindPreVote:
@@ -94,6 +99,8 @@ func (n *Transport) onFrame(c *conn, f frame) error {
 		r.Command = Leading{}
 	case kindSnapshotChunk:
 		return n.onChunk(c, f)
+	case kindBeat:
+		return n.onBeat(c, f)
 	case kindPing:
 		return c.reply(f, emptyMsg{}, nil)
 	default:

@@ -10,26 +10,36 @@ import (
 )
 
 // clock counts the time for which this process has been running, without pauses. A peer's silence is measured by it, because
-// messages that arrived during a pause are unread, not missing. Its resolution is one tick.
+// messages that arrived during a pause are unread, not missing.
 type clock struct {
-	ran  atomic.Int64
-	late atomic.Uint64 // number of late ticks
+	grace time.Duration // how late a tick may be before the process counts as paused
+	late  atomic.Uint64 // number of late ticks
+
+	mu     sync.Mutex
+	ran    time.Duration // until the last tick
+	ticked time.Time
+	every  time.Duration // the intended interval until the next tick
 }
 
 func (c *clock) now() time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now := c.ran + min(time.Since(c.ticked), c.every)
 	if planted.Is(planted.WallClock) {
-		return time.Duration(c.ran.Load()) - planted.SetBack()
+		return now - planted.SetBack()
 	}
-	return time.Duration(c.ran.Load())
+	return now
 }
 
-// tick advances the clock by passed. If that is more than twice the intended interval, every, it advances only by every.
+// tick advances the clock by passed, or by grace if the tick is late. The next tick is due within every.
 func (c *clock) tick(passed, every time.Duration) {
-	if passed > 2*every {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if passed > c.every+c.grace {
 		c.late.Add(1)
-		passed = every
+		passed = min(c.every, c.grace)
 	}
-	c.ran.Add(int64(passed))
+	c.ran, c.ticked, c.every = c.ran+passed, time.Now(), every
 }
 
 // maxStretch is the largest factor by which configured timeouts are stretched.
@@ -46,7 +56,7 @@ type roundTrips struct {
 	times []time.Duration // oldest first
 }
 
-const keptRoundTrips = 8
+const keptRoundTrips = 10
 
 func (r *roundTrips) add(d time.Duration) {
 	r.mu.Lock()
@@ -75,6 +85,8 @@ const (
 	minShare   = 4 << 10
 	// windowGrowth limits how far the window grows from one fast transfer, which says little about much larger ones.
 	windowGrowth = 4
+	// A transfer that takes less than promptly lets the window grow by all of that, so its exact time does not matter.
+	promptly = windowTime / windowGrowth / 2
 )
 
 // window limits the bytes of entries and snapshots in flight to one server, according to the measured throughput. No sender
@@ -84,19 +96,27 @@ type window struct {
 	bytes     int
 	senders   int
 	delivered int64
+	took      time.Duration // the last measured request
 }
 
-// open starts a request. It returns how many bytes the request may have, and a mark to pass to close.
-func (w *window) open() (share int, mark int64) {
+// slot is one request's part of the window.
+type slot struct {
+	share  int  // how many bytes the request may have
+	prompt bool // the last one has arrived promptly
+	mark   int64
+	began  time.Time
+}
+
+// open starts a request.
+func (w *window) open() slot {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.senders++
-	return max(minShare, w.bytes/w.senders), w.delivered
+	return slot{share: max(minShare, w.bytes/w.senders), prompt: w.took < promptly, mark: w.delivered, began: time.Now()}
 }
 
-// close ends a request and resizes the window. mark comes from open; arrived is the number of bytes delivered (0 = not measured),
-// and took is the time that they needed.
-func (w *window) close(mark int64, arrived int, took, roundTrip time.Duration) {
+// close ends a request and resizes the window. arrived is the number of bytes that have been delivered now; 0 = not measured.
+func (w *window) close(s slot, arrived int, roundTrip time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.senders--
@@ -104,9 +124,10 @@ func (w *window) close(mark int64, arrived int, took, roundTrip time.Duration) {
 		return
 	}
 	w.delivered += int64(arrived)
+	w.took = time.Since(s.began)
 	allowed := windowTime + roundTrip
-	fits := int(min(maxAppendBytes, float64(w.delivered-mark)*min(windowGrowth, allowed.Seconds()/took.Seconds())))
-	if took > allowed || fits > w.bytes { // a small request that arrived in time is no reason to shrink the window
+	fits := int(min(maxAppendBytes, float64(w.delivered-s.mark)*min(windowGrowth, allowed.Seconds()/w.took.Seconds())))
+	if w.took > allowed || fits > w.bytes { // a small request that arrived in time is no reason to shrink the window
 		w.bytes = fits
 	}
 }

@@ -20,8 +20,7 @@ func (c trickle) Read(b []byte) (int, error) {
 // piped makes a link in memory, and its other end.
 func piped(t *testing.T, line func(net.Conn) net.Conn) (*link, *conn) {
 	here, there := net.Pipe()
-	l, receiver := newLink(newConn(here, "b"), new(clock)), newConn(line(there), "a")
-	l.version = controlVersion
+	l, receiver := newLink(newConn(here, "b"), &clock{grace: progressEvery, ticked: time.Now()}), newConn(line(there), "a")
 	t.Cleanup(func() { l.close(); receiver.close() })
 	go l.readLoop()
 	go l.writeLoop(new(atomic.Uint64))
@@ -73,16 +72,15 @@ func TestWindow(t *testing.T) {
 				for range groups {
 					wg.Go(func() {
 						for time.Since(settled) < 10*time.Second {
-							p.paced(func(share int) (int, error) {
-								mu.Lock()
-								takes := max(0, time.Until(free)) + time.Duration(share)*time.Second/time.Duration(rate)
-								if free = time.Now().Add(takes); time.Now().After(settled) {
-									carried, longest = carried+share, max(longest, takes)
-								}
-								mu.Unlock()
-								time.Sleep(takes + 2*time.Millisecond)
-								return share, nil
-							})
+							slot := p.window.open()
+							mu.Lock()
+							takes := max(0, time.Until(free)) + time.Duration(slot.share)*time.Second/time.Duration(rate)
+							if free = time.Now().Add(takes); time.Now().After(settled) {
+								carried, longest = carried+slot.share, max(longest, takes)
+							}
+							mu.Unlock()
+							time.Sleep(takes + 2*time.Millisecond)
+							p.window.close(slot, slot.share, 0)
 						}
 					})
 				}
@@ -111,6 +109,53 @@ func TestSlowDiskIsNoSlowLine(t *testing.T) {
 		}
 		if p.window.bytes != maxAppendBytes {
 			t.Errorf("a window of %d bytes", p.window.bytes)
+		}
+	})
+}
+
+// A prompt answer measures a transfer by itself. After a slow one, a ping follows the request at once.
+func TestPingsOnlyForSlowAnswers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, receiver := piped(t, func(c net.Conn) net.Conn { return c })
+		var delay, pings atomic.Int64
+		go func() {
+			for f, err := receiver.read(); err == nil; f, err = receiver.read() {
+				if f.kind == kindPing {
+					pings.Add(1)
+				}
+				time.AfterFunc(time.Duration(delay.Load()), func() { receiver.reply(f, emptyMsg{}, nil) })
+			}
+		}()
+		p := Peer{net: new(Transport)}
+		send := func(takes time.Duration) time.Duration {
+			delay.Store(int64(takes))
+			p.bulk(l, kindAppend, 1, func(share int) (message, int, error) { return emptyMsg{}, share, nil }, emptyMsg{}, nil)
+			return p.window.took
+		}
+		if send(time.Millisecond); pings.Load() != 0 || p.window.bytes != windowGrowth*minShare {
+			t.Errorf("a prompt answer: %d pings, a window of %d bytes", pings.Load(), p.window.bytes)
+		}
+		if first, second := send(windowTime), send(windowTime); first != windowTime+promptly || second != windowTime {
+			t.Errorf("slow transfers seem to take %v and %v", first, second)
+		}
+	})
+}
+
+// The clock runs between ticks, but no further than to the next one that is due, and a late tick counts as a pause.
+func TestClock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const ms = time.Millisecond
+		c := clock{grace: 50 * ms, ticked: time.Now(), every: 100 * ms}
+		for _, step := range []struct {
+			passed, before, after time.Duration
+			late                  uint64
+		}{{30 * ms, 30 * ms, 30 * ms, 0}, {150 * ms, 130 * ms, 180 * ms, 0}, {151 * ms, 280 * ms, 230 * ms, 1}} {
+			time.Sleep(step.passed)
+			before := c.now()
+			c.tick(step.passed, 100*ms)
+			if before != step.before || c.now() != step.after || c.late.Load() != step.late {
+				t.Errorf("%+v: %v before the tick, %v after it, %d late", step, before, c.now(), c.late.Load())
+			}
 		}
 	})
 }

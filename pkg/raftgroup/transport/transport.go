@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"teahouse/pkg/peer"
 	"teahouse/pkg/versions"
 )
@@ -17,7 +19,7 @@ import (
 type Config struct {
 	Peers    Peers
 	Versions versions.Range // the supported versions of this package's protocol
-	// Timeout is how long a nearby leader may be silent. The ping interval and the links' timeouts are derived from it.
+	// Timeout is how long a nearby leader may be silent. The time between beats and the links' timeouts are derived from it.
 	Timeout time.Duration
 	Handler Handler
 	Logger  *slog.Logger
@@ -26,7 +28,9 @@ type Config struct {
 // Handler receives incoming requests and connection failures. Its functions must not block.
 type Handler struct {
 	Request func(Request)
-	Broken  func(ServerID) // a connection from or to a server ended
+	// Beat gets the heartbeat for each claim of a beat.
+	Beat   func(group uint32, heartbeat *raft.AppendEntriesRequest) Progress
+	Broken func(ServerID) // a connection from or to a server ended
 }
 
 // Transport holds a server's listeners and its outgoing and incoming connections. Its methods are safe for concurrent use.
@@ -56,11 +60,11 @@ type Transport struct {
 // Counters count since New, for all groups together.
 type Counters struct {
 	Appends     uint64 // append requests sent, without heartbeats
-	Heartbeats  uint64
+	Heartbeats  uint64 // beats with claims, and the heartbeats of single groups
 	Snapshots   uint64
 	SentBytes   uint64 // including frame heads and answers
 	SilentLinks uint64 // closed because the peer stopped answering
-	LateTicks   uint64 // ticks that took over twice the intended interval; see Tick
+	LateTicks   uint64 // ticks that came over a tenth of Config.Timeout late; see Tick
 }
 
 // Counters returns the transport's counters. It may be called at any time, also after Close.
@@ -87,6 +91,7 @@ func New(cfg Config) *Transport {
 		timeout:   cfg.Timeout,
 		handler:   cfg.Handler,
 		logger:    cfg.Logger,
+		clock:     clock{grace: cfg.Timeout / 10, ticked: time.Now(), every: BeatEvery(cfg.Timeout)},
 		peers:     make(map[ServerID]*Peer),
 		in:        make(map[origin]*conn),
 	}
@@ -107,11 +112,12 @@ func (n *Transport) Self() ServerID { return n.dialer.Self() }
 // Done is closed when Close begins.
 func (n *Transport) Done() <-chan struct{} { return n.ctx.Done() }
 
-// Now returns how long this process has run, excluding pauses, as of the last Tick. A peer's silence is measured by it.
+// Now returns how long this process has run, excluding pauses. A peer's silence is measured by it.
 func (n *Transport) Now() time.Duration { return n.clock.now() }
 
-// Tick advances the clock, and closes the links that have been silent for too long. every is the intended interval, and passed the
-// actual one. A much longer interval means that this process was paused, which does not count as a peer's silence.
+// Tick advances the clock, and closes the links that have been silent for too long. passed is the time since the last
+// call, and the next one is due within every; the first within BeatEvery. A late call means that this process was paused, which does
+// not count as a peer's silence.
 func (n *Transport) Tick(passed, every time.Duration) {
 	n.clock.tick(passed, every)
 	n.closeSilent()

@@ -49,6 +49,9 @@ func serve(t *testing.T, n *simnet.Net, name string, speaks versions.Range) *ser
 	peers := Addressed{proven, proven.Port(l), func(id ServerID) (string, bool) { return n.Start(string(id)).Addr(port), true }}
 	s.Transport = New(Config{Peers: peers, Versions: speaks, Timeout: timeout, Logger: slog.New(slog.DiscardHandler), Handler: Handler{
 		Broken: func(ServerID) {},
+		Beat: func(group uint32, req *raft.AppendEntriesRequest) Progress {
+			return Progress{Follows: true, LastIndex: uint64(group), Commit: req.Term}
+		},
 		Request: func(r Request) {
 			if _, is := r.Command.(*raft.AppendEntriesRequest); is {
 				r.Answer(&raft.AppendEntriesResponse{Success: true}, nil)
@@ -188,18 +191,60 @@ func TestControlLink(t *testing.T) {
 	}
 }
 
-// A peer older than controlVersion is sent no kind of request that it does not know.
-func TestWithoutControlLinks(t *testing.T) {
+func always() bool { return true }
+
+// One beat carries the claims of all groups, and each gets its own answer. A peer without beats is only pinged.
+func TestBeat(t *testing.T) {
+	for version, beats := range map[uint32]uint64{beatVersion: 1, beatVersion - 1: 0} {
+		synctest.Test(t, func(t *testing.T) {
+			n := simnet.New(1)
+			a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Range{Min: version, Max: version})
+			p := a.Peer("b-0f")
+			p.Kick()
+			a.runs(timeout + timeout/10)
+			began := time.Now()
+			var claiming sync.WaitGroup
+			for group := range uint32(5) {
+				claiming.Go(func() {
+					valid, want := group != 2, Progress{}
+					if valid && beats > 0 {
+						want = Progress{Follows: true, LastIndex: uint64(group), Commit: 7}
+					}
+					got := p.Beat(Claim{group, 7}, func() bool { return valid }, nil)
+					if took := time.Since(began); got != want || took < timeout/10 || took > timeout/5 {
+						t.Errorf("version %d, group %d: %+v after %v, want %+v", version, group, got, took, want)
+					}
+				})
+			}
+			claiming.Wait()
+			if sent := a.Counters().Heartbeats; sent != beats || p.RoundTrip() == 0 {
+				t.Errorf("version %d: %d beats, a round trip of %v", version, sent, p.RoundTrip())
+			}
+		})
+	}
+}
+
+// Beats alone find a stuck bulk link, and their claimants are released when it closes.
+func TestBeatsTestTheBulkLink(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
-		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Range{Min: 2, Max: controlVersion - 1})
+		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
 		p := a.Peer("b-0f")
-		if err := p.Relieve(1, timeout, nil); err != nil {
-			t.Fatal(err)
+		p.Kick()
+		a.runs(timeout)
+		a.stuck.Store(true)
+		var unanswered atomic.Int32
+		for group := range uint32(2) {
+			go func() {
+				time.Sleep(time.Duration(group) * timeout) // the second claim waits behind the stuck beat
+				for p.Beat(Claim{group, 1}, always, t.Context().Done()).Follows {
+				}
+				unanswered.Add(1)
+			}()
 		}
-		a.runs(10 * timeout)
-		if _, control := p.links(); control != nil || !p.Old() || p.RoundTrip() > 0 || p.Leading(1, timeout, nil) == nil {
-			t.Errorf("control link %v, old %v, pings of %v", control != nil, p.Old(), p.RoundTrip())
+		a.runs(5 * timeout)
+		if closed := a.Counters().SilentLinks; closed != 1 || unanswered.Load() != 2 {
+			t.Errorf("%d links closed, %d claimants released", closed, unanswered.Load())
 		}
 	})
 }
