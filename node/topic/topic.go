@@ -148,7 +148,7 @@ func (t *Topics) Here(ctx context.Context, players []game.PlayerID) map[game.Pla
 }
 
 // sweepEvery is how often presence changes are reported.
-const sweepEvery = 250 * time.Millisecond
+const sweepEvery = 200 * time.Millisecond
 
 // Run reports presence changes to Config.Changed, and relays other nodes' notices, until ctx ends.
 func (t *Topics) Run(ctx context.Context) error {

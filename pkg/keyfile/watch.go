@@ -28,8 +28,9 @@ func Fingerprint(paths ...string) [sha256.Size]byte {
 		}
 		if file, err := os.Open(path); err == nil {
 			defer file.Close()
-			n, _ := io.CopyN(sum, file, maxHashed)
-			fmt.Fprintln(sum, path, n)
+			content, _ := io.ReadAll(io.LimitReader(file, maxHashed))
+			sum.Write(content)
+			fmt.Fprintln(sum, path, len(content))
 		}
 	}
 	for _, path := range paths {

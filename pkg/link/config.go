@@ -54,7 +54,7 @@ type Config struct {
 	// link is refused. Default versions.Link.
 	Versions versions.Range
 
-	// PingEvery is how often a link checks that the peer is alive; every second check sends a ping. Default 50 ms. Between
+	// PingEvery is how often a link checks a peer that is close to its timeout; pings are half as frequent. Default 50 ms. Between
 	// two nodes, this and DeadAfter are nodePace times as long.
 	PingEvery time.Duration
 	// DeadAfter is the heartbeat timeout, after which a silent peer is considered dead; at least twice PingEvery. Time for

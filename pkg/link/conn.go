@@ -152,9 +152,7 @@ func (c *Conn) pinged(p *linkpb.Ping) {
 // Peer identifies the other end.
 func (c *Conn) Peer() peer.Peer { return c.peer }
 
-// Heard returns when anything was last received from the peer, including pings. Reads do not consult the clock: the keep-alive
-// notes them at its next tick, or when the link ends. So the result is late by up to Config.PingEvery, or four times that
-// between two nodes.
+// Heard returns when anything was last received from the peer, including pings.
 func (c *Conn) Heard() time.Time { return c.born.Add(time.Duration(c.heard.Load())) }
 
 // Overdue reports whether the peer has been silent for Config.DeadAfter. Links that wait longer than that are still open then.
@@ -274,15 +272,19 @@ func (c *Conn) keepAlive() {
 	var pinged time.Time
 	late := false // another node has been silent for half its timeout
 	for {
+		wait := every
+		calm := sender.silence+2*every < c.cfg.DeadAfter // no timeout can end before the next ping
+		if calm {
+			wait = 2 * every
+		}
 		select {
-		case <-phase.Next(every):
+		case <-phase.Next(wait):
 		case <-c.closing:
-			c.hear(time.Now(), sender.heard)
 			return
 		}
 		now := time.Now()
-		c.lapses.tick(now, now.Sub(sender.last) > 2*every)
-		received := c.hear(now, sender.heard)
+		c.lapses.tick(now, now.Sub(sender.last) > wait+every)
+		received := c.received.Load()
 		if received != sender.heard {
 			c.cfg.Transport.Hear(c.peer.Server, time.Duration(c.starvedMS.Load())*time.Millisecond)
 		}
@@ -290,10 +292,10 @@ func (c *Conn) keepAlive() {
 		sender.deadAfter = deadAfter + slack
 		if _, stalled := c.out.pending(); stalled { // this end is not reading, so it cannot receive pings
 			sender.deadAfter *= stalledPace
-		} else if sender.silence > every && rawio.Readable(c.nc.Conn) { // the peer has sent something, and the reader is waiting for a CPU
+		} else if !calm && sender.silence > every && rawio.Readable(c.nc.Conn) { // the peer has sent something, and the reader is waiting for a CPU
 			sender.silence = 0
 		}
-		if sender.silent(now, received) {
+		if sender.silent(now, received, c.Heard()) {
 			c.end(ErrSilent)
 			return
 		}
@@ -319,13 +321,10 @@ func (c *Conn) keepAlive() {
 	}
 }
 
-// hear returns the counter c.received. If that no longer equals before, it records now as the time of the last contact.
-func (c *Conn) hear(now time.Time, before uint64) uint64 {
-	received := c.received.Load()
-	if received != before {
-		c.heard.Store(int64(now.Sub(c.born)))
-	}
-	return received
+// hear records a sign of life.
+func (c *Conn) hear() {
+	c.heard.Store(int64(time.Since(c.born)))
+	c.received.Add(1)
 }
 
 // quiet measures how long a peer has been silent, excluding pauses of this process.
@@ -338,11 +337,11 @@ type quiet struct {
 
 // silent handles a tick and reports whether the peer has timed out. A late tick means that this process was paused. The peer's
 // messages from that time are still unread, so the delay counts as two ticks at most.
-func (q *quiet) silent(now time.Time, received uint64) bool {
+func (q *quiet) silent(now time.Time, received uint64, heard time.Time) bool {
 	step := min(now.Sub(q.last), 2*q.every)
 	q.last = now
 	if received != q.heard {
-		q.heard, q.silence = received, 0
+		q.heard, q.silence = received, max(0, min(now.Sub(heard), step))
 		return false
 	}
 	q.silence += step
@@ -396,7 +395,7 @@ func (s source) Read(p []byte) (int, error) {
 	s.drained()
 	n, err := s.nc.Read(p)
 	if n > 0 {
-		s.received.Add(1)
+		s.hear()
 		s.fill()
 	}
 	return n, err

@@ -193,7 +193,7 @@ func TestOwnPauseIsNotThePeersSilence(t *testing.T) {
 				d = -d
 				received++
 			}
-			if now = now.Add(d); w.silent(now, received) {
+			if now = now.Add(d); w.silent(now, received, now) {
 				dead = i
 				break
 			}

@@ -97,7 +97,7 @@ func (c *Conn) writeBatch(w *window) error {
 			return err
 		}
 		if _, stalled := c.out.pending(); stalled {
-			c.received.Add(1) // while this end does not read, a successful write is the only sign of life
+			c.hear() // while this end does not read, a successful write is the only sign of life
 		}
 	}
 	return nil

@@ -16,13 +16,15 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/panics"
+	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
 const (
-	// arrangeEvery is how often the coordinator's leader checks whether groups must be changed.
+	// arrangeEvery is how often the coordinator's leader checks whether groups must be changed. While none is, and on other nodes,
+	// the checks follow the surveys.
 	arrangeEvery = 100 * time.Millisecond
 	// alignTimeout bounds one step of a group.
 	alignTimeout = 5 * time.Second
@@ -33,9 +35,11 @@ const (
 // own Raft configurations, so the next leader can continue.
 func (n *Node) arrange(ctx context.Context) error {
 	said := make(map[game.GroupID]string) // log each reason once: a node may be down for long
+	busy := false
 	step := func(ctx context.Context) error {
 		v := n.coord.View()
-		for _, group := range v.Changing() {
+		changing := v.Changing()
+		for _, group := range changing {
 			done, err := n.aligned(ctx, group.ID, v)
 			if err != nil && said[group.ID] != err.Error() {
 				said[group.ID] = err.Error()
@@ -56,10 +60,21 @@ func (n *Node) arrange(ctx context.Context) error {
 				break // below state.LevelLists the new disk learns its shards from the coordinator's log
 			}
 		}
-		n.plan(ctx, n.coord.View())
+		atRest := n.plan(ctx, n.coord.View())
+		busy = len(changing) > 0 || !atRest
 		return nil
 	}
-	return duty.Poll{Every: arrangeEvery, Leads: n.ServesCoordinator, Step: step, Idle: n.health.forget}.Run(ctx)
+	idle := func() {
+		n.health.forget()
+		busy = false
+	}
+	pause := func(int) time.Duration {
+		if busy {
+			return phase.Until(time.Now(), arrangeEvery)
+		}
+		return 0
+	}
+	return duty.Poll{Every: surveyEvery, Pause: pause, Leads: n.ServesCoordinator, Step: step, Idle: idle}.Run(ctx)
 }
 
 // ServesCoordinator reports whether this node leads the coordinator and its member list is current.

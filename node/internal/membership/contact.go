@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
+	"teahouse/pkg/phase"
 	"teahouse/pkg/retry"
 )
 
@@ -82,7 +83,7 @@ func (n *Node) LinkBroke(node string) { n.contact.linkBroke(node) }
 // watchContact finds out whether this node is cut off from the coordinator's leader while a peer is not. That leader creates tables
 // and replaces replicas only through a shard's leader.
 func (n *Node) watchContact(ctx context.Context) error {
-	for checks := 0; retry.Sleep(ctx, contactEvery); {
+	for checks := 0; retry.Sleep(ctx, phase.Until(time.Now(), contactEvery)); {
 		var peers []string
 		if !n.contact.recent() {
 			peers = n.peersInContact(ctx)

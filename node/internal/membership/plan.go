@@ -15,11 +15,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// plan asks the planner for one step and proposes it.
-func (n *Node) plan(ctx context.Context, v coordinator.View) {
+// plan asks the planner for one step and proposes it. It reports whether the planner has nothing to do or to wait for.
+func (n *Node) plan(ctx context.Context, v coordinator.View) (atRest bool) {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok || !versions.Scaling.At(state.Level(v.Members)) {
-		return
+		return true
 	}
 	cluster, number := n.coord.Planned()
 	n.health.lookAtShards(&cluster, n.peers.Leader)
@@ -27,10 +27,10 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) {
 	switch {
 	case v.Hold && !n.health.stopWaits(): // the stop would cost a quorum when its wait ends
 		n.health.say("nothing: rebalancing is on hold")
-		return
+		return true
 	case !knows:
 		n.health.say("the coordinator's new leader is checking the nodes' health")
-		return
+		return false
 	}
 	if lost != "" && !v.Hold {
 		evict := &coordpb.Tend{Node: lost, Drain: new(true), Evict: versions.Growth.At(state.Level(v.Members))}
@@ -59,7 +59,7 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) {
 		if move := n.load.move(cluster, step.Why == ""); move != nil {
 			n.health.planned(cluster, move.Step, number)
 			n.moveShard(ctx, move, number)
-			return
+			return false
 		}
 	}
 	if n.cfg.KeepsObjects(ctx, step.Dismiss) {
@@ -76,6 +76,7 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) {
 			}
 		})
 	}
+	return step.Empty() && step.Why == ""
 }
 
 // planned returns the planner's input, and the number of the member list that it is based on.

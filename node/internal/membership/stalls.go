@@ -14,10 +14,10 @@ import (
 )
 
 const (
-	stallCheckEvery = 250 * time.Millisecond
+	stallCheckEvery = 200 * time.Millisecond
 	// stalledAfter is how many checks in a row must find a shard leaderless: 2 s, which is longer than an election. It counts checks instead
 	// of time, so that a pause of this process does not make a shard look stalled.
-	stalledAfter = 8
+	stalledAfter = 10
 	// fenceWithin bounds one write to the database.
 	fenceWithin = 5 * time.Second
 )

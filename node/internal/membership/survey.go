@@ -16,13 +16,14 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/phase"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
 const (
-	// surveyEvery is the pause between two surveys, in which a node asks all members for the state of their replicas.
+	// surveyEvery is the period of surveys, in which a node asks all members for the state of their replicas.
 	surveyEvery = 300 * time.Millisecond
 	// surveyTimeout limits the wait for one node's report.
 	surveyTimeout = 1500 * time.Millisecond
@@ -43,7 +44,7 @@ func (n *Node) surveys(ctx context.Context) error {
 			n.wanted.reported(replies)
 			n.gate.update(v, replies)
 		}
-		if !retry.Sleep(ctx, surveyEvery) {
+		if !retry.Sleep(ctx, phase.Until(time.Now(), surveyEvery)) {
 			return nil
 		}
 	}

@@ -32,7 +32,7 @@ import (
 )
 
 const (
-	lookEvery = 250 * time.Millisecond
+	lookEvery = 200 * time.Millisecond
 	// stepWithin bounds one call of the database or the coordinator.
 	stepWithin = 10 * time.Second
 	// fullPause is the wait for room in a shard's outbox.
