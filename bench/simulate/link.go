@@ -163,6 +163,7 @@ func (l *glink) tell(gen uint64, f func()) {
 }
 
 func (l *glink) push(p *linkpb.Push) {
+	p = proto.CloneOf(p)
 	l.tell(l.gen, func() {
 		l.gate.hub.Push(p)
 		l.gate.settle()

@@ -161,6 +161,7 @@ func (c *cluster) newShard(n int, change func(*Config)) *Shard {
 		Push: func(gateway string, p *linkpb.Push) {
 			c.pushMu.Lock()
 			defer c.pushMu.Unlock()
+			p = proto.CloneOf(p)
 			c.pushes[p.GetSession()] = append(c.pushes[p.GetSession()], p)
 			if f := c.onPush[p.GetSession()]; f != nil {
 				f(p)

@@ -67,7 +67,7 @@ type Config struct {
 	// Ended tells the coordinator that it can free a table's players. Called in Pool, and retried until it returns nil.
 	Ended func(context.Context, *linkpb.TableEnded) error
 	// Push sends to the session on a gateway. Called in order, while the state is locked: it
-	// must neither block nor call the Shard.
+	// must neither block nor call the Shard, nor keep p.
 	Push func(gateway string, p *linkpb.Push)
 	// Silent returns for how long each gateway has been silent whose link is open but overdue. It must not block. Optional.
 	Silent func() map[string]time.Duration

@@ -9,7 +9,6 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
@@ -117,13 +116,8 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 		out.Reply.Code != wirepb.Code_OK && out.Reply.Code != wirepb.Code_PROMPT_GONE {
 		s.cfg.Logger.Error("bot's move was rejected", "table", t.ID().String(), "code", out.Reply.Code)
 	}
-	pushes := make([]linkpb.Push, len(out.Pushes))
-	for i := range out.Pushes {
-		p := &out.Pushes[i]
-		pushes[i] = linkpb.Push{
-			Session: p.Session, Epoch: p.Epoch, Kind: p.Kind, Table: uint64(t.ID()), Number: p.Number, Payload: p.Payload, AgeMs: p.AgeMS,
-		}
-		s.send(outgoing{gateway: p.Gateway, push: &pushes[i]})
+	for _, p := range out.Pushes {
+		s.send(outgoing{table: t.ID(), push: p})
 	}
 	hasReports := t.Unreported() || t.Attendance() != nil || len(t.Resigners()) > 0
 	needsDatabase := t.Unsaved() || t.Unsettled() > 0 || t.LacksInventories()

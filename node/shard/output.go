@@ -2,6 +2,7 @@ package shard
 
 import (
 	"teahouse/node/table"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 )
 
@@ -14,8 +15,8 @@ type outgoing struct {
 	reply  func(*table.Reply)
 	answer *table.Reply
 
-	gateway string
-	push    *linkpb.Push
+	table game.TableID
+	push  table.Push
 }
 
 // send queues a message. The caller holds mu, and calls flush before it unlocks.
@@ -29,10 +30,15 @@ func (s *Shard) flush() {
 	for _, o := range s.output {
 		if o.reply != nil {
 			o.reply(o.answer)
-		} else {
-			s.cfg.Push(o.gateway, o.push)
+			continue
 		}
+		p := &o.push
+		s.pushed = linkpb.Push{
+			Session: p.Session, Epoch: p.Epoch, Kind: p.Kind, Table: uint64(o.table), Number: p.Number, Payload: p.Payload, AgeMs: p.AgeMS,
+		}
+		s.cfg.Push(p.Gateway, &s.pushed)
 	}
+	s.pushed.Payload = nil
 	clear(s.output)
 	s.output = s.output[:0]
 }

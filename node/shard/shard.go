@@ -35,7 +35,8 @@ type Shard struct {
 	// pushing is the term in which this replica sends the entries' pushes to gateways: the term of its own applied
 	// TookOver command, or 0 if there is none.
 	pushing       uint64
-	output        []outgoing // replies and pushes of the entry that is being applied
+	output        []outgoing  // replies and pushes of the entry that is being applied
+	pushed        linkpb.Push // the one that flush is sending
 	habits        responseTimes
 	said          chat.Circles[game.TableID]
 	spectatorChat chat.Circles[game.TableID]

@@ -221,9 +221,6 @@ func (t *Table) push(seat int, s *seat, kind wirepb.Push_Kind, number uint64, pa
 	if !s.Attached || s.Displaced() || t.cmd.noOutput {
 		return
 	}
-	if t.cmd.out.Pushes == nil { // most commands cause one or two events for each seat
-		t.cmd.out.Pushes = make([]Push, 0, 2*len(t.seats))
-	}
 	t.cmd.out.Pushes = append(t.cmd.out.Pushes, Push{
 		Seat: seat, Gateway: s.gateway, Session: s.session, Epoch: s.epoch,
 		Kind: kind, Number: number, Payload: payload,

@@ -59,6 +59,7 @@ type Entry struct {
 	Command *tablepb.Command
 	Raw     []byte // Command's bytes in the log, never modified; nil = encoded when needed
 	Unheard bool   // omit the reply and pushes from the output, because this replica will not send them
+	Pushes  []Push // an empty buffer that Output.Pushes may use
 }
 
 // Output is what a command caused.
@@ -257,7 +258,7 @@ func (t *Table) Apply(e Entry) Output {
 }
 
 func (t *Table) apply(e Entry) Output {
-	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.noOutput, t.cmd.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{}
+	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.noOutput, t.cmd.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{Pushes: e.Pushes}
 	t.cmd.behind, t.cmd.leader = e.NowMS-t.cmd.now, e.Leader
 	if t.supervise(e.Command) {
 		return t.output()

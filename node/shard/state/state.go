@@ -78,6 +78,7 @@ type State struct {
 	turns     deadlines      // index over the matches, in match time
 	came      []game.TableID // the added, removed and changed tables that Came will return
 	faults    []Fault        // found since the last call of Faults
+	pushes    []table.Push   // the buffer for each command's output
 }
 
 // New makes the state before the first entry.
@@ -149,7 +150,7 @@ func (st *State) Counts() Counts {
 func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
 
 // Apply applies one command, to a single table or to all live ones, and calls done for each table. unheard omits the reply and the
-// pushes from the output, for a replica that will not send them.
+// pushes from the output, for a replica that will not send them. The next command reuses the slice of pushes.
 func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_TookOver:
@@ -225,7 +226,9 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	st.count(t, -1)
 	e := table.Entry{NowMS: st.timeFor(t.Correspondence()), Term: term, Room: st.bound - shared.unsettled, Others: shared.deserted, Command: c, Raw: raw, Unheard: unheard}
 	e.Leader = st.lineage(st.leader)
-	out := t.Apply(e)
+	lent := e
+	lent.Pushes = st.pushes
+	out := t.Apply(lent)
 	st.keepCommand(t, e, st.leader)
 	st.noteFault(t)
 	st.count(t, 1)
@@ -238,6 +241,10 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 		st.index(t)
 	}
 	done(t, out)
+	if len(out.Pushes) > 0 {
+		clear(out.Pushes)
+		st.pushes = out.Pushes[:0]
+	}
 }
 
 // takeNumber consumes the sequence number of a creation or an arrival, which must come in the coordinator's order. If fresh is false,
