@@ -1,6 +1,7 @@
 package rawio
 
 import (
+	"cmp"
 	"io"
 	"net"
 	"sync"
@@ -81,18 +82,24 @@ func newHalf(op string, call func(int, []byte) (int, error), wait func(func(uint
 	return h
 }
 
-// move waits until some of p is read or written; mu is held.
-func (h *half) move(c net.Conn, p []byte) (int, error) {
+// transfer waits until some of p is read or written.
+func (h *half) transfer(p []byte) (int, error) {
 	h.p = p
 	err := h.wait(h.try)
 	h.p = nil
-	if failed, is := err.(*net.OpError); is {
-		failed.Op = h.op // net/http uses Op to tell a disconnect from a malformed request
-	} else if err == nil && h.err != nil {
-		err = &net.OpError{Op: h.op, Net: "tcp", Source: c.LocalAddr(), Addr: c.RemoteAddr(), Err: h.err}
-	}
-	if err != nil {
+	if err = cmp.Or(err, h.err); err != nil {
 		return 0, err
 	}
 	return h.n, nil
+}
+
+// move is transfer with the errors of package net; mu is held.
+func (h *half) move(c net.Conn, p []byte) (int, error) {
+	n, err := h.transfer(p)
+	if failed, is := err.(*net.OpError); is {
+		failed.Op = h.op // net/http uses Op to tell a disconnect from a malformed request
+	} else if err != nil {
+		err = &net.OpError{Op: h.op, Net: "tcp", Source: c.LocalAddr(), Addr: c.RemoteAddr(), Err: err}
+	}
+	return n, err
 }

@@ -2,10 +2,17 @@
 
 package rawio
 
-import "net"
+import (
+	"io"
+	"net"
+	"os"
+)
 
 // Conn returns c.
 func Conn(c net.Conn) net.Conn { return c }
+
+// Pipe returns f.
+func Pipe(f *os.File) io.ReadWriter { return f }
 
 // Readable always reports false on this system.
 func Readable(net.Conn) bool { return false }

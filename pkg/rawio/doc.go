@@ -4,6 +4,7 @@
 //
 //	conn = rawio.Conn(conn) // reads and writes as before; it waits in Go's poller
 //
-// It is not for files, which block. On systems other than Linux, Conn changes nothing. Under the race detector the calls are
-// ordinary ones, which the detector knows to order memory. Only pkg/peer, pkg/link, gateway/engine and bench/swarm import it.
+// It is not for regular files, which block. On systems other than Linux, Conn and Pipe change nothing. Under the race detector the calls
+// are ordinary ones, which the detector knows to order memory. Only pkg/peer, pkg/link, gateway/engine, node/internal/scriptpool and
+// bench/swarm import it.
 package rawio

@@ -2,8 +2,11 @@ package scriptpool
 
 import (
 	"errors"
+	"io"
 	"os"
 	"time"
+
+	"teahouse/pkg/rawio"
 )
 
 // intervals is the number of parts into which a time limit is divided.
@@ -13,8 +16,14 @@ const intervals = 20
 // the machine or the node costs the worker one interval, however long it lasts.
 type timedPipes struct {
 	requests, replies *os.File
+	out               io.Writer // requests
+	in                io.Reader // replies
 	interval          time.Duration
 	left              int // intervals after the current one
+}
+
+func newTimedPipes(requests, replies *os.File) timedPipes {
+	return timedPipes{requests: requests, replies: replies, out: rawio.Pipe(requests), in: rawio.Pipe(replies)}
 }
 
 // allow starts the time limit of an exchange. The worker gets one extra interval, because a pause of the node costs it one.
@@ -41,7 +50,7 @@ func (p *timedPipes) extend(err error) bool {
 
 func (p *timedPipes) Read(b []byte) (int, error) {
 	for {
-		if n, err := p.replies.Read(b); n > 0 || !p.extend(err) {
+		if n, err := p.in.Read(b); n > 0 || !p.extend(err) {
 			return n, err
 		}
 	}
@@ -49,7 +58,7 @@ func (p *timedPipes) Read(b []byte) (int, error) {
 
 func (p *timedPipes) write(b []byte) error {
 	for {
-		n, err := p.requests.Write(b)
+		n, err := p.out.Write(b)
 		if b = b[n:]; !p.extend(err) {
 			return err
 		}

@@ -87,7 +87,7 @@ func spawn(c Command, env []string, log *slog.Logger, dropped *atomic.Uint64) (_
 		return nil, err
 	}
 	w := &worker{pid: cmd.Process.Pid, requests: write[0], replies: read[1], done: make(chan struct{})}
-	w.pipes = timedPipes{requests: w.requests, replies: w.replies}
+	w.pipes = newTimedPipes(w.requests, w.replies)
 	w.in = bufio.NewReaderSize(&w.pipes, 64<<10)
 	release, err := tether(w.pid)
 	if err != nil {
