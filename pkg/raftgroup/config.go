@@ -115,7 +115,7 @@ type Timings struct {
 	Heartbeat time.Duration // a follower campaigns after this time without its leader; heartbeats are sent five times as often
 	Election  time.Duration // a candidate retries after this time, or up to twice as much
 	Lease     time.Duration // a leader steps down after this time without a majority
-	Commit    time.Duration // a silent leader sends its commit index after this time; the main cost of an idle group
+	Commit    time.Duration // a silent leader sends its commit index after this time, unless the follower has it
 	Snapshot  time.Duration // how often the snapshot threshold is checked
 	Stall     time.Duration // if a log write takes longer, the host gives its leaderships away
 	Survey    time.Duration // how long a majority of survivors waits for the others' log positions

@@ -40,7 +40,7 @@ func (l convoyLog) StoreLogs(entries []*raft.Log) error {
 				awaitBriefly(synced)
 			}
 		})
-	case g.following.Load():
+	case len(ahead) == 0 && g.following.Load():
 		return l.StoreLogsAfter(entries, func(<-chan struct{}) { c.follow(g.id) })
 	}
 	c.excuse(g.id)

@@ -1,6 +1,6 @@
 // Package raftgroup runs many Raft groups in one process. All groups of a
 // process share their connections to each peer and one log
-// store, so that one fsync and one packet serve many groups. The consensus
+// store, so that one fsync, one packet and one heartbeat serve many groups. The consensus
 // itself is hashicorp/raft.
 //
 //	disk, err := store.Open("/var/lib/teahouse", store.Config{Sync: true})
@@ -31,7 +31,7 @@
 //   - Pauses. Timeouts count only time in which this process ran. Raft's own timeouts and its lease are the exception,
 //     so they grow while processes keep being paused (Config.Slack).
 //   - Low bandwidth. Heartbeats and votes have their own connection. While the connection for entries is silent they use that one
-//     instead, so a leader whose entries do not arrive is replaced.
+//     instead, so a leader whose entries do not arrive is replaced. While it is idle, every second heartbeat tests it.
 //   - High latency. A group's timeouts and lease are 1 to 4 times 500 ms, depending on the round trip to its farthest voter. The
 //     heartbeat interval stays fixed, so nodes need not agree on the values.
 //   - Packet loss extends no timeout, so the leader loses its lease. It does not reclaim leadership until its pings have been

@@ -241,20 +241,10 @@ func (g *Group) shutdown() error {
 	}
 	g.setHeartbeat(nil)
 	close(g.done)
-	g.setTimeouts()
 	err := g.endRaft()
 	g.wg.Wait()
 	g.abandonFutures()
 	return err
-}
-
-func (g *Group) stopped() bool {
-	select {
-	case <-g.done:
-		return true
-	default:
-		return false
-	}
 }
 
 // observe passes raft's changes of leadership on. It runs inside raft's loop.

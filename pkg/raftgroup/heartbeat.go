@@ -29,7 +29,9 @@ func isHeartbeat(req *raft.AppendEntriesRequest) bool {
 // heartbeat tells a follower that the leader is alive. Raft renews its lease when this returns nil.
 func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntriesResponse) error {
 	g := t.g
-	progress := g.host.net.Peer(ServerID(to)).Beat(transport.Claim{Group: uint32(g.id), Term: term}, g.beats, g.done)
+	<-g.started // a leader may be elected before Start has finished
+	claim := transport.Claim{Group: uint32(g.id), Term: term}
+	progress := g.host.net.Peer(ServerID(to)).Beat(claim, func() bool { return g.beats(term) }, g.done)
 	if g.withheld.Load() {
 		return errWithheld
 	}
@@ -45,8 +47,11 @@ func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntrie
 	return p.Heartbeat(uint32(g.id), term, resp, g.timings().Heartbeat, g.done)
 }
 
-// beats reports whether this replica may send heartbeats now.
-func (g *Group) beats() bool { return !g.stopped() && !g.withheld.Load() && !g.halting.halted() }
+// beats reports whether this replica may send a heartbeat of a term now.
+func (g *Group) beats(term uint64) bool {
+	s := g.State()
+	return s.Leading && s.Term == term && !g.withheld.Load()
+}
 
 // answerIdle keeps a request without entries for as long as the beats show that the follower has all that it would tell. Raft makes
 // one after every Timings.Commit of silence. Once there are new entries, it answers in the follower's place, so that raft sends them.

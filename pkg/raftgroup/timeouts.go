@@ -89,7 +89,7 @@ func (g *Group) setTimeouts() {
 	err := g.reconfigure(func(c *raft.ReloadableConfig) {
 		t := g.timings()
 		c.HeartbeatTimeout, c.ElectionTimeout, c.SnapshotThreshold = t.Heartbeat, t.Election, g.fsm.threshold()
-		if g.raft.State() == raft.Leader && !g.stopped() { // a stopped replica does not wait for beats
+		if g.raft.State() == raft.Leader {
 			c.HeartbeatTimeout = unpaced
 		}
 	})

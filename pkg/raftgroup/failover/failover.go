@@ -3,7 +3,7 @@
 //	d := failover.New(net, logger)
 //	w := d.Watch(group, replica) // for each group
 //	d.Lost(server)               // a connection broke
-//	d.Tick()                     // at regular intervals
+//	d.Tick()                     // at regular intervals, and sooner if it returns true
 //
 // A follower suspects its leader if the leader has been silent for Timings.doubt, or if a connection to it breaks and the next
 // dial is refused. Either may be a fault of this follower's network alone. So the voters

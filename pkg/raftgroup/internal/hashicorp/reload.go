@@ -11,7 +11,7 @@ import (
 // Reload is Raft.ReloadConfig, but also sets the leader's lease. Calls for one Raft must not overlap.
 //
 // Raft reads the lease from its configuration at every check, but exports no way to change it, and refuses one above the heartbeat
-// timeout, which also paces a leader's heartbeats. With a fixed lease, a leader steps down after every longer pause of its process.
+// timeout, which a leader needs to be tiny. With a fixed lease, a leader steps down after every longer pause of its process.
 // So this writes the unexported field. Any lease is safe, because no read relies on it.
 func Reload(r *raft.Raft, to raft.ReloadableConfig, lease time.Duration) error {
 	field := reflect.ValueOf(r).Elem().FieldByName("conf")
