@@ -15,7 +15,7 @@
 // A warning or error is written immediately the first time. Equal lines in the next 10 s are only
 // counted, and then one line gives the count and the latest values:
 //
-//	level=WARN msg="failed to heartbeat to" repeated=31 group=4 peer=node-2 "backoff time"=250ms error="connection refused"
+//	level=WARN msg="failed to heartbeat to" repeated=31 group=4 peer=node-2 error="connection refused"
 //
 // Lines are equal if they have the same level, message and attributes, ignoring times, durations and
 // client ports (in the attribute "from" and in connection errors). At most 256 distinct lines are

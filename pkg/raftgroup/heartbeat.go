@@ -31,26 +31,30 @@ func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntrie
 	g := t.g
 	<-g.started // a leader may be elected before Start has finished
 	claim := transport.Claim{Group: uint32(g.id), Term: term}
-	progress := g.host.net.Peer(ServerID(to)).Beat(claim, func() bool { return g.beats(term) }, g.done)
-	if g.withheld.Load() {
-		return errWithheld
-	}
-	if progress.Follows {
-		g.noteProgress(ServerID(to), term, progress)
-		resp.Term, resp.Success = term, true
+	p := g.host.net.Peer(ServerID(to))
+	progress := p.Beat(claim, func() bool { return g.leads(term) && !g.withheld.Load() }, g.done)
+	switch {
+	case !g.leads(term): // there is no lease to renew, and raft would log an error
 		return nil
+	case g.withheld.Load():
+		return errWithheld
+	case !progress.Follows:
+		return p.Heartbeat(claim.Group, term, resp, g.timings().Heartbeat, g.done)
 	}
-	p, err := t.peer(to)
-	if err != nil {
-		return err
-	}
-	return p.Heartbeat(uint32(g.id), term, resp, g.timings().Heartbeat, g.done)
+	g.noteProgress(ServerID(to), term, progress)
+	resp.Term, resp.Success = term, true
+	return nil
 }
 
-// beats reports whether this replica may send a heartbeat of a term now.
-func (g *Group) beats(term uint64) bool {
-	s := g.State()
-	return s.Leading && s.Term == term && !g.withheld.Load()
+// leads reports whether this replica runs, and leads in a term.
+func (g *Group) leads(term uint64) bool {
+	select {
+	case <-g.done:
+		return false
+	default:
+		s := g.State()
+		return s.Leading && s.Term == term
+	}
 }
 
 // answerIdle keeps a request without entries for as long as the beats show that the follower has all that it would tell. Raft makes

@@ -1,6 +1,9 @@
 package raftgroup
 
 import (
+	"bytes"
+	"log/slog"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -130,5 +133,25 @@ func TestServerWithoutBeats(t *testing.T) {
 				t.Errorf("server %d is old: another leader after %v", old, after)
 			}
 		})
+	}
+}
+
+// The operator is warned of a follower that does not answer, but not of a group that stops.
+func TestHeartbeatWarnings(t *testing.T) {
+	var log bytes.Buffer
+	logger := slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	simulated(t, 1, func(cfg *Config) { cfg.Logger = logger }, func(t *testing.T, c *cluster, nodes []*node) {
+		c.startLedBy(nodes[0], 2)
+		if err := nodes[0].group(2).Stop(); err != nil {
+			t.Fatal(err)
+		}
+		if synctest.Wait(); strings.Contains(log.String(), "heartbeat") {
+			t.Errorf("after a stop: %s", &log)
+		}
+		nodes[1].kill()
+		time.Sleep(time.Second)
+	})
+	if text := log.String(); !strings.Contains(text, `msg="failed to heartbeat to"`) || strings.Contains(text, "backoff") {
+		t.Errorf("after a follower's death: %s", text)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"log/slog"
+	"slices"
 
 	"github.com/hashicorp/go-hclog"
 )
@@ -21,9 +22,13 @@ func (a logger) Log(level hclog.Level, msg string, args ...any) {
 	if level >= hclog.Error {
 		to = slog.LevelWarn
 	}
-	if a.l.Enabled(context.Background(), to) {
-		a.l.Log(context.Background(), to, msg, args...)
+	if !a.l.Enabled(context.Background(), to) {
+		return
 	}
+	if i := slices.Index(args, any("backoff time")); i >= 0 { // it is meaningless, because the transport paces the heartbeats
+		args = slices.Concat(args[:i], args[i+2:])
+	}
+	a.l.Log(context.Background(), to, msg, args...)
 }
 
 func (a logger) Trace(string, ...any)                                  {}
