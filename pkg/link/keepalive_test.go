@@ -276,3 +276,38 @@ func TestTimeoutMultiplier(t *testing.T) {
 		<-node.Done()
 	})
 }
+
+// slowReader is a connection that is read at 100 kB/s.
+type slowReader struct{ net.Conn }
+
+func (c slowReader) Read(b []byte) (int, error) {
+	time.Sleep(10 * time.Millisecond)
+	return c.Conn.Read(b[:min(len(b), 1000)])
+}
+
+// A node that has stopped reading requests hears no pings. A peer that keeps taking its answers is alive all the same.
+func TestPeerThatReadsSlowlyIsNotSilent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dialed, accepted := net.Pipe()
+		node := nodeConfig()
+		node.PingEvery, node.DeadAfter, node.QueueBytes = 10*time.Millisecond, 30*time.Millisecond, 3<<19
+		g, n := ends(gatewayConfig(), node, slowReader{dialed}, accepted, Handler{}, Handler{Request: echo})
+		g.start()
+		n.start()
+		answers := make(chan error, 4)
+		for range cap(answers) {
+			g.Go(&linkpb.Request{Payload: make([]byte, 1<<20)}, func(_ *linkpb.Response, err error) { answers <- err })
+		}
+		for range cap(answers) {
+			if err := <-answers; err != nil {
+				t.Error(err)
+			}
+		}
+		if n.Stats().Out.Stalls == 0 {
+			t.Error("the node has never stopped reading")
+		}
+		g.Close()
+		<-g.Done()
+		<-n.Done()
+	})
+}

@@ -25,6 +25,8 @@ func TestConvoyWaitsOnlyForWritesThatAreDue(t *testing.T) {
 			c.expect(1, began)
 			c.expect(2, began.Add(test.due))
 			if test.comes > 0 {
+				c.expect(3, began)
+				time.AfterFunc(test.comes/2, func() { c.excuse(3) })
 				time.AfterFunc(test.comes, func() { c.expect(2, began.Add(time.Second)) })
 			}
 			if c.gather(1); time.Since(began) != test.want {

@@ -147,8 +147,7 @@ func (g *Group) fastHeartbeat(req *raft.AppendEntriesRequest) bool {
 	g.heartbeat(raft.RPC{Command: req, RespChan: answer})
 	select {
 	case a := <-answer:
-		resp, _ := a.Response.(*raft.AppendEntriesResponse)
-		return a.Error == nil && resp != nil && resp.Success
+		return a.Error == nil
 	default: // raft is shutting down
 		return false
 	}

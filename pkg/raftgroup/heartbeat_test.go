@@ -2,12 +2,16 @@ package raftgroup
 
 import (
 	"bytes"
+	"errors"
 	"log/slog"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/hashicorp/raft"
+
+	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/simnet"
 	"teahouse/pkg/versions"
 )
@@ -154,4 +158,51 @@ func TestHeartbeatWarnings(t *testing.T) {
 	if text := log.String(); !strings.Contains(text, `msg="failed to heartbeat to"`) || strings.Contains(text, "backoff") {
 		t.Errorf("after a follower's death: %s", text)
 	}
+}
+
+// A beat changes no term: a claim for another one is left to raft's loop.
+func TestBeatOfAnotherTerm(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term, p := c.term(), nodes[0].host.net.Peer(nodes[1].id)
+		for _, claimed := range []uint64{term - 1, term, term + 1} {
+			got := p.Beat(transport.Claim{Group: 1, Term: claimed}, func() bool { return true }, nil)
+			if got.Follows != (claimed == term) || c.term() != term {
+				t.Errorf("a claim for term %d in term %d: %+v, and the term is %d", claimed, term, got, c.term())
+			}
+		}
+	})
+}
+
+// Neither a beat nor a single group's heartbeat waits for the follower's disk.
+func TestHeartbeatsPassASlowWrite(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		nodes[1].syncsTake(time.Second)
+		c.propose(1, "slow")
+		time.Sleep(10 * time.Millisecond)
+		began, to := time.Now(), nodes[1].id
+		var single, shared raft.AppendEntriesResponse
+		err := errors.Join(
+			nodes[0].host.net.Peer(to).Heartbeat(1, c.term(), &single, time.Minute, nil),
+			sender{nodes[0].group(1)}.heartbeat(raft.ServerID(to), c.term(), &shared),
+		)
+		if took := time.Since(began); err != nil || !single.Success || !shared.Success || took > 2*usualTimings().beat() {
+			t.Errorf("%+v and %+v after %v: %v", single, shared, took, err)
+		}
+		nodes[1].syncsTake(0)
+		time.Sleep(time.Second)
+	})
+}
+
+// A log of the same length is not the same log. Only a follower that has accepted the last entry is spared the request.
+func TestUnmatchedFollowerIsNotLevel(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		g, req := nodes[0].group(1), &raft.AppendEntriesRequest{Term: c.term(), PrevLogEntry: 7, LeaderCommitIndex: 5}
+		for _, matched := range []uint64{6, 7} {
+			g.noteMatched("other", req.Term, matched, time.Now())
+			g.noteProgress("other", req.Term, transport.Progress{Follows: true, LastIndex: 7, Commit: 5})
+			if level := g.showsLevel("other", req); level != (matched == 7) {
+				t.Errorf("matched up to %d: level is %v", matched, level)
+			}
+		}
+	})
 }

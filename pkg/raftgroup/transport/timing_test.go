@@ -159,3 +159,21 @@ func TestClock(t *testing.T) {
 		}
 	})
 }
+
+// A pause of this process is not a slow round trip.
+func TestPauseIsNoRoundTrip(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := Peer{net: new(Transport)}
+		for _, took := range []time.Duration{time.Millisecond, time.Second} {
+			p.measure(func() error {
+				if time.Sleep(took); took == time.Second {
+					p.net.clock.tick(took, 0)
+				}
+				return nil
+			})
+		}
+		if _, longest := p.roundTrips.extremes(); longest != time.Millisecond {
+			t.Errorf("a round trip of %v", longest)
+		}
+	})
+}
