@@ -134,7 +134,7 @@ func TestCostOfACommitTick(t *testing.T) {
 		written.count(cfg)
 	}
 	simulate(t, 1, nodes, 1, tune, func(w *world) {
-		w.players, w.pace = 240, 200*time.Millisecond
+		w.players, w.pace = 360, 200*time.Millisecond // well above the load at which a node begins to batch
 		for _, name := range w.nodes {
 			w.flawsOf(name).syncTakes.Store(int64(300 * time.Microsecond))
 		}
