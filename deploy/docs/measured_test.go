@@ -41,7 +41,7 @@ const (
 | Players on the one coordinator, which handles logins and matchmaking | {coordinator_large.players}, with simulated gateways and tables. Its leader uses {coordinator_large.leader_cores} cores and peaks at {coordinator_large.leader_peak_mib} MiB. If nodes fail and catch up, the highest peak of any replica is {coordinator_large.voter_peak_mib} MiB |
 | Total CPU per message through the gateway, compared with HAProxy | {edge_saturated.cpu_ratio} times as much at full load, {edge_light.cpu_ratio} times at light load |
 
-Real processes were measured at commit {commit} on {machine}.
+Real processes were measured at commit {commit}, and the coordinator at {coordinator_commit}, on {machine}.
 `
 	chineseFigures = `
 | 指标 | 结果 |
@@ -53,10 +53,10 @@ Real processes were measured at commit {commit} on {machine}.
 | 单个协调器（负责登录和匹配）承载的玩家 | {coordinator_large.players} 名（网关和牌桌为模拟）。主节点占用 {coordinator_large.leader_cores} 核，内存峰值 {coordinator_large.leader_peak_mib} MiB；计入节点故障和追赶过程，各副本的最高峰值为 {coordinator_large.voter_peak_mib} MiB |
 | 每条消息经过网关的总 CPU，与 HAProxy 相比 | 满载时为其 {edge_saturated.cpu_ratio} 倍，轻载时为 {edge_light.cpu_ratio} 倍 |
 
-真实进程的数据测量于提交 {commit}，机器：{machine}。
+真实进程的数据测量于提交 {commit}（协调器：{coordinator_commit}），机器：{machine}。
 `
 	machineFigures = `
-Measured at commit {commit} on {machine}.
+Measured at commit {commit}, and the coordinator at {coordinator_commit}, on {machine}.
 `
 	scaleFigures = `
 | Measure | Players | Result |
