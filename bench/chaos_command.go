@@ -16,7 +16,7 @@ import (
 	"teahouse/bench/live"
 	"teahouse/bench/report"
 	"teahouse/deploy/systest/netlab"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/process"
 )
 

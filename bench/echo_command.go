@@ -12,7 +12,7 @@ import (
 	"teahouse/bench/echo"
 	"teahouse/bench/report"
 	"teahouse/bench/target"
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 )
 
 func echoCommand() *cobra.Command {

@@ -23,7 +23,7 @@ import (
 	"teahouse/bench/internal/number"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/cli"
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 	"teahouse/pkg/process"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"teahouse/bench/report"
 	"teahouse/bench/restart"
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 )
 
 func restartCommand() *cobra.Command {

@@ -16,7 +16,7 @@ import (
 	"teahouse/bench/page"
 	"teahouse/bench/queue"
 	"teahouse/bench/report"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // maxResult bounds a result file, in bytes.

@@ -15,7 +15,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/bench/scale"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/process"
 )
 

@@ -17,7 +17,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/process"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // errBroken means that a guarantee was violated. The report has the details.

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/gateway/edge"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
 )
 

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"teahouse/bench/origin"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 // Attack is one named attack.

@@ -12,12 +12,12 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peerpb"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peerpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

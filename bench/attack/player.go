@@ -16,10 +16,10 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

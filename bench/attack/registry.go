@@ -15,7 +15,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 // Registry lists the attacks on the registry: the embedded one, or a Consul agent that allows anonymous writes.

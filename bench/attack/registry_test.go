@@ -17,7 +17,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 func TestAttacksOnAStatusPage(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
+	"teahouse/pkg/mahjong/bot"
 )
 
 // seatings are the ways to give two seats to each side: all rotations with partners side by side

@@ -14,8 +14,8 @@ import (
 
 	"teahouse/bench/failover"
 	"teahouse/deploy/systest/netlab"
-	"teahouse/pkg/textfile"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/base/value"
 )
 
 // Plan is a list of faults and repairs in time order.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/deploy/systest/netlab"
-	"teahouse/pkg/textfile/textfiletest"
+	"teahouse/pkg/base/textfile/textfiletest"
 )
 
 func TestPlanAndGateFiles(t *testing.T) {

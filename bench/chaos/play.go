@@ -12,7 +12,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/systest/netlab"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // play executes the plan while the swarm runs.

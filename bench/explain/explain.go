@@ -4,7 +4,7 @@
 //
 // For a winning hand it shows the sets, the fan and the price; for any other, how far it is from
 // waiting, what it waits for, or what to discard. The notation is that of pkg/mahjong/notation, the
-// answers are those of the engine and of pkg/bot. The bench tool imports it.
+// answers are those of the engine and of pkg/mahjong/bot. The bench tool imports it.
 package explain
 
 import (
@@ -14,9 +14,9 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
+	"teahouse/pkg/mahjong/bot"
 	"teahouse/pkg/mahjong/notation"
 )
 

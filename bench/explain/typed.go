@@ -6,8 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"teahouse/pkg/base/value"
 	"teahouse/pkg/mahjong/notation"
-	"teahouse/pkg/value"
 )
 
 // spellings are pairs of what people type and its notation. A longer spelling precedes its prefix.

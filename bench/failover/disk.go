@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/status"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/process/status"
 )
 
 // The faults of a node's log store, as the nodes name them. A node has them only if

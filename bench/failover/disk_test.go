@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 func TestParseDiskFault(t *testing.T) {

@@ -27,9 +27,9 @@ import (
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/base/value"
 	"teahouse/pkg/game"
-	"teahouse/pkg/status"
-	"teahouse/pkg/value"
+	"teahouse/pkg/process/status"
 )
 
 // Role says which process is the victim.

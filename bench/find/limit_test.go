@@ -8,7 +8,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/gateway/edge"
 	"teahouse/node/host"
-	"teahouse/pkg/latency"
+	"teahouse/pkg/base/latency"
 )
 
 // quiet returns the status of a cluster with little load, after some seconds.

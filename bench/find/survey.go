@@ -10,7 +10,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
 	"teahouse/node/host"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 const statusTimeout = 3 * time.Second

@@ -11,9 +11,9 @@ import (
 	"teahouse/bench/report"
 	"teahouse/gateway/edge"
 	"teahouse/node/host"
-	"teahouse/pkg/health"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/status"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/process/status"
 )
 
 // reading is the status of the processes at one time, by name.

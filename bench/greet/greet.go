@@ -17,8 +17,8 @@ import (
 
 	"github.com/gobwas/ws"
 
+	"teahouse/pkg/base/invocation"
 	"teahouse/pkg/client/endpoint"
-	"teahouse/pkg/invocation"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 
-	"teahouse/pkg/jsonint"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
-	"teahouse/pkg/textfile"
 )
 
 type gameAnswer struct {

@@ -14,7 +14,7 @@ import (
 	"fmt"
 	"io"
 
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // maxLine bounds a line of input, in bytes; a complete game takes about 15,000. A longer line gets

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"teahouse/bench/hand"
-	"teahouse/pkg/textfile/textfiletest"
+	"teahouse/pkg/base/textfile/textfiletest"
 )
 
 func TestEncodings(t *testing.T) {

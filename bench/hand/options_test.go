@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"teahouse/bench/hand"
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
+	"teahouse/pkg/mahjong/bot"
 )
 
 // TestVerifyNeutralOptions adds options that change nothing in the recorded games, and demands the

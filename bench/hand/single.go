@@ -4,10 +4,10 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"teahouse/pkg/jsonint"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
-	"teahouse/pkg/textfile"
 )
 
 // singleRecord is a line of a file of hands.

@@ -21,8 +21,8 @@ import (
 	"teahouse/bench/echo"
 	"teahouse/bench/fresh"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/status"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/process/status"
 )
 
 // Config says what to measure.

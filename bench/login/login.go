@@ -25,7 +25,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 )
 
 // patience limits the wait for a login.

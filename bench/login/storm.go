@@ -16,8 +16,8 @@ import (
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/status"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/status"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -9,27 +9,27 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
 // server is one node's stored logs, with one replica for each of its groups.
 type server struct {
 	name      string
 	snapshots map[raftgroup.GroupID]uint64 // the last index that each group's snapshot covers
-	entries   iter.Seq2[store.StoredEntry, error]
+	entries   iter.Seq2[raftstore.StoredEntry, error]
 }
 
 // entry is what must be equal on two replicas.
 type entry struct {
-	store.StoredEntry
+	raftstore.StoredEntry
 	sum uint64
 }
 
 // cursor iterates over the log of a server.
 type cursor struct {
 	server
-	pull func() (store.StoredEntry, error, bool)
+	pull func() (raftstore.StoredEntry, error, bool)
 	head *entry // the next entry; nil = none is left
 }
 

@@ -13,13 +13,13 @@ import (
 
 	"teahouse/bench/audit"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
 )
 
 // stored is an entry with moves, of group 1 by default.
-func stored(t *testing.T, index, term uint64, moves ...Move) store.StoredEntry {
+func stored(t *testing.T, index, term uint64, moves ...Move) raftstore.StoredEntry {
 	t.Helper()
 	batch := &tablepb.Batch{Number: index}
 	for _, m := range moves {
@@ -35,7 +35,7 @@ func stored(t *testing.T, index, term uint64, moves ...Move) store.StoredEntry {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return store.StoredEntry{Group: 1, Index: index, Term: term, Kind: "command", Data: data}
+	return raftstore.StoredEntry{Group: 1, Index: index, Term: term, Kind: "command", Data: data}
 }
 
 var payload = []byte("discard")
@@ -54,25 +54,25 @@ func compacted(snapshot uint64, entries ...store.StoredEntry) server {
 	return s
 }
 
-func sequence(entries []store.StoredEntry, end error) iter.Seq2[store.StoredEntry, error] {
-	return func(yield func(store.StoredEntry, error) bool) {
+func sequence(entries []raftstore.StoredEntry, end error) iter.Seq2[raftstore.StoredEntry, error] {
+	return func(yield func(raftstore.StoredEntry, error) bool) {
 		for _, e := range entries {
 			if !yield(e, nil) {
 				return
 			}
 		}
 		if end != nil {
-			yield(store.StoredEntry{}, end)
+			yield(raftstore.StoredEntry{}, end)
 		}
 	}
 }
 
 // Each kind of log corruption is detected, and differences that Raft allows are not violations.
 func TestCompare(t *testing.T) {
-	e := func(index, term uint64, moves ...Move) store.StoredEntry { return stored(t, index, term, moves...) }
-	other := func(index, term uint64) store.StoredEntry { return e(index, term, move(99)) }
-	noop := store.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "noop"}
-	text := store.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
+	e := func(index, term uint64, moves ...Move) raftstore.StoredEntry { return stored(t, index, term, moves...) }
+	other := func(index, term uint64) raftstore.StoredEntry { return e(index, term, move(99)) }
+	noop := raftstore.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "noop"}
+	text := raftstore.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
 	for name, c := range map[string]struct {
 		servers []server
 		moves   []Move
@@ -101,7 +101,7 @@ func TestCompare(t *testing.T) {
 			want:    Group{Replicas: 2, First: 1, Last: 2, Entries: 2, Compared: 2, Conflicts: 1}, dirty: true,
 		},
 		"a mark and a command": {
-			servers: []server{log(noop), log(store.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command"})},
+			servers: []server{log(noop), log(raftstore.StoredEntry{Group: 1, Index: 1, Term: 1, Kind: "command"})},
 			want:    Group{Replicas: 2, First: 1, Last: 1, Entries: 1, Compared: 1, Conflicts: 1}, dirty: true,
 		},
 		"another command in the middle": {
@@ -167,7 +167,7 @@ func TestCompare(t *testing.T) {
 // The coordinator's entries are compared but not parsed; a group that only some servers have is
 // compared among those.
 func TestCompareGroups(t *testing.T) {
-	coordinator := store.StoredEntry{Group: 0, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
+	coordinator := raftstore.StoredEntry{Group: 0, Index: 1, Term: 1, Kind: "command", Data: []byte{0xff}}
 	third := stored(t, 1, 1)
 	third.Group = 3
 	r, err := compare(t.Context(), []server{log(coordinator, third), log(coordinator), log(coordinator, third)}, nil)
@@ -181,7 +181,7 @@ func TestCompareGroups(t *testing.T) {
 
 func TestCompareStops(t *testing.T) {
 	damage := errors.New("damage")
-	broken := server{name: "node-2", entries: sequence([]store.StoredEntry{stored(t, 1, 1)}, damage)}
+	broken := server{name: "node-2", entries: sequence([]raftstore.StoredEntry{stored(t, 1, 1)}, damage)}
 	if _, err := compare(t.Context(), []server{log(stored(t, 1, 1)), broken}, nil); !errors.Is(err, damage) {
 		t.Errorf("a damaged log: %v", err)
 	}

@@ -24,7 +24,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
 // Config says what to compare.
@@ -84,14 +84,14 @@ func Check(ctx context.Context, cfg Config) (Report, error) {
 		return Report{}, fmt.Errorf("logs: %s contains no node directory", cfg.Data)
 	}
 	var servers []server
-	var open []*store.Logs
+	var open []*raftstore.Logs
 	defer func() {
 		for _, l := range open {
 			l.Close()
 		}
 	}()
 	for _, file := range files {
-		l, err := store.OpenLogs(filepath.Dir(file))
+		l, err := raftstore.OpenLogs(filepath.Dir(file))
 		if err != nil {
 			return Report{}, errors.Join(errors.New("logs: stop the cluster first; start it with --data so that its logs are kept"), err)
 		}

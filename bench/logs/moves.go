@@ -14,9 +14,9 @@ import (
 
 	"teahouse/bench/audit"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/textfile"
 )
 
 // Move is a move that a client knows to be accepted. The player identifies the seat.

@@ -12,7 +12,7 @@ import (
 	"github.com/minio/minio-go/v7"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/blobstore/blobstoretest"
+	"teahouse/pkg/store/blobstore/blobstoretest"
 )
 
 const (

@@ -29,11 +29,11 @@ import (
 	"teahouse/bench/cpu"
 	"teahouse/bench/fresh"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/blobstore/blobstoretest"
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/store/blobstore/blobstoretest"
+	"teahouse/pkg/store/blobstore/folder"
 )
 
 // Config is what to measure.

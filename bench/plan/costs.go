@@ -16,7 +16,7 @@ import (
 
 	"teahouse/bench/find"
 	"teahouse/bench/report"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // Costs are medians of several rounds. Per-move costs include a share of all other work: heartbeats, matching and settlement.

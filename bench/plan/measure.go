@@ -17,9 +17,9 @@ import (
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/status"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/process/status"
 )
 
 // Config says how to measure.

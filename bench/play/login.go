@@ -11,10 +11,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/game"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/textfile"
 )
 
 // login is the player's identity at one cluster, saved between runs of the program.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/game"
-	"teahouse/pkg/keyfile"
 )
 
 func TestLogin(t *testing.T) {

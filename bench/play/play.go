@@ -24,8 +24,8 @@ import (
 	"teahouse/bench/greet"
 	"teahouse/bench/play/screen"
 	"teahouse/bench/rules"
+	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/game"
-	"teahouse/pkg/keyfile"
 )
 
 // Config says where to play. Addr must be set.

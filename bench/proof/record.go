@@ -17,7 +17,7 @@ import (
 	"fmt"
 
 	"teahouse/bench/rules"
-	"teahouse/pkg/fair"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/tablegame"
 )

@@ -7,8 +7,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )

@@ -9,7 +9,7 @@ import (
 	"maps"
 	"slices"
 
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // maxLine is the size limit of an input line, in bytes; a record takes about 10,000.

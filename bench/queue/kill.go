@@ -10,8 +10,8 @@ import (
 
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 // Kill is the effect of killing the coordinator's leader.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,8 +7,8 @@ import (
 	"teahouse/bench/history"
 	"teahouse/bench/outage"
 	"teahouse/bench/report"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"teahouse/bench/history"
 	"teahouse/bench/outage"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

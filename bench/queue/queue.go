@@ -30,7 +30,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 // Config describes a run. Only State or Addr must be set.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"teahouse/bench/history"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"teahouse/bench/history"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

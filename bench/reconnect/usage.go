@@ -12,7 +12,7 @@ import (
 
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // usage is the resource use of this process, or of all processes of a role.

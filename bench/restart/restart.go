@@ -20,8 +20,8 @@ import (
 	"teahouse/bench/echo"
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/status"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/process/status"
 )
 
 // Config describes the measurement. All fields are required.

@@ -10,7 +10,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // Victim says which node is killed.

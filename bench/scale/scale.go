@@ -24,7 +24,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 // Config says what to do. State and Plan must be set.

@@ -9,7 +9,7 @@ import (
 
 	"teahouse/bench/report"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 func TestCheck(t *testing.T) {

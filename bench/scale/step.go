@@ -9,8 +9,8 @@ import (
 
 	"teahouse/bench/report"
 	"teahouse/bench/target"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // Step is one change of the cluster's size and the quiet time after it, which is at least as long.

@@ -10,7 +10,7 @@ import (
 
 	"teahouse/bench/cpu"
 	"teahouse/bench/target"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // Usage is a node's resource use.

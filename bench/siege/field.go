@@ -11,9 +11,9 @@ import (
 
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/status"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/process/status"
 )
 
 // field holds the cluster's addresses and credentials. A door is a kind of listener (see table.go).

@@ -7,9 +7,9 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 )
 
 // add creates a node with an empty disk.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 )
 
 // configuration is a Raft group's membership.

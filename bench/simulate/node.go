@@ -16,12 +16,12 @@ import (
 	"teahouse/node/leader"
 	"teahouse/node/shard"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

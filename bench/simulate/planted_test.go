@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/versions"
 )
 
 // plantedBug is a deliberate bug from package planted, and the violation that the simulation must report for it.

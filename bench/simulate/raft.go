@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 )
 
 // group is a Raft group as its machines see it: committed entries survive, others may be lost or

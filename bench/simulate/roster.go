@@ -8,11 +8,11 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

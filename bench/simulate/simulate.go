@@ -29,7 +29,7 @@
 // TestWeeksOfCorrespondence plays correspondence matches on the same cluster, and TestPeople checks the outcomes for players that
 // leave, return, stall and block.
 //
-// The simulation must find each deliberate bug (pkg/planted), which shows that it can fail:
+// The simulation must find each deliberate bug (pkg/base/planted), which shows that it can fail:
 //
 //	go test -tags planted ./bench/simulate
 //
@@ -53,11 +53,11 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/base/invocation"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/invocation"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 )
 
 // Result is the outcome of a run.

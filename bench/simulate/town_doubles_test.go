@@ -13,9 +13,9 @@ import (
 	"teahouse/gateway/session"
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

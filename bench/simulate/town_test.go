@@ -20,9 +20,9 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/shard"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/versions"
 )
 
 var (

@@ -18,9 +18,9 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/placement"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -10,7 +10,7 @@ import (
 	"teahouse/gateway/session"
 	"teahouse/node/coordinator"
 	"teahouse/node/shard"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // world is one run: its clock, its random source and its scheduled events. The events run sequentially on one

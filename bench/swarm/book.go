@@ -10,8 +10,8 @@ import (
 
 	"teahouse/bench/audit"
 	"teahouse/bench/report"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"teahouse/bench/audit"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

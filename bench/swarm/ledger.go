@@ -9,7 +9,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/target"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // ledger reads results back from the cluster's database.

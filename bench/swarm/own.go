@@ -13,7 +13,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gamepipe"
+	"teahouse/pkg/game/gamepipe"
 )
 
 // Play says what a swarm plays, for commands that run one.

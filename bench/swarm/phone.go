@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 // minDropEvery keeps the drops from taking all of the swarm's time.

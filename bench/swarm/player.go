@@ -15,11 +15,11 @@ import (
 
 	"teahouse/bench/audit"
 	"teahouse/bench/outage"
+	"teahouse/pkg/base/rawio"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/rawio"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -14,7 +14,7 @@ import (
 	"teahouse/bench/greet"
 	"teahouse/bench/outage"
 	"teahouse/bench/report"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/client/endpoint"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // Target says where a cluster is. State or Addr must be set.

@@ -15,7 +15,7 @@ import (
 	"teahouse/bench/cpu"
 	"teahouse/bench/fresh"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/process/daemon"
 )
 
 // setup is one configuration of proxy and backend.

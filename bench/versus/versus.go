@@ -14,7 +14,7 @@ import (
 
 	"teahouse/bench/echo"
 	"teahouse/bench/internal/number"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 )
 
 // Load is the traffic that each compared setup has to carry.

@@ -8,11 +8,11 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/pkg/invocation"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/value"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/invocation"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/versions"
 )
 
 const (

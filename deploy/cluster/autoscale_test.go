@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 func TestRangeFlag(t *testing.T) {

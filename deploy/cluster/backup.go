@@ -10,11 +10,11 @@ import (
 	"slices"
 
 	"teahouse/node/backup"
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/token"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/process/daemon"
 )
 
 // savedKeysFolder is the subdirectory of a backup with the keys that a local cluster cannot make again: saved logins depend on them.

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"path/filepath"
 
-	"teahouse/pkg/bundle"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/bundle"
 )
 
 // report returns the bundle files that running nodes cannot supply: the logs of all processes, including dead ones, the status

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/redisstore"
+	"teahouse/pkg/store/gormstore"
+	"teahouse/pkg/store/redisstore"
 )
 
 func TestRedactDSN(t *testing.T) {

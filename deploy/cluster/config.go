@@ -13,10 +13,10 @@ import (
 	"teahouse/node/backend"
 	"teahouse/node/host"
 	"teahouse/node/login"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/logging"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/redisstore"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/logging"
+	"teahouse/pkg/store/gormstore"
+	"teahouse/pkg/store/redisstore"
 )
 
 // Limits of a local cluster.

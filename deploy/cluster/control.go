@@ -17,8 +17,8 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/pkg/httpcall"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/httpcall"
 )
 
 // control serves the supervisor's address. Every request carries the token of

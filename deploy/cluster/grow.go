@@ -11,9 +11,9 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 )
 
 // Add starts n more nodes, each with its own name, certificate and directory, and waits until they serve. zone may be empty.

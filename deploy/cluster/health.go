@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // maxLag is how many entries a replica may be behind its leader and still count as up to date: as many as

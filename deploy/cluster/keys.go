@@ -13,12 +13,12 @@ import (
 	"time"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/status"
-	"teahouse/pkg/token"
+	"teahouse/pkg/process/status"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

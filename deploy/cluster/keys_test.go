@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
 )
 
 func TestMakeKeys(t *testing.T) {

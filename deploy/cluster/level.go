@@ -3,8 +3,8 @@ package cluster
 import (
 	"context"
 
-	"teahouse/pkg/operator"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/peer"
 )
 
 func (s *Supervisor) setMaxLevel(name string, level uint32) error {

@@ -13,8 +13,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store/gormstore"
 )
 
 // A child is waited for as long as it reports a migration, and no longer.

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strconv"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // Nodes applies change, if it is not nil, and returns the members and the placement of shards.

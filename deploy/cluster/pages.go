@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 	"teahouse/registry/embedded"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 // From group-readable mounted secrets, a process gets the files that it needs, and none that would let it impersonate another.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/alicebob/miniredis/v2"
 
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/redisstore"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store/redisstore"
 )
 
 // maxPassword limits the size of a password file, in bytes.

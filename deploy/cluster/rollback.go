@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // tablesWithin is how long a rollout waits for the live tables of a game version that its release lacks.

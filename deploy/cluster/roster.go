@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/invocation"
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/invocation"
+	"teahouse/pkg/base/keyfile"
 )
 
 // rosterFile is in the data directory of every cluster that has started.

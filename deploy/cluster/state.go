@@ -9,9 +9,9 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/invocation"
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/invocation"
+	"teahouse/pkg/base/keyfile"
 )
 
 // State is the content of the state file: the cluster's processes, and how to reach the supervisor. Only its

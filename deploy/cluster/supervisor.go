@@ -13,11 +13,11 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/invocation"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/redisstore"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/invocation"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store/redisstore"
 	"teahouse/registry/consul"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 )
 
 // addressLine lists addresses in a stable order.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 )
 
 func TestNoticesHaveRunnableCommands(t *testing.T) {

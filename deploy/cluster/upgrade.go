@@ -16,10 +16,10 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // programFile, in the data directory, names the binary for new processes if that is not the supervisor's own.

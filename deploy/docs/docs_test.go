@@ -17,8 +17,8 @@ import (
 	"teahouse/deploy/internal/checkout"
 	"teahouse/gateway/edge"
 	"teahouse/node/program"
-	"teahouse/pkg/logging"
 	"teahouse/pkg/process"
+	"teahouse/pkg/process/logging"
 )
 
 var update = flag.Bool("update", false, "write what is generated")

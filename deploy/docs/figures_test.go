@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"teahouse/deploy/internal/checkout"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 )
 
 func read(t *testing.T, file string) string {
@@ -50,7 +50,7 @@ func TestReleaseTable(t *testing.T) {
 // newestSchema returns the number of the last migration.
 func newestSchema(t *testing.T) string {
 	t.Helper()
-	migrations, err := filepath.Glob("../../pkg/gormstore/migrations/sqlite/*.sql")
+	migrations, err := filepath.Glob("../../pkg/store/gormstore/migrations/sqlite/*.sql")
 	if err != nil || len(migrations) == 0 {
 		t.Fatalf("found no migration: %v", err)
 	}

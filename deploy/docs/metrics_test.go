@@ -10,7 +10,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
 	"teahouse/node/host"
-	"teahouse/pkg/metrics"
+	"teahouse/pkg/process/metrics"
 )
 
 // Every metric has a help text that names its unit, and the reference page lists them all.
@@ -45,7 +45,7 @@ func TestMetrics(t *testing.T) {
 			all = append(all, metricRow{process.title, fmt.Sprintf("- %s: %s\n", name, m.Help)})
 		}
 	}
-	described, err := os.ReadFile("../../pkg/metrics/help.txt")
+	described, err := os.ReadFile("../../pkg/process/metrics/help.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

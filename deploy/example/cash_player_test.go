@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -18,8 +18,8 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/backend"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 )
 
 // The test binary is also every process of its cluster.

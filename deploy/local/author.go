@@ -12,7 +12,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/web"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 )
 
 // authorFlags add a game author's own program and page to the cluster.

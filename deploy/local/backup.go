@@ -8,7 +8,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/backup"
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 	"teahouse/pkg/process"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const forceUsage = "proceed even if the other nodes cannot carry the seated players, whose moves then become slower"

@@ -3,7 +3,7 @@ package main
 import (
 	"fmt"
 
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 	"teahouse/pkg/process"
 )
 

@@ -15,9 +15,9 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/certs"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 	"teahouse/registry/connect"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // The keys of an earlier release gain an admin token, which then stays the same.

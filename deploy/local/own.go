@@ -5,8 +5,8 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // own connects the admin commands to the cluster of a state file.

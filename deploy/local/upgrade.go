@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 )
 
 func upgradeCommand(state *string) *cobra.Command {

@@ -14,7 +14,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 // samples maps a series as a process exports it to its value. "+N" is a counter that grows by N each minute.

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"teahouse/pkg/fair"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/wire/vectors"
 )

@@ -19,9 +19,9 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -20,9 +20,9 @@ import (
 
 	"teahouse/bench/swarm"
 	"teahouse/node/retention"
-	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store/gormstore"
 )
 
 var agedHands = flag.Int("aged-hands", 1_000_000, "hands in the larger database of TestAgedDatabase; the smaller has 100,000")

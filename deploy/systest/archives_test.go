@@ -16,7 +16,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/packs"
 	"teahouse/pkg/client"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // playHand plays one hand with four clients, and returns a function that checks their histories.

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

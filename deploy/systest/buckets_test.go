@@ -14,9 +14,9 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/blobstore/blobstoretest"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/store/blobstore/blobstoretest"
 )
 
 // project stores files in the cluster with an S3 client, and records the acknowledged uploads.

@@ -21,11 +21,11 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/table"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/logging"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/process/logging"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -17,11 +17,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -17,21 +17,21 @@ var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 // calendars lists the files that may use Unix time, because their timestamps go to users, databases, tokens, certificates or other
 // processes.
 var calendars = []string{
-	"node/internal/traffic/lostfile.go", "node/internal/traffic/rebalance.go", "node/internal/traffic/traffic.go", "pkg/gormstore/inventory.go", "pkg/health/monitor.go",
-	"node/coordinator/witness.go", "node/internal/dbmonitor/monitor.go", "node/internal/dbmonitor/record.go", "pkg/gormstore/evidence.go", "node/internal/workwatch/peers.go", "node/internal/matches/matches.go", "node/internal/membership/survey.go",
-	"node/internal/revocation/keeper.go", "node/internal/revocation/stored.go", "pkg/gormstore/guest.go",
-	"node/backend/admin.go", "node/internal/webhook/endpoint.go", "pkg/gormstore/webhook.go", "pkg/operator/backend.go",
-	"node/chat/moderation.go", "node/internal/admin/bans.go", "node/internal/idp/claims.go", "node/login/revoke.go", "node/login/sanctions.go", "pkg/gormstore/ban.go",
-	"node/coordinator/matches.go", "node/table/listing.go", "pkg/gormstore/checkpoint.go", "pkg/gormstore/matchresult.go", "pkg/storetest/matches.go",
+	"node/internal/traffic/lostfile.go", "node/internal/traffic/rebalance.go", "node/internal/traffic/traffic.go", "pkg/store/gormstore/inventory.go", "pkg/admin/health/monitor.go",
+	"node/coordinator/witness.go", "node/internal/dbmonitor/monitor.go", "node/internal/dbmonitor/record.go", "pkg/store/gormstore/evidence.go", "node/internal/workwatch/peers.go", "node/internal/matches/matches.go", "node/internal/membership/survey.go",
+	"node/internal/revocation/keeper.go", "node/internal/revocation/stored.go", "pkg/store/gormstore/guest.go",
+	"node/backend/admin.go", "node/internal/webhook/endpoint.go", "pkg/store/gormstore/webhook.go", "pkg/admin/operator/backend.go",
+	"node/chat/moderation.go", "node/internal/admin/bans.go", "node/internal/idp/claims.go", "node/login/revoke.go", "node/login/sanctions.go", "pkg/store/gormstore/ban.go",
+	"node/coordinator/matches.go", "node/table/listing.go", "pkg/store/gormstore/checkpoint.go", "pkg/store/gormstore/matchresult.go", "pkg/store/storetest/matches.go",
 	"node/internal/admin/banmatches.go", "node/internal/matches/talk.go", "node/table/missed.go",
-	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/gormstore/stamp.go", "node/internal/carryover/restore.go",
-	"node/internal/admin/moderation.go", "pkg/gormstore/cases.go", "pkg/gormstore/search.go",
+	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/store/gormstore/stamp.go", "node/internal/carryover/restore.go",
+	"node/internal/admin/moderation.go", "pkg/store/gormstore/cases.go", "pkg/store/gormstore/search.go",
 	"gateway/edge/availability.go", "gateway/internal/access/conn.go",
 	"gateway/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",
 	"node/account/account.go", "node/archive/links.go", "node/buckets/content.go", "node/chat/chat.go", "node/coordinator/matches.go", "node/coordinator/members.go", "node/daily/daily.go", "node/coordinator/operate.go", "node/internal/admin/audit.go", "node/internal/admin/data.go", "node/host/connect.go",
 	"node/internal/membership/serve.go", "node/people/news.go", "node/people/people.go", "node/rank/periods.go", "node/rank/rank.go", "node/shard/talk.go", "node/shard/spectatorchat.go", "node/coordinator/roomtalk.go", "node/shard/settlement.go",
-	"node/login/bots.go", "node/login/login.go", "node/login/settings.go", "pkg/client/conn.go", "pkg/gormstore/account.go", "pkg/gormstore/birth.go", "pkg/gormstore/buckets.go", "pkg/gormstore/objects.go", "pkg/gormstore/audit.go", "pkg/gormstore/expire.go", "pkg/gormstore/link.go", "pkg/gormstore/packs.go", "pkg/gormstore/people.go", "pkg/gormstore/points.go", "pkg/gormstore/report.go", "pkg/gormstore/settle.go", "pkg/gormstore/standing.go", "pkg/gormstore/talk.go", "pkg/gormstore/upload.go", "node/objects/answer.go",
-	"pkg/admin/cli/chat.go", "pkg/metrics/metrics.go", "pkg/operator/links.go", "pkg/peer/credentials.go", "pkg/raftgroup/internal/hashicorp/time.go", "pkg/redisstore/boards.go", "pkg/redisstore/inspect.go", "pkg/storetest/daily.go", "pkg/storetest/retention.go", "pkg/storetest/standings.go", "registry/registrytest/suite.go", "registry/signed/entry.go",
+	"node/login/bots.go", "node/login/login.go", "node/login/settings.go", "pkg/client/conn.go", "pkg/store/gormstore/account.go", "pkg/store/gormstore/birth.go", "pkg/store/gormstore/buckets.go", "pkg/store/gormstore/objects.go", "pkg/store/gormstore/audit.go", "pkg/store/gormstore/expire.go", "pkg/store/gormstore/link.go", "pkg/store/gormstore/packs.go", "pkg/store/gormstore/people.go", "pkg/store/gormstore/points.go", "pkg/store/gormstore/report.go", "pkg/store/gormstore/settle.go", "pkg/store/gormstore/standing.go", "pkg/store/gormstore/talk.go", "pkg/store/gormstore/upload.go", "node/objects/answer.go",
+	"pkg/admin/cli/chat.go", "pkg/process/metrics/metrics.go", "pkg/admin/operator/links.go", "pkg/cluster/peer/credentials.go", "pkg/cluster/raftgroup/internal/hashicorp/time.go", "pkg/store/redisstore/boards.go", "pkg/store/redisstore/inspect.go", "pkg/store/storetest/daily.go", "pkg/store/storetest/retention.go", "pkg/store/storetest/standings.go", "registry/registrytest/suite.go", "registry/signed/entry.go",
 }
 
 func TestSilenceIsNotMeasuredByTheWallClock(t *testing.T) {

@@ -20,9 +20,9 @@ import (
 	"teahouse/bench/failover"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/process/daemon"
 	"teahouse/registry"
 	"teahouse/registry/connect"
 )

@@ -11,10 +11,10 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -17,7 +17,7 @@ import (
 	"teahouse/bench/logs"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
 // output collects a supervisor's output.
@@ -103,7 +103,7 @@ func diskFault(t *testing.T, state string, role failover.Role, text string, said
 		}
 		return
 	}
-	end := fmt.Sprintf("%s exited (exit status %d): error: log store failed; exiting", try.Victim, store.StatusDisk)
+	end := fmt.Sprintf("%s exited (exit status %d): error: log store failed; exiting", try.Victim, raftstore.StatusDisk)
 	if !strings.Contains(said.String()[before:], end) {
 		t.Errorf("%s, %s: the supervisor said %q, want %q", role, text, said.String()[before:], end)
 	}

@@ -26,8 +26,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

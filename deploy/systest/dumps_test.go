@@ -24,8 +24,8 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/backend"
 	"teahouse/pkg/client"
-	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
+	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 )
 
 // TestUpgradeOfAnEarlierBuild does a rolling upgrade from the last release to this build during play, on either kind of database. The

@@ -17,9 +17,9 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

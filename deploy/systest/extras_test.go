@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/token"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -14,28 +14,28 @@ import (
 	"teahouse/deploy/internal/checkout"
 )
 
-// writers lists the source directories whose code writes to data directories. That code must use pkg/durable, because a crash can corrupt
+// writers lists the source directories whose code writes to data directories. That code must use pkg/base/durable, because a crash can corrupt
 // a file that is rewritten in place.
-var writers = []string{"node", "gateway", "registry", "pkg/raftgroup", "pkg/token", "pkg/link", "pkg/gormstore", "deploy/cluster"}
+var writers = []string{"node", "gateway", "registry", "pkg/cluster/raftgroup", "pkg/cluster/token", "pkg/cluster/link", "pkg/store/gormstore", "deploy/cluster"}
 
 // writing lists the functions of package os that create or replace a file. keyfile.OpenPrivate counts too.
 var writing = []string{"WriteFile", "Create", "OpenFile", "Rename", "Link", "Symlink", "Truncate"}
 
 // inPlace lists the allowed direct calls of the functions in writing: it maps "file function" to the reason.
 var inPlace = map[string]string{
-	"deploy/cluster/child.go OpenFile":               "logs are appended to",
-	"deploy/cluster/keys.go OpenFile":                "a lock without content",
-	"deploy/cluster/roles.go OpenFile":               "a profile",
-	"node/internal/scriptpool/os_linux.go WriteFile": "a setting of the kernel in /proc",
-	"node/backup/take.go OpenFile":                   "a lock without content",
-	"node/backup/take.go Rename":                     "a finished and synced backup gets its name",
-	"pkg/gormstore/replace.go Rename":                "whole databases are set aside or put in place",
-	"pkg/gormstore/snapshot.go OpenFile":             "an empty file with a private mode, which SQLite fills",
-	"pkg/raftgroup/store/vacate.go Rename":           "a restore sets the data aside, name by name",
-	"pkg/gormstore/dsn.go OpenFile":                  "it only reads",
-	"pkg/gormstore/sqlite.go OpenPrivate":            "SQLite's own files, which it only wants to find with their modes",
-	"pkg/raftgroup/store/disk.go Rename":             "what counts as lost is set aside, name by name",
-	"pkg/raftgroup/store/snapshots.go OpenFile":      "it only syncs or discards a snapshot that Raft is writing",
+	"deploy/cluster/child.go OpenFile":                      "logs are appended to",
+	"deploy/cluster/keys.go OpenFile":                       "a lock without content",
+	"deploy/cluster/roles.go OpenFile":                      "a profile",
+	"node/internal/scriptpool/os_linux.go WriteFile":        "a setting of the kernel in /proc",
+	"node/backup/take.go OpenFile":                          "a lock without content",
+	"node/backup/take.go Rename":                            "a finished and synced backup gets its name",
+	"pkg/store/gormstore/replace.go Rename":                 "whole databases are set aside or put in place",
+	"pkg/store/gormstore/snapshot.go OpenFile":              "an empty file with a private mode, which SQLite fills",
+	"pkg/cluster/raftgroup/raftstore/vacate.go Rename":      "a restore sets the data aside, name by name",
+	"pkg/store/gormstore/dsn.go OpenFile":                   "it only reads",
+	"pkg/store/gormstore/sqlite.go OpenPrivate":             "SQLite's own files, which it only wants to find with their modes",
+	"pkg/cluster/raftgroup/raftstore/disk.go Rename":        "what counts as lost is set aside, name by name",
+	"pkg/cluster/raftgroup/raftstore/snapshots.go OpenFile": "it only syncs or discards a snapshot that Raft is writing",
 }
 
 // writes scans the writers' Go files below root, and returns each use of a writing function as "file function".
@@ -82,7 +82,7 @@ func TestFilesArePutInPlace(t *testing.T) {
 	found := writes(t, "../..")
 	for _, use := range found {
 		if inPlace[use] == "" {
-			t.Errorf("%s: files of a data folder are written by pkg/durable; or say in this test why not", use)
+			t.Errorf("%s: files of a data folder are written by pkg/base/durable; or say in this test why not", use)
 		}
 	}
 	for use := range inPlace { // finding every allowed use also shows that the scan works

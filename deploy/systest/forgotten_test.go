@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,8 +13,8 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/systest/internal/duel"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/health"
 	"teahouse/pkg/client"
-	"teahouse/pkg/health"
 )
 
 // breakableDuel runs duel.py, but dies and cannot start while a file beside it is named after its node's process id. It dies of a signal,

@@ -18,8 +18,8 @@ import (
 	"teahouse/node/host"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/client"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // TestInventoryGuide runs the code of guides/inventories.md on MariaDB, and audits the players' coins after faults. Package whole does

@@ -8,7 +8,7 @@ import (
 	"teahouse/bench/logs"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
 // TestTwoBuilds runs a cluster in which one node supports a lower cluster version than the others. A lower maximum level on the same
@@ -138,7 +138,7 @@ func TestTwoBuilds(t *testing.T) {
 // highest returns the highest cluster version among the log entries in a data directory.
 func highest(t *testing.T, folder string) (level uint32) {
 	t.Helper()
-	l, err := store.OpenLogs(folder)
+	l, err := raftstore.OpenLogs(folder)
 	if err != nil {
 		t.Fatal(err)
 	}

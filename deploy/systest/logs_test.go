@@ -16,7 +16,7 @@ import (
 
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry/connect"
 )
 

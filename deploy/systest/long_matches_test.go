@@ -17,10 +17,10 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/delta"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

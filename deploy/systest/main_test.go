@@ -22,11 +22,11 @@ import (
 
 	"teahouse/deploy/cluster"
 	nodecmd "teahouse/node/program"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/gamepipe"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/game/gamepipe"
 	"teahouse/pkg/process"
+	"teahouse/pkg/process/daemon"
 )
 
 // superviseArgument makes the test binary a supervisor, for tests that kill it.

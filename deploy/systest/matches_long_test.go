@@ -23,10 +23,10 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
-	"teahouse/pkg/daemon"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/wire/wirepb"
 )
 

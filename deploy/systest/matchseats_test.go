@@ -10,11 +10,11 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

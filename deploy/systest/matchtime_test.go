@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/store/blobstore"
 )
 
 // TestObjectsOnFullDisks gives two of three nodes small disks for objects. Once both are full, no more writes are acknowledged, earlier

@@ -16,11 +16,11 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/objects"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/blobstoretest"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/blobstoretest"
 	"teahouse/pkg/wire/wirepb"
 )
 

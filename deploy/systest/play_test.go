@@ -15,12 +15,12 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
-	"teahouse/pkg/link"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 )
 
 // member returns a node as the coordinator's leader sees it; its name is "" if it is not a member.

@@ -21,7 +21,7 @@ import (
 	"teahouse/node/host"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/cli"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 var recordTrace = flag.Bool("record-trace", false, "write the trace of the last release's libraries on a cluster of that release")

@@ -13,7 +13,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/process/daemon"
 )
 
 const redisPassword = "sesame"

@@ -21,11 +21,11 @@ import (
 
 	"teahouse/bench/logs"
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed/typedtest"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/vectors"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -326,7 +326,7 @@ func TestFixturesRead(t *testing.T) {
 			t.Fatalf("nodes %v, %v", nodes, err)
 		}
 		for _, node := range nodes {
-			l, err := store.OpenLogs(node)
+			l, err := raftstore.OpenLogs(node)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -13,9 +13,9 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

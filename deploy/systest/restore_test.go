@@ -22,11 +22,11 @@ import (
 	"teahouse/node/backup"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/cli"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -15,9 +15,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

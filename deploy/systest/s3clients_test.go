@@ -14,9 +14,9 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/blobstore/blobstoretest"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/store/blobstore/blobstoretest"
 )
 
 // TestS3Clients runs rclone and s3cmd at their defaults through a gateway. Each gets only the endpoint and the keys,

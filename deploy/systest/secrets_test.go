@@ -20,7 +20,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
-	"teahouse/pkg/logging"
+	"teahouse/pkg/process/logging"
 )
 
 // spellings are the ways in which a log line may show bytes.

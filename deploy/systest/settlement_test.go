@@ -18,7 +18,7 @@ import (
 	"teahouse/bench/failover"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/process/daemon"
 )
 
 // needMariaDB runs a server until the test ends.

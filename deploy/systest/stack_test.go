@@ -10,9 +10,9 @@ import (
 
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/redisstore"
+	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store/gormstore"
+	"teahouse/pkg/store/redisstore"
 )
 
 // TestRealStack runs a swarm over wss through nginx, on two gateways and three nodes that use Consul, MySQL 8.4 and

@@ -20,11 +20,11 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/balance"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

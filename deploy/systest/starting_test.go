@@ -13,8 +13,8 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/status"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/status"
 	"teahouse/registry/connect"
 )
 

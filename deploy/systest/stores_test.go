@@ -16,10 +16,10 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

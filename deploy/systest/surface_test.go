@@ -19,7 +19,7 @@ import (
 	"teahouse/gateway/edge"
 	"teahouse/node/host"
 	"teahouse/pkg/admin"
-	"teahouse/pkg/metrics"
+	"teahouse/pkg/process/metrics"
 )
 
 // The last release's surface is what scripts, clients and dashboards depend on: one line for each command, flag, documented HTTP route
@@ -129,8 +129,8 @@ func routeSurface(t *testing.T) (lines []string) {
 	}{
 		{"client", address("gateway", "client"), "", []string{"gateway/httpapi", "gateway/internal/availability"}, nil},
 		{"admin", dashboard, adminToken, []string{"pkg/admin", "gateway/dashboard"}, []string{admin.Prefix, admin.Prefix + "dashboard/"}},
-		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/status", "gateway/internal/availability"}, nil},
-		{"node-status", address("node", "status"), state.StatusToken, []string{"pkg/status"}, nil},
+		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/process/status", "gateway/internal/availability"}, nil},
+		{"node-status", address("node", "status"), state.StatusToken, []string{"pkg/process/status"}, nil},
 	} {
 		var paths []string
 		for _, line := range released("route " + l.name) {

@@ -11,8 +11,8 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

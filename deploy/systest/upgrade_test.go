@@ -14,9 +14,9 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/token"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

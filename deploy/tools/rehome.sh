@@ -14,7 +14,7 @@ git ls-files -z '*.go' '*.mod' '*.proto' '*.yaml' '*.md' '*.sh' '*.browser.ts' |
 '
 perl -pi -e 's{\bmodule=\Q$ENV{old}\E\b}{module=$ENV{new}}' deploy/tools/buf.gen.yaml
 # These files join the module path and a directory at run time.
-perl -pi -e 's{(?<![\w./-])\Q$ENV{old}\E(?=/[#"%])}{$ENV{new}}g' .ci/{setup.sh,run,long} deploy/systest/layout_test.go pkg/invocation/invocation.go
+perl -pi -e 's{(?<![\w./-])\Q$ENV{old}\E(?=/[#"%])}{$ENV{new}}g' .ci/{setup.sh,run,long} deploy/systest/layout_test.go pkg/base/invocation/invocation.go
 gofmt -w $(git ls-files '*.go')
 bash deploy/tools/generate.sh
 go vet ./...

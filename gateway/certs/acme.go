@@ -22,8 +22,8 @@ import (
 	"go.uber.org/zap"
 	"golang.org/x/net/idna"
 
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/retry"
 )
 
 // The ACME challenge types. The CA validates a domain by TLS on port 443, or by HTTP on port 80.

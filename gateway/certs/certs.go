@@ -36,7 +36,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/wire"
 )
 

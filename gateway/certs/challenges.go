@@ -21,8 +21,8 @@ import (
 	"github.com/mholt/acmez/v3/acme"
 
 	"teahouse/gateway/internal/acmeshare"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // Share lets the cluster's gateways answer each other's ACME challenges. Call it before Follow, Order and the first client.

@@ -16,7 +16,7 @@ import (
 
 	"teahouse/gateway/front"
 	"teahouse/gateway/internal/acmeshare"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // node is a fake node that answers every request with the challenge that the function returns.

@@ -8,7 +8,7 @@ import (
 	"math/big"
 	"testing"
 
-	"teahouse/pkg/textfile/textfiletest"
+	"teahouse/pkg/base/textfile/textfiletest"
 )
 
 func TestFileEncodings(t *testing.T) {

@@ -18,8 +18,8 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
 )
 
 const (

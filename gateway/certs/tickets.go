@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // keptTickets is the number of keys that AddTicketKey leaves in a file, and maxTickets the most that a file may have.

@@ -14,11 +14,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/upstream"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

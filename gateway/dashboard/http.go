@@ -13,7 +13,7 @@ import (
 
 	"teahouse/gateway/upstream"
 	"teahouse/pkg/admin"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

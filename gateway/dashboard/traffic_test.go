@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func TestTrafficIsShownWhileRecent(t *testing.T) {

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"teahouse/gateway/upstream"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

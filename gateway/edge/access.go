@@ -14,10 +14,10 @@ import (
 	"teahouse/gateway/handover/handoverpb"
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session/imagepb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/logging"
+	"teahouse/pkg/process/logging"
 	"teahouse/pkg/wire/wirepb"
 )
 

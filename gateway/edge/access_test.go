@@ -19,12 +19,12 @@ import (
 
 	"teahouse/gateway/certs"
 	"teahouse/gateway/limit"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client/endpoint"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
-	"teahouse/pkg/status"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
+	"teahouse/pkg/process/status"
 )
 
 // The admin API has its own address and operator certificate, and is not reachable through the client port.

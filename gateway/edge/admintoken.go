@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // defaultTokenFile returns the token file beside the operator's certificate, and creates it if it is missing. A user who can read

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"teahouse/pkg/client"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 )
 
 // While a node answers nothing, the logins beyond the limit wait in the gateway. Afterwards all succeed.

@@ -24,14 +24,14 @@ import (
 	"teahouse/gateway/web"
 	"teahouse/gateway/websocket"
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link"
-	"teahouse/pkg/logging"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/passage"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/passage"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
-	"teahouse/pkg/status"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/process/logging"
+	"teahouse/pkg/process/status"
+	"teahouse/pkg/process/tracing"
 )
 
 // assembly is a gateway while New builds it. Its methods are the steps of New, in their order.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"teahouse/gateway/dashboard"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // own returns this gateway's figures for the dashboard.

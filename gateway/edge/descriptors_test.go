@@ -21,10 +21,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"teahouse/pkg/link"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
-	"teahouse/pkg/status"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
+	"teahouse/pkg/process/status"
 )
 
 const crowded = "TEAHOUSE_TEST_CROWDED"

@@ -16,10 +16,10 @@ import (
 	"teahouse/gateway/certs"
 	"teahouse/gateway/handover"
 	"teahouse/gateway/limit"
-	"teahouse/pkg/link"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/token"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
 	"teahouse/registry/connect"
 )
 

@@ -2,7 +2,7 @@ package edge
 
 import (
 	"teahouse/gateway/internal/admission"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

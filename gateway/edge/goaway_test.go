@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"teahouse/pkg/client"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
-	"teahouse/pkg/status"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
+	"teahouse/pkg/process/status"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

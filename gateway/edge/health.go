@@ -8,9 +8,9 @@ import (
 	"teahouse/gateway/certs"
 	"teahouse/gateway/front"
 	"teahouse/gateway/internal/availability"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/registry/signed"
 )
 

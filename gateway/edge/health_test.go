@@ -7,7 +7,7 @@ import (
 	"teahouse/gateway/certs"
 	"teahouse/gateway/front"
 	"teahouse/gateway/internal/availability"
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 func TestGatewayConditions(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

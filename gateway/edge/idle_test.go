@@ -16,8 +16,8 @@ import (
 
 	"teahouse/gateway/certs"
 	"teahouse/pkg/client/endpoint"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -9,8 +9,8 @@ import (
 
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/internal/load"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/registry/consul"
 	"teahouse/registry/signed"
 )

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 func TestLostAccessLogLinesAreACondition(t *testing.T) {

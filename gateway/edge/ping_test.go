@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"teahouse/gateway/route"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // routesOf returns the routes of a cluster with three shards, in which only the groups listed in led have a known leader.

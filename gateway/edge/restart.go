@@ -15,7 +15,7 @@ import (
 	"teahouse/gateway/handover/handoverpb"
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // Names of the listening sockets.

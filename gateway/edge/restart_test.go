@@ -22,8 +22,8 @@ import (
 	"teahouse/gateway/handover/handoverpb"
 	"teahouse/gateway/session"
 	"teahouse/pkg/client"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -11,8 +11,8 @@ import (
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/internal/load"
 	"teahouse/gateway/reach"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 	"teahouse/registry"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"teahouse/gateway/handover"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 )
 
 // Shutdown succeeds even if the registry is unreachable.

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"teahouse/pkg/rawio"
+	"teahouse/pkg/base/rawio"
 )
 
 // Bits of conn.state.

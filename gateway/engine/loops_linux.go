@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"teahouse/pkg/rawio"
+	"teahouse/pkg/base/rawio"
 )
 
 // batch is how many events a loop takes at once.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/access"
-	"teahouse/pkg/phase"
+	"teahouse/pkg/base/phase"
 )
 
 const (

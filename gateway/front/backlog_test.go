@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/access"
-	"teahouse/pkg/logging"
+	"teahouse/pkg/process/logging"
 )
 
 // slowKernel is a listener and its accept queue, in simulated time. The gateway has one core, on which an accept takes acceptCost.

@@ -18,7 +18,7 @@ import (
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/internal/cors"
 	"teahouse/gateway/limit"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 const (

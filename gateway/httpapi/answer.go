@@ -14,8 +14,8 @@ import (
 
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/cors"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

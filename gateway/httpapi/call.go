@@ -18,9 +18,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	"teahouse/gateway/session"
+	"teahouse/pkg/base/utf8json"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

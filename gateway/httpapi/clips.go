@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"strconv"
 
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/passage"
 	"teahouse/pkg/wire/wirepb"
 )
 

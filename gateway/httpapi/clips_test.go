@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/httpcall"
-	"teahouse/pkg/passage"
+	"teahouse/pkg/cluster/httpcall"
+	"teahouse/pkg/cluster/passage"
 )
 
 // The gateway forwards clip requests with the authenticated player's id, whatever the client claims, and rejects unauthorized ones.

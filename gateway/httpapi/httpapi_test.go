@@ -18,8 +18,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/session"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

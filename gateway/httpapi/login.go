@@ -10,9 +10,9 @@ import (
 
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/session"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"teahouse/pkg/passage"
+	"teahouse/pkg/cluster/passage"
 )
 
 // forObjects is the path prefix of the S3 endpoint.

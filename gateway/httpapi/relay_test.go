@@ -18,8 +18,8 @@ import (
 	"teahouse/gateway/front"
 	"teahouse/gateway/limit"
 	"teahouse/gateway/session"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

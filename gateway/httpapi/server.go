@@ -19,8 +19,8 @@ import (
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/cors"
 	"teahouse/gateway/session"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

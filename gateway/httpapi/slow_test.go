@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"teahouse/gateway/session"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/token"
 )
 
 // piped returns a connection to a server that has no nodes. Call it under fake time.

@@ -11,7 +11,7 @@ import (
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session"
 	"teahouse/gateway/websocket"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/token"
 )
 
 // socket upgrades the connection to a WebSocket, which then carries the client protocol.

@@ -12,10 +12,10 @@ import (
 	"fmt"
 	"slices"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -9,8 +9,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"teahouse/gateway/engine"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -8,7 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/session/imagepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

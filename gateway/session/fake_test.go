@@ -17,10 +17,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/engine"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -20,9 +20,9 @@ import (
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/internal/witness"
 	"teahouse/gateway/limit"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

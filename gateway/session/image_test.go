@@ -21,9 +21,9 @@ import (
 	"teahouse/gateway/limit"
 	"teahouse/gateway/session/imagepb"
 	"teahouse/gateway/websocket"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire/wiretest"
 )
 

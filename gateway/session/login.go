@@ -7,9 +7,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/internal/availability"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

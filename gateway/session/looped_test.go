@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/gateway/engine"
-	"teahouse/pkg/rawio"
+	"teahouse/pkg/base/rawio"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

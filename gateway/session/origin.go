@@ -4,7 +4,7 @@ import (
 	"net"
 	"net/netip"
 
-	"teahouse/pkg/origin"
+	"teahouse/pkg/cluster/origin"
 )
 
 // Origin returns origin.Of for a client's IP address, or 0 if addr has no IP address.

@@ -11,8 +11,8 @@ import (
 
 	"teahouse/gateway/internal/access"
 	"teahouse/gateway/limit"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/limit"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -3,7 +3,7 @@ package session
 import (
 	"sync/atomic"
 
-	"teahouse/pkg/latency"
+	"teahouse/pkg/base/latency"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

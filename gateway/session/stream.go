@@ -1,8 +1,8 @@
 package session
 
 import (
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

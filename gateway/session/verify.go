@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"teahouse/gateway/engine"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

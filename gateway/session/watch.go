@@ -11,11 +11,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/session/imagepb"
-	"teahouse/pkg/chat"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,8 +12,8 @@ package topic
 import (
 	"slices"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // maxFollowers limits the players in one call. The rest go in the next.

@@ -8,8 +8,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // told models the node's side (node/topic): what it knows of one gateway's players.

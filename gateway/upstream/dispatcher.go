@@ -8,10 +8,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/route"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -10,11 +10,11 @@ import (
 
 	"go.uber.org/goleak"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/peer/peertest"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/peer/peertest"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"teahouse/gateway/route"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
 )
 
 // Kinds of a Turn.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 )
 
 // The journal records a leader's failure, with the time from the loss of its link until the gateway knows the next leader.

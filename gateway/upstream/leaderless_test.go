@@ -9,8 +9,8 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/gateway/route"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // landscape holds a routing snapshot whose leaders the test changes.

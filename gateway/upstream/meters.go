@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

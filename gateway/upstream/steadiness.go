@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 // The severities of a link's recent faults. A fault is shared only by peers whose own are at least as severe.

@@ -1,9 +1,9 @@
 package upstream
 
 import (
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 )
 
 // traced starts a trace if the call is sampled, and returns a done that ends the span once the answer is queued for the client.

@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"teahouse/gateway/route"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/tracing"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 

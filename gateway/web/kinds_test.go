@@ -8,10 +8,10 @@ import (
 	"google.golang.org/protobuf/encoding/protodelim"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gomoku"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"

@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
-	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/utf8json"
 )
 
 // object is a JSON object whose values are not decoded yet.

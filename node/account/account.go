@@ -21,9 +21,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/rating"
+	"teahouse/pkg/game/rating"
 	"teahouse/pkg/wire/wirepb"
 )
 

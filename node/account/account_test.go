@@ -14,8 +14,8 @@ import (
 
 	"teahouse/node/account"
 	"teahouse/node/home"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

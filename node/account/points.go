@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/rating"
+	"teahouse/pkg/game/rating"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -14,8 +14,8 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"teahouse/pkg/base/jsonint"
 	"teahouse/pkg/game"
-	"teahouse/pkg/jsonint"
 )
 
 // Caller is the authenticated player who makes a call.

@@ -10,8 +10,8 @@ import (
 	"teahouse/node/home"
 	"teahouse/node/internal/memo"
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

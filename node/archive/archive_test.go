@@ -13,8 +13,8 @@ import (
 
 	"teahouse/node/archive"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

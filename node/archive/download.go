@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/internal/memo"
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

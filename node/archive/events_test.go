@@ -9,10 +9,10 @@ import (
 	"teahouse/node/archive"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

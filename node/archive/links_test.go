@@ -11,8 +11,8 @@ import (
 
 	"teahouse/node/archive"
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

@@ -12,9 +12,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -17,9 +17,9 @@ import (
 	"teahouse/node/internal/inventory"
 	"teahouse/node/internal/webhook"
 	"teahouse/node/login"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -24,8 +24,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/app"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

@@ -15,9 +15,9 @@ import (
 
 	"teahouse/node/app"
 	"teahouse/node/internal/webhook"
+	"teahouse/pkg/base/utf8json"
+	"teahouse/pkg/cluster/httpcall"
 	"teahouse/pkg/game"
-	"teahouse/pkg/httpcall"
-	"teahouse/pkg/utf8json"
 )
 
 // maxBody limits the backend's response, in bytes.

@@ -15,8 +15,8 @@ import (
 	"teahouse/node/internal/idp"
 	"teahouse/node/internal/webhook"
 	"teahouse/node/login"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

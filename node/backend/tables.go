@@ -11,10 +11,10 @@ import (
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/webhook"
+	"teahouse/pkg/base/utf8json"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -21,11 +21,11 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 // machine has a node's data directory, with its database and objects, and a directory of backups.
@@ -291,7 +291,7 @@ func TestARestoreChecksFirstAndDestroysNothing(t *testing.T) {
 	if !maps.Equal(m.files(m.data), before) {
 		t.Fatal("refused restores have changed the data")
 	}
-	held, err := store.Hold(m.data)
+	held, err := raftstore.Hold(m.data)
 	m.must(err)
 	m.refuses(m.restore(m.backups, "", Target{Replace: true}), "in use by another process")
 	m.must(held.Close())
@@ -304,7 +304,7 @@ func TestARestoreChecksFirstAndDestroysNothing(t *testing.T) {
 
 	m.must(m.restore(m.backups, "", Target{Replace: true}))
 	m.wantObjects("a", "b")
-	used, err := store.Used(m.data)
+	used, err := raftstore.Used(m.data)
 	if m.must(err); used {
 		t.Error("the node's old data is still in place")
 	}
@@ -332,7 +332,7 @@ func TestSettingAsideOverwritesNothing(t *testing.T) {
 	if len(kept) != 2 {
 		t.Fatalf("of the replaced database and the node's file, it has kept %s", kept)
 	}
-	m.refuses(store.Vacate(m.data, filepath.Dir(kept[0]), func(string) bool { return false }), "file exists")
+	m.refuses(raftstore.Vacate(m.data, filepath.Dir(kept[0]), func(string) bool { return false }), "file exists")
 }
 
 func TestRestoringObjectsSparesTheDisk(t *testing.T) {

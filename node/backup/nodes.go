@@ -10,11 +10,11 @@ import (
 
 	"teahouse/node/internal/service"
 	"teahouse/node/objects"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/store/blobstore"
 	"teahouse/registry"
 	"teahouse/registry/connect"
 )

@@ -13,9 +13,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/objects"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/blobstore/s3"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/blobstore/s3"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // Backup is a saved database that has been checked, with the directories in which its objects should be.

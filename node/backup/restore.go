@@ -13,11 +13,11 @@ import (
 
 	"teahouse/node/internal/dbmonitor"
 	"teahouse/node/objects"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 // asidePrefix begins the names of the directories that hold what a restore has replaced.
@@ -58,7 +58,7 @@ func NewPlan(ctx context.Context, b *Backup, t Target) (p *Plan, err error) {
 	}
 	p = &Plan{Target: t, backup: b}
 	for _, dir := range t.Data {
-		used, err := store.Used(dir)
+		used, err := raftstore.Used(dir)
 		if err != nil {
 			return nil, err
 		}
@@ -123,7 +123,7 @@ func (p *Plan) Run(ctx context.Context) error {
 		if err := keyfile.Folder(dir); err != nil {
 			return err
 		}
-		held, err := store.Hold(dir)
+		held, err := raftstore.Hold(dir)
 		if err != nil {
 			return fmt.Errorf("nothing was changed: %w", err)
 		}
@@ -210,7 +210,7 @@ func (p *Plan) vacate(dir, aside string) error {
 	if p.backup != nil {
 		stay = append(append(stay, p.backup.File), p.backup.dirs...)
 	}
-	err := store.Vacate(dir, aside, func(name string) bool {
+	err := raftstore.Vacate(dir, aside, func(name string) bool {
 		isNamed := slices.ContainsFunc(stay, func(path string) bool { return contains(filepath.Join(dir, name), path) })
 		return isNamed || name == objects.RingDir || name == "lost+found" || strings.HasPrefix(name, asidePrefix)
 	})

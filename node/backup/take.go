@@ -11,11 +11,11 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

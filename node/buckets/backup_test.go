@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 func (w *world) operator() operator.Buckets {

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 // fresh is how long a node uses the buckets and keys that it has read, unless the database is down. A change is acknowledged only

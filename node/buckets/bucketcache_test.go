@@ -10,9 +10,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/passage"
+	"teahouse/pkg/store/blobstore"
 )
 
 // DisableCache spares other tests the wait after each change.

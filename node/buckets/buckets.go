@@ -33,8 +33,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/memo"
-	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store/blobstore"
 )
 
 const (

@@ -18,10 +18,10 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"teahouse/node/buckets"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 // world is a server with a database and an object store, and what its clients need.

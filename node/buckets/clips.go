@@ -16,9 +16,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/passage"
+	"teahouse/pkg/store/blobstore"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/passage"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/buckets/sigv4"
-	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store/blobstore"
 )
 
 const (

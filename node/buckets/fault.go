@@ -7,8 +7,8 @@ import (
 	"net/http"
 
 	"teahouse/node/buckets/sigv4"
-	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 // An interrupted upload gives its quota back as soon as a node knows of it. The receiving node notices a client or gateway that

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"teahouse/node/buckets"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/passage"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 // onePiece is the part of an upload that has been stored when its sender stops.

@@ -14,8 +14,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"teahouse/pkg/base/jsonint"
 	"teahouse/pkg/game"
-	"teahouse/pkg/jsonint"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 )
 
 // onlyBucket returns the world's one bucket.

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/passage"
 )
 
 const (

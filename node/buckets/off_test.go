@@ -5,8 +5,8 @@ import (
 	"net/http/httptest"
 	"testing"
 
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/passage"
 )
 
 func TestOff(t *testing.T) {

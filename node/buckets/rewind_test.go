@@ -5,7 +5,7 @@ import (
 
 	"teahouse/node/buckets"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // A database that is restored from a backup gives the id of a lost object to a new one.

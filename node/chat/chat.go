@@ -27,9 +27,9 @@ import (
 
 	"teahouse/node/home"
 	"teahouse/node/internal/memo"
-	"teahouse/pkg/chat"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 

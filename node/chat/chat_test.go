@@ -16,10 +16,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
-	"teahouse/pkg/chat"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/store/gormstore"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

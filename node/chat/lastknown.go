@@ -7,7 +7,7 @@ import (
 	"os"
 	"slices"
 
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

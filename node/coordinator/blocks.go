@@ -7,10 +7,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	origins "teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	origins "teahouse/pkg/origin"
 	"teahouse/pkg/wire/wirepb"
 )
 

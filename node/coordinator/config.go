@@ -13,12 +13,12 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/leader"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/token"
-	"teahouse/pkg/tracing"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,12 +12,12 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/leader"
-	"teahouse/pkg/chat"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/token"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/leader"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

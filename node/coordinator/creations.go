@@ -11,9 +11,9 @@ import (
 	"teahouse/node/internal/creation"
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -2,8 +2,8 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

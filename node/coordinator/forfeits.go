@@ -6,7 +6,7 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/ledger"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // SetHeadroom logs where new live tables go, unless that is in force already. Leader only; done is called exactly once, from any

@@ -10,7 +10,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/duty"
 	"teahouse/node/leader"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,9 +11,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/leader"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

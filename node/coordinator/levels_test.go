@@ -7,7 +7,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // A cluster starts at the level in its bootstrap record. If the record names none, the leader writes no field that a level 1 binary

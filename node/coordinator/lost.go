@@ -1,8 +1,8 @@
 package coordinator
 
 import (
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // Tables lists the ids of a shard's live tables, including those that it has not confirmed yet.

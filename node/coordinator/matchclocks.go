@@ -2,7 +2,7 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // OrderClocks logs an operator's change to the clocks of all correspondence matches (pause, or added time). It calls done once, with

@@ -10,9 +10,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

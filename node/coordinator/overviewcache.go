@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,10 +8,10 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/base/utf8json"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/utf8json"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

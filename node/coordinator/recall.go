@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // tellRecalled delivers the notices of new tables and challenges to players for whom the coordinator knows no session.

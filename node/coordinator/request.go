@@ -3,8 +3,8 @@ package coordinator
 import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/wire/wirepb"
 )
 

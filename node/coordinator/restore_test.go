@@ -14,10 +14,10 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/restore"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/storetest"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -2,8 +2,8 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/creation"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // SetStalled replaces the list of shards without a leader, through the log. Players who wait for one of them to create their

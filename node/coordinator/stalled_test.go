@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // A shard's late confirmation must neither seat the players nor keep the tombstone from being sent.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/process/tracing"
 )
 
 // The steps of a traced request.

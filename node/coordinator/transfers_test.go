@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // A match leaves a retiring shard. It is frozen only once the target has reserved its table, and a decision that is lost is sent again.

@@ -7,8 +7,8 @@ import (
 
 	"golang.org/x/time/rate"
 
+	origins "teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	origins "teahouse/pkg/origin"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -9,8 +9,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions/versionstest"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions/versionstest"
 )
 
 // A replica that meets an unknown part in an entry, from a newer build, halts before any part of the

@@ -5,11 +5,11 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 )
 
 // View says which nodes are members and where the shards are. It is immutable.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 )
 
 // TestWanted: the member list says which servers should be in a group, and their roles do not depend

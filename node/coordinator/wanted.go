@@ -2,7 +2,7 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // NodesWanted returns the replicated number of nodes that the cluster wants; nil = no leader has decided yet.

@@ -3,7 +3,7 @@ package coordinator
 import (
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -26,9 +26,9 @@ import (
 	"teahouse/node/home"
 	"teahouse/node/internal/duty"
 	"teahouse/node/table"
-	"teahouse/pkg/fair"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/wire/wirepb"
 )
 

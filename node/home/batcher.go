@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"teahouse/pkg/panics"
+	"teahouse/pkg/base/panics"
 )
 
 // ErrBacklog means that a Batcher's queue is full.

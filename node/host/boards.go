@@ -7,7 +7,7 @@ import (
 	"teahouse/node/login"
 	"teahouse/node/rank"
 	"teahouse/pkg/game"
-	"teahouse/pkg/redisstore"
+	"teahouse/pkg/store/redisstore"
 )
 
 // The services detect these optional interfaces by type assertion, so check them at compile time.

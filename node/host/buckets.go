@@ -10,9 +10,9 @@ import (
 
 	"teahouse/node/buckets"
 	"teahouse/node/internal/admin"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/passage"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/passage"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/store/blobstore"
 )
 
 // makeBuckets creates the S3 endpoint for other applications' objects, if there is an object store.

@@ -8,10 +8,10 @@ import (
 
 	"teahouse/node/cache"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 )
 
 // cached is the database with an in-memory cache of profiles and names. Writes that affect them must go through it.

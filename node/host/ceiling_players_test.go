@@ -14,9 +14,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/origin"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

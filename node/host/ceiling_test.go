@@ -20,12 +20,12 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/token"
+	"teahouse/pkg/process/daemon"
 	"teahouse/registry/embedded"
 )
 

@@ -26,11 +26,11 @@ import (
 	"teahouse/node/internal/outbox"
 	"teahouse/node/internal/service"
 	"teahouse/node/remote"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/process"
-	"teahouse/pkg/raftgroup"
 	"teahouse/registry/connect"
 )
 

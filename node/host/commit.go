@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/internal/membership"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 )
 
 // maxShardsPerNode is the most shards per node that the coordinator accepts.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 func TestCommitFlags(t *testing.T) {

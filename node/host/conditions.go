@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/health"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // The limits of the alerts with the same names.

@@ -12,9 +12,9 @@ import (
 
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/membership"
-	"teahouse/pkg/health"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/registry/signed"
 )
 

@@ -15,9 +15,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/shard"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/token"
 	"teahouse/registry/connect"
 )
 

@@ -30,10 +30,10 @@ import (
 	"teahouse/node/remote"
 	"teahouse/node/roster"
 	"teahouse/node/topic"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire"
 )
 

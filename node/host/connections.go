@@ -2,7 +2,7 @@ package host
 
 import (
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // listConnections relays an operator's query to the gateways, which accept no links themselves.

@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/internal/dbmonitor"
 	"teahouse/node/internal/inventory"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 )
 
 // storeEvery is the interval of database retries at startup, and of the poll in saveCarryover.

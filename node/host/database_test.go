@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 func TestStartWaitsOnlyForTransientErrors(t *testing.T) {

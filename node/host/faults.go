@@ -5,8 +5,8 @@ package host
 import (
 	"net/http"
 
-	"teahouse/pkg/raftgroup/store"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
 // faults lets a caller with the status endpoint's token inject faults into this node's log store:
@@ -16,8 +16,8 @@ import (
 // It exists only in builds with the tag "faults".
 func (n *node) faults() map[string]http.HandlerFunc {
 	return map[string]http.HandlerFunc{"POST /fault": func(w http.ResponseWriter, r *http.Request) {
-		var fault store.Fault
-		fault.Kind = store.FaultKind(r.FormValue("kind"))
+		var fault raftstore.Fault
+		fault.Kind = raftstore.FaultKind(r.FormValue("kind"))
 		var err error
 		if text := r.FormValue("for"); text != "" {
 			fault.For, err = value.Duration(text)

@@ -10,13 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
 // sent records the state of the disk when the answer was sent.
 type sent struct {
 	*httptest.ResponseRecorder
-	disk *store.Disk
+	disk *raftstore.Disk
 	free []uint64
 }
 
@@ -28,7 +28,7 @@ func (s *sent) Flush() {
 
 // A fault may end the process at once, so the request for it is answered first.
 func TestDiskFaultAnswersFirst(t *testing.T) {
-	disk, err := store.Open(t.TempDir(), store.Config{})
+	disk, err := raftstore.Open(t.TempDir(), raftstore.Config{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func TestDiskFaultAnswersFirst(t *testing.T) {
 		handler(w, r)
 		return w
 	}
-	w := ask(string(store.FaultLow))
+	w := ask(string(raftstore.FaultLow))
 	if w.Code != http.StatusNoContent || len(w.free) != 1 || w.free[0] == 0 {
 		t.Errorf("status %d, free when it was sent %v", w.Code, w.free)
 	}

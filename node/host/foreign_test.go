@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/blobstore/blobstoretest"
-	"teahouse/pkg/blobstore/folder"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/raftgroup/store"
+	"teahouse/pkg/store/blobstore/blobstoretest"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 func TestObjectsNeedTheirDatabase(t *testing.T) {
@@ -27,7 +27,7 @@ func TestObjectsNeedTheirDatabase(t *testing.T) {
 	must(err)
 	defer db.Close()
 	must(db.Migrate(ctx))
-	disk, err := store.Open(filepath.Join(t.TempDir(), "data"), store.Config{Cluster: "c"})
+	disk, err := raftstore.Open(filepath.Join(t.TempDir(), "data"), raftstore.Config{Cluster: "c"})
 	must(err)
 	defer disk.Close()
 	objects, err := folder.Open(folder.Config{Dir: t.TempDir()})

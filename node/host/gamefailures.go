@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 // failureShown is how long a failed call of a game remains a problem.

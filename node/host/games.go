@@ -11,11 +11,11 @@ import (
 	"teahouse/node/internal/catalog"
 	"teahouse/node/internal/guard"
 	"teahouse/node/internal/scriptpool"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/phase"
 )
 
 // gamesWith returns the games that tables can run, by name: the built-in ones, and the program's own. Programs that replay hands

@@ -8,8 +8,8 @@ import (
 	"teahouse/node/internal/revocation"
 	"teahouse/node/internal/visits"
 	"teahouse/node/internal/workers"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,10 +11,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/service"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry/signed"
 )

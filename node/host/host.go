@@ -40,17 +40,17 @@ import (
 	"teahouse/node/retention"
 	"teahouse/node/roster"
 	"teahouse/node/topic"
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
-	"teahouse/pkg/redisstore"
-	"teahouse/pkg/token"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/process/tracing"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/gormstore"
+	"teahouse/pkg/store/redisstore"
 	"teahouse/registry/signed"
 )
 
@@ -128,7 +128,7 @@ type node struct {
 	proposals func() signed.Stats // the registry's health and its ignored entries
 	losses    losses
 	contacts  link.Contacts
-	disk      *store.Disk
+	disk      *raftstore.Disk
 	space     *diskspace.Monitor
 	db        *dbmonitor.Monitor // says whether the node may use store
 	meter     *usage.Meter

@@ -4,8 +4,8 @@ import (
 	"log/slog"
 	"slices"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 )
 
 // signingKey returns the public half of the key with which this node signs session tokens now.

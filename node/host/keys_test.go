@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func TestRotationWaitsUnlessAGatewayHasDroppedTheOldKey(t *testing.T) {

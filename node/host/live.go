@@ -6,11 +6,11 @@ import (
 
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 	"teahouse/pkg/wire/wirepb"
 )
 

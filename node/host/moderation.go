@@ -5,8 +5,8 @@ import (
 
 	"teahouse/node/internal/admin"
 	"teahouse/node/topic"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 // Each reason why a node cannot serve a move is named, and each of them alone is enough.

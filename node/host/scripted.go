@@ -7,9 +7,9 @@ import (
 	"os"
 	"time"
 
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/mahjong/notation"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/textfile"
 )
 
 const scriptVariable = "TEAHOUSE_SCRIPT"

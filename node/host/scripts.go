@@ -13,9 +13,9 @@ import (
 
 	"teahouse/node/internal/scriptpool"
 	"teahouse/node/internal/scripttest"
+	"teahouse/pkg/base/latency"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/latency"
 )
 
 const (

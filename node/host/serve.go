@@ -7,8 +7,8 @@ import (
 
 	"teahouse/node/internal/membership"
 	"teahouse/node/shard"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/process"
 	"teahouse/registry"
 )

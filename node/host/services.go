@@ -14,8 +14,8 @@ import (
 	"teahouse/node/ladder"
 	"teahouse/node/login"
 	"teahouse/node/shard"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

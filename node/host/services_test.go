@@ -8,8 +8,8 @@ import (
 	"teahouse/node/internal/restore"
 	"teahouse/node/login"
 	"teahouse/node/rank"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

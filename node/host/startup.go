@@ -15,15 +15,15 @@ import (
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/workers"
 	"teahouse/node/objects"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
-	"teahouse/pkg/raftgroup/transport"
-	"teahouse/pkg/status"
-	"teahouse/pkg/token"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/raftgroup/transport"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/process/status"
+	"teahouse/pkg/process/tracing"
 	"teahouse/registry"
 	"teahouse/registry/connect"
 	"teahouse/registry/signed"
@@ -74,7 +74,7 @@ func (s *startup) loadIdentity(context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	s.disk, err = store.Open(cfg.Data, store.Config{
+	s.disk, err = raftstore.Open(cfg.Data, raftstore.Config{
 		Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger,
 		Others: append(membership.Notes(), "*.json", "*.pb", blocksFile, objects.RingDir),
 	})

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"teahouse/pkg/bundle"
 	"teahouse/pkg/process"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/bundle"
+	"teahouse/pkg/process/status"
 )
 
 // statusEndpoint is the node's status endpoint. It answers as soon as its port is open: a node may wait a long time for its database or for

@@ -11,10 +11,10 @@ import (
 
 	"teahouse/node/internal/scriptpool"
 	"teahouse/node/internal/workwatch"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

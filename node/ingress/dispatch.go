@@ -5,10 +5,10 @@ import (
 	"errors"
 	"sync/atomic"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

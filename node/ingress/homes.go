@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/ring"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 

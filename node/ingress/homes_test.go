@@ -6,9 +6,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

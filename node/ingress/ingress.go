@@ -12,11 +12,11 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/wire"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

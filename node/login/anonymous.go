@@ -6,10 +6,10 @@ import (
 	"errors"
 
 	"teahouse/node/internal/idp"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

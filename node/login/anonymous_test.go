@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/idp"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/idp"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

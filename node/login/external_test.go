@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/idp"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

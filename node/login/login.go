@@ -15,11 +15,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

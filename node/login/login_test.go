@@ -11,8 +11,8 @@ import (
 	"github.com/alexedwards/argon2id"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

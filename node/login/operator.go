@@ -6,9 +6,9 @@ import (
 	"crypto/sha256"
 	"time"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 )
 
 // Close bans an account and its bots, or lifts the ban. A ban ends the bots' sessions and correspondence matches, but not those of the

@@ -11,9 +11,9 @@ import (
 	"golang.org/x/text/secure/precis"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/chat"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 

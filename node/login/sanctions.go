@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

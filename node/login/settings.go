@@ -11,9 +11,9 @@ import (
 	"golang.org/x/text/width"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

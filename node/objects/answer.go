@@ -8,8 +8,8 @@ import (
 	"io"
 	"time"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
 )
 
 const (

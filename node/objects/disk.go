@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/durable"
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/store/blobstore/folder"
 )
 
 const (

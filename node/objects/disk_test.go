@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
 )
 
 const cluster = "0123456789abcdef"

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
 )
 
 // sources lists the nodes to ask for an object, in order. This node comes first, because it needs no network.

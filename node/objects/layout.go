@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/ring"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/ring"
+	"teahouse/pkg/store/blobstore"
 )
 
 // replicationFactor is the number of copies of each object, in a cluster with enough nodes.

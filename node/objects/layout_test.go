@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
 )
 
 func members(number uint64, names ...string) *linkpb.Members {

@@ -26,9 +26,9 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
 )
 
 const (

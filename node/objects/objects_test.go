@@ -12,10 +12,10 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/blobstoretest"
-	"teahouse/pkg/blobstore/folder"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/blobstoretest"
+	"teahouse/pkg/store/blobstore/folder"
 )
 
 var errAway = errors.New("away")

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"sync"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
 )
 
 // Put implements blobstore.Store. The first chunk goes to nodes in ring order until enough accept it; the rest go to the same nodes.

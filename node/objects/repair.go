@@ -11,9 +11,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/blobstore"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/store/blobstore"
 )
 
 var errStopping = errors.New("the node is stopping")

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/blobstoretest"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/blobstoretest"
 )
 
 // Four of five nodes stop before any repair, so they include all holders of some objects.

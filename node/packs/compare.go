@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"time"
 
-	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store/blobstore"
 )
 
 // page is how many objects, and packs, are listed at a time.

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // endless is a database that always has an old record to pack.

@@ -27,9 +27,9 @@ import (
 
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/memo"
-	"teahouse/pkg/blobstore"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/store/blobstore"
 )
 
 const (

@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/blobstore/folder"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/blobstore/folder"
+	"teahouse/pkg/store/gormstore"
 )
 
 var errPlanned = errors.New("planned")

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // sized is a database whose archives have one size, and that fails to return more than most of them at once.

@@ -8,9 +8,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/topic"
-	"teahouse/pkg/chat"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 

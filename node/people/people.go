@@ -26,9 +26,9 @@ import (
 
 	"teahouse/node/home"
 	"teahouse/node/internal/memo"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/rating"
+	"teahouse/pkg/game/rating"
 	"teahouse/pkg/wire/wirepb"
 )
 

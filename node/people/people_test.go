@@ -14,9 +14,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

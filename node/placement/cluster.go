@@ -7,7 +7,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"teahouse/pkg/planted"
+	"teahouse/pkg/base/planted"
 )
 
 // Member is a node.

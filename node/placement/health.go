@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/planted"
+	"teahouse/pkg/base/planted"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"teahouse/pkg/planted"
+	"teahouse/pkg/base/planted"
 )
 
 const changingVoters = "updating the coordinator's replicas"

@@ -14,10 +14,10 @@ import (
 
 	"teahouse/node/backup"
 	"teahouse/node/host"
-	"teahouse/pkg/blobstore"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store/blobstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // backupSettings are the node's settings that say where its data is.

@@ -8,8 +8,8 @@ import (
 
 	"teahouse/node/host"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store/gormstore"
 )
 
 // checkMatchesCommand checks, before a deploy, that this build can continue the open correspondence matches.

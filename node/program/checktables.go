@@ -8,11 +8,11 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/process"
-	"teahouse/pkg/textfile"
 )
 
 // maxListing is the size of the admin API's largest answer.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/gormstore"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store/gormstore"
 )
 
 // copyCommand copies the database that the parent command's --db names.

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/node/internal/dbmonitor"
-	"teahouse/pkg/gormstore"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store/gormstore"
 )
 
 // databaseCommand groups the subcommands for database administrators.

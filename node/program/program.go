@@ -17,11 +17,11 @@ import (
 	"teahouse/node/host"
 	"teahouse/node/internal/drained"
 	"teahouse/pkg/admin/cli"
+	"teahouse/pkg/base/teardown"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/peer"
 	"teahouse/pkg/process"
-	"teahouse/pkg/teardown"
+	"teahouse/pkg/store/gormstore"
 )
 
 // Command returns the node's command, for process.Main. The node runs these games in addition to the built-in ones. All nodes of a

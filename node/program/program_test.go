@@ -14,8 +14,8 @@ import (
 	"teahouse/node/backup"
 	"teahouse/node/host"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store/gormstore"
 )
 
 func TestNoPasswordOnTheCommandLine(t *testing.T) {

@@ -27,8 +27,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/home"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 )
 
 // Handler executes a request locally, by the same rules as one that came over a link.

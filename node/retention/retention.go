@@ -26,9 +26,9 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/token"
 )
 
 // kind is a kind of data that expires. One without a default retention is deleted when its own lifetime ends.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 // shelf is a game.Retention that holds only a count of expired rows for each kind.

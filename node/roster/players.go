@@ -10,9 +10,9 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/revocation"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/versions"
 )
 
 const (

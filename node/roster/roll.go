@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 // answersFor is how long a node counts as responsive after a fetch.

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 func TestRoll(t *testing.T) {

@@ -28,13 +28,13 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/revocation"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
-	"teahouse/pkg/versions"
 )
 
 const (

@@ -6,9 +6,9 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"teahouse/node/leader"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -2,9 +2,9 @@ package shard
 
 import (
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/versions"
 )
 
 // maxMove is the size in bytes of the largest move that a player may send.

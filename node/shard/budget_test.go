@@ -16,11 +16,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 )
 
 // wantVerdict waits as a deploy tool does, and expects the match to be paused with this reason, or running if reason is "".

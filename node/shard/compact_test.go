@@ -15,10 +15,10 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/storetest"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/store/storetest"
 )
 
 // restoredBy returns a new replica of a build that has restored a snapshot.

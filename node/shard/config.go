@@ -9,11 +9,11 @@ import (
 
 	"teahouse/node/internal/usage"
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/tracing"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // votersOf returns the replicas other than node.

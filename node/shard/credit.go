@@ -7,8 +7,8 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // The leader gives a time credit to the seats of a lost gateway with Displace commands (see node/table/credit.go). The credit counts

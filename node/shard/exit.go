@@ -7,9 +7,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 // exitOf returns what the database must have before a player is freed early from a table, or nil. The caller holds Shard.mu.

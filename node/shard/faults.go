@@ -8,8 +8,8 @@ import (
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -15,10 +15,10 @@ import (
 
 	"teahouse/node/internal/guard"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

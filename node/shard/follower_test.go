@@ -13,10 +13,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/raftgroup"
 )
 
 // followed is the Raft log of a mahjong table with four human players and the standard queue's settings.

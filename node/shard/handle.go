@@ -12,13 +12,13 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/fair"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/utf8json"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 )
 
 // holding reports whether the next entry waits for the node's commit tick. It does so only while the node is busy and the batch is

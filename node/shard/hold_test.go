@@ -5,8 +5,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

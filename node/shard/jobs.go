@@ -8,10 +8,10 @@ import (
 	"teahouse/node/internal/duty"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,9 +11,9 @@ import (
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 )
 
 // endPatience is how long a round's end may wait for the database before its players are told.

@@ -11,10 +11,10 @@ import (
 	"teahouse/node/leader"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

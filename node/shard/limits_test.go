@@ -3,8 +3,8 @@ package shard
 import (
 	"testing"
 
-	"teahouse/pkg/fair"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/wire/wiretest"
 )
 

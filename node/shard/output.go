@@ -2,8 +2,8 @@ package shard
 
 import (
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // maxOutput is how many messages of a long entry are sent together.

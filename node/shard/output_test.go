@@ -4,7 +4,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

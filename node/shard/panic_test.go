@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // seldom panics at every second call.

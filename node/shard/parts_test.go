@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 func TestConfigIsChecked(t *testing.T) {

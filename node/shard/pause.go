@@ -9,9 +9,9 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

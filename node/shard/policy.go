@@ -6,9 +6,9 @@ import (
 	"teahouse/node/internal/guard"
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/link/linkpb"
 )
 
 // timing resolves the policy of a new table, however it was started. The table keeps the result for life.

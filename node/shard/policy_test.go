@@ -7,11 +7,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gomoku"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 type declaring struct {

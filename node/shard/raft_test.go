@@ -10,12 +10,12 @@ import (
 
 	"teahouse/node/leader"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/raftgroup/transport"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
-	"teahouse/pkg/raftgroup/transport"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -31,7 +31,7 @@ func TestOverRaft(t *testing.T) {
 	results := &fakeResults{settled: make(map[game.HandKey]game.HandResult)}
 	ended := make(chan struct{}, 1)
 	start := func() (s *Shard, stop func()) {
-		disk, err := store.Open(dir, store.Config{})
+		disk, err := raftstore.Open(dir, raftstore.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,10 +8,10 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/versions"
 )
 
 // A move on which a third-party game fails is refused, and its sender's clock runs on. The leader then remembers the table, to keep the

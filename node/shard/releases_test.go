@@ -16,12 +16,12 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/storetest"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 

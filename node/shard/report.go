@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,11 +11,11 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

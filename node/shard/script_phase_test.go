@@ -10,9 +10,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

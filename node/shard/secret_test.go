@@ -14,9 +14,9 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tabletest"
-	"teahouse/pkg/fair"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"teahouse/node/table"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

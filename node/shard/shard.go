@@ -13,10 +13,10 @@ import (
 	"teahouse/node/leader"
 	"teahouse/node/shard/state"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/chat"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/wire/chat"
 )
 
 // Shard is one replica of a shard. It is a raftgroup.Machine. Its methods are safe for concurrent

@@ -5,7 +5,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/storetest"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,10 +13,10 @@ import (
 
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/storetest"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -14,10 +14,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/link/linkpb"
 )
 
 // sleepers returns a follower with gomoku matches that have had 60 moves.

@@ -14,11 +14,11 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"teahouse/node/table"
-	"teahouse/pkg/panics"
+	"teahouse/pkg/base/panics"
 )
 
 // transcribeTimeout limits how long a transcript may delay a settlement.

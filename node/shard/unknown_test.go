@@ -12,9 +12,9 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions/versionstest"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions/versionstest"
 	"teahouse/pkg/wire/wirepb"
 )
 

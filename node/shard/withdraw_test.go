@@ -5,8 +5,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -10,9 +10,9 @@ import (
 	"teahouse/node/internal/guard"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/versions"
 )
 
 // maxBotStandIns is how many listed moves the leader tries in place of a Go bot's move on which the game has failed.

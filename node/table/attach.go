@@ -3,9 +3,9 @@ package table
 import (
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

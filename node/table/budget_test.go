@@ -7,10 +7,10 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/link/linkpb"
 )
 
 // swollen is a game, written without package typed, in which the output named by part exceeds its size limit.

@@ -12,8 +12,8 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/wire/wirepb"
 )

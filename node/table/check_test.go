@@ -5,8 +5,8 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/link/linkpb"
 )
 
 // The replicas differ only in a hidden part of the game's state.

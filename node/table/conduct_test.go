@@ -10,10 +10,10 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
-	"teahouse/pkg/versions"
 )
 
 // newcomers describes a table whose players play at no other.

@@ -7,10 +7,10 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gomoku"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/wire/wirepb"
 )

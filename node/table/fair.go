@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/wire/wirepb"
 )
 

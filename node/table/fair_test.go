@@ -10,8 +10,8 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
-	"teahouse/pkg/fair"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -2,8 +2,8 @@ package table
 
 import (
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -3,9 +3,9 @@ package table
 import (
 	"errors"
 
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
-	"teahouse/pkg/panics"
 )
 
 // A player can cause a timeout or a resignation at will, so a Go game's failure in those calls must not void the round. The table

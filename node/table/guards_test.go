@@ -9,9 +9,9 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/link/linkpb"
 )
 
 // scriptedBout returns a scripted table of two players and a bot, at which the first player is to move with epoch 2.

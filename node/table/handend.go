@@ -7,11 +7,11 @@ import (
 
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/ending"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/mahjongtest"
 	"teahouse/pkg/mahjong/tablegame"

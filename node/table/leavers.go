@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // A player who leaves early is freed at once, but is unsettled while the table may still change the player's inventory. The

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

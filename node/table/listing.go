@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"teahouse/node/internal/movecodec"
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

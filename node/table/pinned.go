@@ -9,9 +9,9 @@ import (
 
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

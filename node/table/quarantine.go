@@ -5,8 +5,8 @@ import (
 
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -3,7 +3,7 @@ package table
 import (
 	"slices"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // rematchSettings returns the encoded CreateTable settings for a rematch. It is nil if a backend has passed setup data, which players

@@ -14,11 +14,11 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/fair"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/fair"
 	"teahouse/pkg/game/typed/typedtest"
 	"teahouse/pkg/gomoku"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/wire/wirepb"
 )

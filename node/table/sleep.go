@@ -6,9 +6,9 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
 )
 
 const (

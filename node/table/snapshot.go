@@ -7,9 +7,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
-	"teahouse/pkg/planted"
 )
 
 // Message returns the exact state of the table. It shares the bytes of events and records with the

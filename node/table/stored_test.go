@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

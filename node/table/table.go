@@ -6,10 +6,10 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -9,10 +9,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"time"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // player is a player that is online, or was a moment ago.

@@ -18,9 +18,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"mime"
 	"net/http"
 
-	"teahouse/pkg/operator"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

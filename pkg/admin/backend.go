@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 )
 
 // Backend is the part of a Cluster that serves an operator's backend; operator.Links describes the methods.

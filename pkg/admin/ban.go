@@ -5,9 +5,9 @@ import (
 	"math"
 	"time"
 
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 )
 
 // Suspender bans a player for a limited time. operator.Links and Client implement it.

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/httpcall"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/httpcall"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

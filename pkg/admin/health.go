@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 // HealthChecker is a Cluster that can say what is wrong with it. operator.Links and Client implement it.

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"strings"
 
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // versionedInventory is the body of a backend's write, and of the responses to its reads and writes.

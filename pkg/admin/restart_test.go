@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/cluster/simnet"
 )
 
 func TestHotRestartMayTakeTwoMinutes(t *testing.T) {

@@ -13,12 +13,12 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/passage"
-	"teahouse/pkg/value"
 )
 
 // Prefix is the common prefix of the API's paths.

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/link"
+	"teahouse/pkg/cluster/link"
 )
 
 // Asker calls a cluster method by name. operator.Links and Client implement it; Client reaches only the methods that

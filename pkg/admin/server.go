@@ -14,10 +14,10 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 // Cluster performs the operator's requests. operator.Links implements it and documents the methods.

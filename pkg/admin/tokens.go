@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
 )
 
 const (

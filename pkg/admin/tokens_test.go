@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/textfile/textfiletest"
+	"teahouse/pkg/base/textfile/textfiletest"
 )
 
 func TestTokenFileEncodings(t *testing.T) {

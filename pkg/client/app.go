@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -7,8 +7,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
 

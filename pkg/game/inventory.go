@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"maps"
 
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 )
 
 // MaxInventory limits an inventory that a player or a backend writes, and a player's request, in bytes of compact JSON.

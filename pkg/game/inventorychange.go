@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 )
 
 // A player decides much of what a hand's change meets, and often part of what it contains. So each key of a change applies by

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 )
 
 const (

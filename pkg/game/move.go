@@ -1,7 +1,7 @@
 package game
 
 import (
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -20,10 +20,10 @@ import (
 	"slices"
 	"strings"
 
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
-	"teahouse/pkg/textfile"
-	"teahouse/pkg/utf8json"
 )
 
 const (

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/pkg/base/textfile/textfiletest"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gamecase"
-	"teahouse/pkg/textfile/textfiletest"
 )
 
 type state struct {

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
-	"teahouse/pkg/utf8json"
 )
 
 // Replay plays the case with the current rules of g. The error names the step that fails or is rejected, or the first

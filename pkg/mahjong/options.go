@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"teahouse/pkg/jsonint"
+	"teahouse/pkg/base/jsonint"
 )
 
 // option describes one key of a rule set: where it is stored and which values it takes. Exactly one

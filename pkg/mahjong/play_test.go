@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
+	"teahouse/pkg/mahjong/bot"
 )
 
 // chooser answers the open prompt of a view.

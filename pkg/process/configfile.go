@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 )
 
 const (

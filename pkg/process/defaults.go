@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
 )
 
 // A setting's help gives a default that is a value as "(default 5s)", and describes any other as "(default: off)".

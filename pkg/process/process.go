@@ -29,7 +29,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"teahouse/pkg/logging"
+	"teahouse/pkg/process/logging"
 )
 
 // Process is one run of a program.

@@ -15,10 +15,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"teahouse/pkg/bundle"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/textfile"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/bundle"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
 )
 
 // A translation rewrites a flag value as people type it into the form that pflag reads. Each result is passed to the flag's Set.

@@ -5,7 +5,7 @@
 //	env, err := wire.ParseEnvelope(body)
 //	out, err = wire.AppendEnvelope(out, reply)
 //
-// The package starts nothing, does no I/O beyond Reader, and knows nothing of links (pkg/link uses
+// The package starts nothing, does no I/O beyond Reader, and knows nothing of links (pkg/cluster/link uses
 // its framing). Any package may import it. PROTOCOL.md introduces the protocol for client authors;
 // deploy/protocol generates it and the reference, which includes the sections below.
 //

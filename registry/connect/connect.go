@@ -21,8 +21,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"
 	"teahouse/registry/signed"

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/connect"
 	"teahouse/registry/registrytest"

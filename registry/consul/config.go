@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/keyfile"
 )
 
 // Config tells how to reach the registry. Only Addr is required.

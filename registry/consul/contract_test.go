@@ -10,8 +10,8 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/daemon"
 	"teahouse/registry"
 	"teahouse/registry/consul"
 	"teahouse/registry/registrytest"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 const (

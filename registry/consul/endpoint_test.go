@@ -20,7 +20,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/process/daemon"
 	"teahouse/registry"
 	"teahouse/registry/consul"
 )

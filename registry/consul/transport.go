@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // maxAnswer limits the body of one response, in bytes: room for several thousand instances.

@@ -15,7 +15,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/process/daemon"
 	"teahouse/registry/consul"
 )
 

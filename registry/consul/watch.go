@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 	"teahouse/registry"
 )
 

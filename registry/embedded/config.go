@@ -7,8 +7,8 @@ import (
 	"net"
 	"time"
 
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/cluster/peer"
 )
 
 // Bounds of one process, beside those of Config for all together.

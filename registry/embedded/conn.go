@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"sync"
 
-	"teahouse/pkg/peer"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/versions"
 )
 
 // protocol is HTTP/1.1 after the handshake of package peer.

@@ -9,7 +9,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 // Bare is a server without sockets, for bubbles of fake time.

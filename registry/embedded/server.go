@@ -25,7 +25,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 // Server is the registry server.

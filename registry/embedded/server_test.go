@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"

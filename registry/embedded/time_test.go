@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"
 )

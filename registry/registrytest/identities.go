@@ -4,7 +4,7 @@ import (
 	"sync"
 	"testing"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 // Identities issues credentials for tests, and creates a CA per cluster on demand. The zero value is usable.

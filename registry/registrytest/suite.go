@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 )
 

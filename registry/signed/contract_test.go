@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/daemon"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/process/daemon"
 	"teahouse/registry"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/registrytest"
 )

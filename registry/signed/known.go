@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/keyfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
 	"teahouse/registry"
 )
 

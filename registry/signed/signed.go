@@ -23,7 +23,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/registrytest"
 	"teahouse/registry/signed"

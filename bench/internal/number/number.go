@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
 )
 
 var grouped = regexp.MustCompile(`^\+?[1-9]\d{0,2}\.\d{3}$`)

@@ -33,7 +33,7 @@ import (
 	"time"
 
 	"teahouse/gateway/certs"
-	"teahouse/pkg/daemon"
+	"teahouse/pkg/process/daemon"
 )
 
 // chain is what a server presents to a client that has pinned some certificates.

@@ -16,10 +16,10 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -27,10 +27,10 @@ import (
 	"teahouse/deploy/cluster"
 	settings "teahouse/node/backend"
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 
 	"example.com/dice/studio/backend"

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
 	"teahouse/pkg/gamecase"
-	"teahouse/pkg/textfile"
 )
 
 const (

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/gamepipe"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/gamepipe"
 )
 
 const serveArgument = "serve-test-games"

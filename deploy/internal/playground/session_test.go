@@ -252,7 +252,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/gamepipe"
+	"teahouse/pkg/game/gamepipe"
 )
 
 type state struct{ Totals []int64 }

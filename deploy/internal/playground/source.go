@@ -16,9 +16,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gamepipe"
+	"teahouse/pkg/game/gamepipe"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 // An operator starts one node on a copy of the database while that is down, and later puts it back. The audit of play finds every hand in the original.

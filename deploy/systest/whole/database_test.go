@@ -13,7 +13,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

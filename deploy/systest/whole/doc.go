@@ -1,5 +1,5 @@
 // Package whole runs entire clusters in one process and in simulated time: the real nodes, gateways, registry and clients,
-// with Raft, links and TLS, on pkg/simnet and on disks that lose unsynced writes.
+// with Raft, links and TLS, on pkg/cluster/simnet and on disks that lose unsynced writes.
 //
 //	go test ./deploy/systest/whole -run Seeds -seeds 200
 //

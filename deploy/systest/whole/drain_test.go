@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/cluster/simnet"
 )
 
 // A drain that follows an add at once waits for no timeout. Simulated time leaves out CPU and disk contention, so only round

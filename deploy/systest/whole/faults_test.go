@@ -10,8 +10,8 @@ import (
 
 	"teahouse/bench/chaos"
 	"teahouse/deploy/systest/netlab"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/simnet"
 )
 
 var (

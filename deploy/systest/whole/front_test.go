@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/retry"
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/simnet"
 )
 
 // front is the clients' way to the gateways: a list of addresses, or a model of HAProxy on the clients' host.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/operator"
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/simnet"
 )
 
 // Only the link between the coordinator's leader and a shard's leader fails, and then a follower of that shard dies.

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"teahouse/bench/chaos"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const diagnoseEvery = 3 * time.Second

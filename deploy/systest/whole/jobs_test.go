@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 )
 
 func TestHealthNamesAFailingJob(t *testing.T) {

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"teahouse/node/host"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -16,10 +16,10 @@ import (
 
 	"teahouse/bench/chaos"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/simnet"
 )
 
 // fault lasts until it is repaired.

@@ -15,10 +15,10 @@ import (
 	"time"
 
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -15,9 +15,9 @@ import (
 	"teahouse/bench/chaos"
 	"teahouse/bench/swarm"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
 )
 
 // moveCost gives a node a capacity of 20 moves a second. A table asks for about one.

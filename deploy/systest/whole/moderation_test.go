@@ -11,8 +11,8 @@ import (
 
 	"teahouse/bench/chaos"
 	"teahouse/pkg/client"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/retry"
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/simnet"
 )
 
 // These faults leave every process working, so self-healing must not act on them for long, or at all.

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"teahouse/node/host"
+	"teahouse/pkg/admin/health"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/health"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,9 +13,9 @@ import (
 	"teahouse/bench/chaos"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/host"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/node/host"
-	"teahouse/pkg/simnet"
+	"teahouse/pkg/cluster/simnet"
 )
 
 // wanted is the highest count that a running node exports, as an autoscaler reads it.

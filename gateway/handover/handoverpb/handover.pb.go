@@ -14,7 +14,7 @@ import (
 	reflect "reflect"
 	sync "sync"
 	imagepb "teahouse/gateway/session/imagepb"
-	linkpb "teahouse/pkg/link/linkpb"
+	linkpb "teahouse/pkg/cluster/link/linkpb"
 	unsafe "unsafe"
 )
 
@@ -28,7 +28,7 @@ const (
 // Begin is the first message, sent by the old process. The listening sockets are passed with it.
 type Begin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Run           uint64                 `protobuf:"fixed64,1,opt,name=run,proto3" json:"run,omitempty"`                // the sender's run id; see pkg/peer
+	Run           uint64                 `protobuf:"fixed64,1,opt,name=run,proto3" json:"run,omitempty"`                // the sender's run id; see pkg/cluster/peer
 	Listeners     []string               `protobuf:"bytes,2,rep,name=listeners,proto3" json:"listeners,omitempty"`      // the purpose of each file descriptor, in order
 	Setup         []byte                 `protobuf:"bytes,3,opt,name=setup,proto3" json:"setup,omitempty"`              // startup settings of the process that are not on its command line
 	Asked         []string               `protobuf:"bytes,5,rep,name=asked,proto3" json:"asked,omitempty"`              // the configured address of each listener, in the same order; empty = not configured, or an earlier build
@@ -341,7 +341,7 @@ var File_gateway_handover_handoverpb_handover_proto protoreflect.FileDescriptor
 
 const file_gateway_handover_handoverpb_handover_proto_rawDesc = "" +
 	"\n" +
-	"*gateway/handover/handoverpb/handover.proto\x12\x14teahouse.handover.v1\x1a#gateway/session/imagepb/image.proto\x1a!pkg/link/linkpb/connections.proto\"\x9f\x01\n" +
+	"*gateway/handover/handoverpb/handover.proto\x12\x14teahouse.handover.v1\x1a#gateway/session/imagepb/image.proto\x1a)pkg/cluster/link/linkpb/connections.proto\"\x9f\x01\n" +
 	"\x05Begin\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x06R\x03run\x12\x1c\n" +
 	"\tlisteners\x18\x02 \x03(\tR\tlisteners\x12\x14\n" +

@@ -22,8 +22,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/logging"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/process/logging"
 )
 
 func newRecorder(t *testing.T, log logging.Config) *Recorder {

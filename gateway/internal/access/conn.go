@@ -14,7 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // Transport is the protocol of a connection.

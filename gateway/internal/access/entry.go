@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // entry is the record of a connection in the access log and the history.

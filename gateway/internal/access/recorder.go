@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/logging"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/process/logging"
 )
 
 // logBurst is the number of lines that may wait for the disk. A shutdown or a failed balancer ends all connections at once.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/registry"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/availability"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/registry"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/availability"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/token"
 )
 
 // maxForeignKeys limits the signatures that a token which fails here is checked against.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"teahouse/gateway/internal/availability"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // movesPerSecond limits how many clients are asked to move. Each move costs a handshake and an entry in the coordinator's log.

@@ -14,9 +14,9 @@ import (
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/route"
 	"teahouse/gateway/upstream"
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 type clients struct{ did string }

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // orderLifetime is how long a gateway fails /acceptz after the last order, so that it recovers without the coordinator's leader.

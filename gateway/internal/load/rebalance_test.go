@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // sessions is a fake Sessions whose clients leave when the test says so.

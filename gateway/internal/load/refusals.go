@@ -3,7 +3,7 @@ package load
 import (
 	"time"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 const (

@@ -15,9 +15,9 @@ import (
 
 	"teahouse/gateway/route"
 	"teahouse/gateway/upstream"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

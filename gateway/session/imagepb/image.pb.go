@@ -13,7 +13,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
-	linkpb "teahouse/pkg/link/linkpb"
+	linkpb "teahouse/pkg/cluster/link/linkpb"
 	unsafe "unsafe"
 )
 
@@ -736,7 +736,7 @@ var File_gateway_session_imagepb_image_proto protoreflect.FileDescriptor
 
 const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\n" +
-	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\x1apkg/link/linkpb/link.proto\"\xc5\x03\n" +
+	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\"pkg/cluster/link/linkpb/link.proto\"\xc5\x03\n" +
 	"\aSession\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +

@@ -1,4 +1,4 @@
-// The messages of pkg/link/linkpb/moderation.proto as JSON, in which 64-bit numbers are strings.
+// The messages of pkg/cluster/link/linkpb/moderation.proto as JSON, in which 64-bit numbers are strings.
 
 export interface Match { player: string; name: string; account: boolean; banned: boolean }
 export interface Score { table: string; hand: number; player: string; name: string; score: string; queue: string; finished_unix_ms: string }

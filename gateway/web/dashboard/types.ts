@@ -32,7 +32,7 @@ export interface View {
   nodes_wanted?: { count: number; reason: "measuring" | "minimum" | "demand" | "recent" | "surplus" | "replicating" | "falling"; seated: number; waiting: number };
 }
 
-/** Health is health.Result of package pkg/health. */
+/** Health is health.Result of package pkg/admin/health. */
 export interface Health {
   healthy: boolean;
   problems: { severity: string; where: string[]; what: string; since: string; runbook: string }[];

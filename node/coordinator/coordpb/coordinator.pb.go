@@ -14,7 +14,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
-	linkpb "teahouse/pkg/link/linkpb"
+	linkpb "teahouse/pkg/cluster/link/linkpb"
 	wirepb "teahouse/pkg/wire/wirepb"
 	unsafe "unsafe"
 )
@@ -9721,7 +9721,7 @@ var File_node_coordinator_coordpb_coordinator_proto protoreflect.FileDescriptor
 
 const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
-	"*node/coordinator/coordpb/coordinator.proto\x12\x17teahouse.coordinator.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1apkg/link/linkpb/link.proto\x1a\x1bpkg/wire/wirepb/table.proto\"d\n" +
+	"*node/coordinator/coordpb/coordinator.proto\x12\x17teahouse.coordinator.v1\x1a%pkg/cluster/link/linkpb/cluster.proto\x1a,pkg/cluster/link/linkpb/correspondence.proto\x1a\"pkg/cluster/link/linkpb/link.proto\x1a\x1bpkg/wire/wirepb/table.proto\"d\n" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +

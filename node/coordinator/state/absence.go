@@ -7,9 +7,9 @@ import (
 
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,9 +13,9 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/match"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // A ticket must stop being paired soon after its player has disconnected, without waiting for the regular check.

@@ -10,9 +10,9 @@ import (
 	"teahouse/node/coordinator/state/internal/receipts"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // BenchmarkRound measures 200 players who join, are matched, sit at a table and leave: 400 of their

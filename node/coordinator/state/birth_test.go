@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

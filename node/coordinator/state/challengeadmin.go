@@ -6,8 +6,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/challenges"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/origin"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/origin"
 )
 
 // Limits on the lengths of the lists in a linkpb.ChallengesReply.

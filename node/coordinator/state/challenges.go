@@ -12,9 +12,9 @@ import (
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

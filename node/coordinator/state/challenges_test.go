@@ -13,10 +13,10 @@ import (
 	"teahouse/node/coordinator/state/internal/challenges"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/records"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

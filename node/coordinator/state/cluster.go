@@ -8,13 +8,13 @@ import (
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/topology"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The cluster levels under their released names. pkg/versions says what each allows.
+// The cluster levels under their released names. pkg/cluster/versions says what each allows.
 const (
 	LevelFamilies = 3
 	LevelOwners   = 3

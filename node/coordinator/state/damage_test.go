@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // crowdedSnapshot has one of each record. Its players are, in this order: two at an open table, one that arrives there, one in a

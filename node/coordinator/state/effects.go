@@ -6,9 +6,9 @@ import (
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tables"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

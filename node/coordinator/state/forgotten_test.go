@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

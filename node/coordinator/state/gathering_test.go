@@ -10,8 +10,8 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // openQueue describes the open tables of one queue, which are numbered from 1. Each table has a letter for each of its players: m can

@@ -7,8 +7,8 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/match"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // planApart pairs the guests of load tests and the other players of a queue separately. Any client can be such a guest, and a round

@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 

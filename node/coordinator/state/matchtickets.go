@@ -13,8 +13,8 @@ import (
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/match"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

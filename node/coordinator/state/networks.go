@@ -2,9 +2,9 @@ package state
 
 import (
 	"teahouse/node/coordinator/state/internal/players"
-	"teahouse/pkg/origin"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/origin"
+	"teahouse/pkg/cluster/versions"
 )
 
 // One customer may have thousands of IPv6 addresses, so every limit of an address also applies to its networks; see package origin.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	"teahouse/pkg/origin"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/origin"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,8 +11,8 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/policy"
 	"teahouse/node/match"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

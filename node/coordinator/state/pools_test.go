@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 )
 
 func readModes(modes string) ([]Queue, error) {

@@ -13,9 +13,9 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/textfile/textfiletest"
+	"teahouse/pkg/base/textfile/textfiletest"
 	"teahouse/pkg/wire/wirepb"
 )
 

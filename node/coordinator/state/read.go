@@ -9,8 +9,8 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // This file has the queries for the leader and other parts of a node. Later log entries do not modify their results.

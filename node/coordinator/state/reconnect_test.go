@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

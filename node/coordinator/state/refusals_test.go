@@ -9,9 +9,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,8 +12,8 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tickets"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

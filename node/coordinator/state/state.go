@@ -20,7 +20,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/coordinator/state/internal/topology"
 	"teahouse/node/coordinator/state/internal/transfers"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,8 +8,8 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/creation"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

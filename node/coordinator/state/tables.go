@@ -10,9 +10,9 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/internal/creation"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
 )
 
 // confirmTable records a live table that has left its outbox, binds its players, and returns their notices.

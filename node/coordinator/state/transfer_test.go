@@ -10,9 +10,9 @@ import (
 	"teahouse/node/coordinator/state/internal/matches"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

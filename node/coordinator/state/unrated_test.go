@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

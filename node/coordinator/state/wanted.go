@@ -2,8 +2,8 @@ package state
 
 import (
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -16,10 +16,10 @@ import (
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
 	"teahouse/node/retention"
-	"teahouse/pkg/bundle"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/process/bundle"
 	"teahouse/pkg/wire/wirepb"
 )
 

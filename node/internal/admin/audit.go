@@ -14,10 +14,10 @@ import (
 
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/passage"
 	"teahouse/pkg/wire/wirepb"
 )
 

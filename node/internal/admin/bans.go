@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

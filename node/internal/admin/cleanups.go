@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 // A takedown or the deletion of an account changes a player's whole history. The database records that work with a cursor, so a

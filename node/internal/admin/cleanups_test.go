@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"teahouse/node/internal/service"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,9 +11,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/logging"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/process/logging"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

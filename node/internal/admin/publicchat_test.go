@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 type chatLimit struct {

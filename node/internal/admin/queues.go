@@ -8,8 +8,8 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"sync"
 
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
 )
 

@@ -14,10 +14,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 )
 
 // brokenLog is a database whose calls fail: before their commit, or after it if commits is set.

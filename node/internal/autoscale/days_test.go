@@ -13,9 +13,9 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/autoscale"
 	"teahouse/node/internal/headroom"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/ring"
 	"teahouse/pkg/wire/wirepb"
 )
 

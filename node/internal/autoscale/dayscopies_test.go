@@ -7,9 +7,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/ring"
 )
 
 // group is a Raft group without a log.

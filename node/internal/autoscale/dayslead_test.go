@@ -11,9 +11,9 @@ import (
 	"teahouse/node/internal/headroom"
 	"teahouse/node/internal/ledger"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 )
 
 const giveUpAfter = 10 * time.Minute

@@ -9,9 +9,9 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/headroom"
 	"teahouse/node/internal/usage"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 )
 
 const (

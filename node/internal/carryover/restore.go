@@ -12,10 +12,10 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/store/gormstore"
 )
 
 // carryWithin bounds the lookups and the command of one batch.

@@ -17,7 +17,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/guard"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 )
 
 // AdviseAuthor logs each game in own whose correspondence matches end for all players when one of three or more drops out.

@@ -11,10 +11,10 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/home"
 	"teahouse/node/internal/guard"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/textfile"
 	"teahouse/pkg/wire/wirepb"
 )
 

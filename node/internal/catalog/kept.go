@@ -8,8 +8,8 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // Start is the configuration with which this node would bootstrap a new cluster.

@@ -4,7 +4,7 @@
 // It is pure. The coordinator and the shard both import it, so that they agree on what an item means.
 package creation
 
-import "teahouse/pkg/link/linkpb"
+import "teahouse/pkg/cluster/link/linkpb"
 
 // Kind says what an item asks of its shard.
 type Kind uint8

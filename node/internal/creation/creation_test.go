@@ -3,7 +3,7 @@ package creation
 import (
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func TestKindOf(t *testing.T) {

@@ -14,10 +14,10 @@ import (
 	"time"
 
 	"teahouse/node/internal/service"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -28,10 +28,10 @@ import (
 
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

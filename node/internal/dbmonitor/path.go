@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"teahouse/node/internal/workwatch"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

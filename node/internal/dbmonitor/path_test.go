@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
 )
 
 // probed is a Store that can only be probed.

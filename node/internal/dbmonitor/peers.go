@@ -10,8 +10,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 const (

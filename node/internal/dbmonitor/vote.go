@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/durable"
+	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"teahouse/node/home"
 	"teahouse/node/login"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"teahouse/node/internal/workers"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 )
 
 func TestIsGuest(t *testing.T) {

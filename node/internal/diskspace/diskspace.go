@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/phase"
+	"teahouse/pkg/base/phase"
 )
 
 // Monitor is safe for concurrent use.

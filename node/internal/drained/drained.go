@@ -6,7 +6,7 @@ import (
 	"context"
 	"log/slog"
 
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 const reason = "drained: this node has left the cluster; remove it, or start it with an empty data directory to add it again"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/status"
+	"teahouse/pkg/process/status"
 )
 
 func TestIdleIsLiveAndNotReady(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"context"
 	"time"
 
-	"teahouse/pkg/phase"
+	"teahouse/pkg/base/phase"
 )
 
 // Poll is periodic work. Only Every and Step are required.

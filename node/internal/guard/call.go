@@ -18,7 +18,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/panics"
+	"teahouse/pkg/base/panics"
 )
 
 const (

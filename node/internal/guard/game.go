@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 )
 
 // guarded wraps a game. The game's constant properties are read once, so asking for them cannot fail.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 )
 
 // faulty fails as its input says.

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"time"
 
+	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
-	"teahouse/pkg/panics"
 )
 
 // hand wraps a game's hand.

@@ -21,7 +21,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/ledger"
 	"teahouse/node/placement"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const (

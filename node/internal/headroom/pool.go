@@ -8,8 +8,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/ledger"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/ledger"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // world is a cluster with one game. Every step takes effect within a second.

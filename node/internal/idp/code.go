@@ -16,10 +16,10 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
 
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/cluster/httpcall"
 	"teahouse/pkg/game"
-	"teahouse/pkg/httpcall"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/textfile"
 	"teahouse/pkg/wire/wirepb"
 )
 

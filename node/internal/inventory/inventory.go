@@ -29,11 +29,11 @@ import (
 	"teahouse/node/internal/memo"
 	"teahouse/node/internal/policy"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"slices"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // gateways are those that have a link to any replica of a group.

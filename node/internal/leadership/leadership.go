@@ -15,7 +15,7 @@ import (
 	"cmp"
 	"slices"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // Reason says why a leadership moves. Logs, metrics and the dashboard show it.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // order compares how well the replicas of one group would serve its players.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // TestScenarios checks the files in testdata. Each paragraph has a comment, facts, a line of dashes and the decision. The node a leads,

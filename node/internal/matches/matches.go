@@ -27,10 +27,10 @@ import (
 	"teahouse/node/home"
 	"teahouse/node/internal/memo"
 	"teahouse/node/internal/restore"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,11 +12,11 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/registry"
 )
 

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 )
 
 func TestNewcomer(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/phase"
-	"teahouse/pkg/raftgroup"
 )
 
 const (

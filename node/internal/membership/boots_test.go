@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 func started(server string, boot uint64) peer.Peer { return peer.Peer{Server: server, Boot: boot} }

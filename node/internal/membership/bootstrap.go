@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/registry"
 )
 

@@ -12,10 +12,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
 	"teahouse/registry"
 )
 
@@ -144,7 +144,7 @@ func TestNoSecondCluster(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		data, logs := t.TempDir(), vfs.NewMem()
 		start := func(database *births, listed ...registry.Instance) error {
-			disk := must(store.Open(data, store.Config{Cluster: "k", Sync: true, FS: logs}))
+			disk := must(raftstore.Open(data, raftstore.Config{Cluster: "k", Sync: true, FS: logs}))
 			defer disk.Close()
 			n := New(Config{Name: "b", Server: "b-disk", Data: data, Disk: disk, Expect: 1, Logger: discard})
 			reg := new(listing)

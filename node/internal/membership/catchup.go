@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 const (

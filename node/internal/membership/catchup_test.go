@@ -5,7 +5,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 // entriesPerCheck is what a busy group commits between two checks. Its entries are large, so they are few.

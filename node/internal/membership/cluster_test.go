@@ -29,16 +29,16 @@ import (
 	"teahouse/node/roster"
 	"teahouse/node/shard"
 	"teahouse/node/table/tabletest"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/raftgroup/transport"
+	"teahouse/pkg/cluster/simnet"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
-	"teahouse/pkg/raftgroup/transport"
-	"teahouse/pkg/simnet"
-	"teahouse/pkg/token"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire"
 	"teahouse/registry"
 )
@@ -110,7 +110,7 @@ func (c *cluster) machine(name string) *machine {
 
 func (c *cluster) start(name string) {
 	m := c.machine(name)
-	disk := must(store.Open(m.dir, store.Config{Cluster: "test", Sync: true, FS: m.logs}))
+	disk := must(raftstore.Open(m.dir, raftstore.Config{Cluster: "test", Sync: true, FS: m.logs}))
 	m.Node = New(Config{
 		Usage: func() *linkpb.Usage { return nil },
 		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter, ShrinkAfter: time.Minute,

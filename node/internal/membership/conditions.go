@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	problem "teahouse/pkg/admin/health" // this package has a type named health
+	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/game"
-	problem "teahouse/pkg/health" // this package has a type named health
-	"teahouse/pkg/link"
 )
 
 // Observe adds what this node sees of its links, the groups' leaders, the cluster's load, its stop, its disk and its clock.

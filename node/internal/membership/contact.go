@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/phase"
-	"teahouse/pkg/retry"
 )
 
 const (

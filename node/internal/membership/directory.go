@@ -4,8 +4,8 @@ import (
 	"maps"
 	"sync"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/registry"
 )
 

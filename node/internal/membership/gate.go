@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"teahouse/node/coordinator"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // gate keeps a node that has just started from being ready until the cluster can lose another one, because an orchestrator stops

@@ -6,8 +6,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/placement"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 // Each reason alone keeps the gate closed, and none closes it again.

@@ -9,10 +9,10 @@ import (
 
 	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

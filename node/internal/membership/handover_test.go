@@ -10,11 +10,11 @@ import (
 
 	"teahouse/node/internal/leadership"
 	"teahouse/node/placement"
+	problem "teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
-	problem "teahouse/pkg/health"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
 	"teahouse/pkg/wire/wirepb"
 )
 

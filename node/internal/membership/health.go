@@ -10,10 +10,10 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 func TestRecordsTravelWhole(t *testing.T) {

@@ -12,12 +12,12 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/retry"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/leadership"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/raftgroup"
 	"teahouse/registry"
 )
 

@@ -10,9 +10,9 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -10,10 +10,10 @@ import (
 	"teahouse/node/internal/headroom"
 	"teahouse/node/internal/usage"
 	"teahouse/node/placement"
+	problem "teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	problem "teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 // loadLogTimeout bounds the wait for one log entry about the load.

@@ -13,10 +13,10 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/internal/service"
 	"teahouse/node/placement"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -19,13 +19,13 @@ import (
 	"teahouse/node/remote"
 	"teahouse/node/roster"
 	"teahouse/node/shard"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/peer"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/raftgroup/store"
-	"teahouse/pkg/versions"
 )
 
 // Config holds the settings and dependencies that exist before the node has any connection.
@@ -33,7 +33,7 @@ type Config struct {
 	Name        string // as in the certificate
 	Server      raftgroup.ServerID
 	Zone, Data  string
-	Disk        *store.Disk
+	Disk        *raftstore.Disk
 	Expect      int           // number of nodes that bootstrap the cluster
 	GiveUpAfter time.Duration // how long a node may be unreachable before it is evicted
 	ShrinkAfter time.Duration // how long the demand must stay lower before fewer nodes are wanted
@@ -88,7 +88,7 @@ type Node struct {
 	name         string
 	server       raftgroup.ServerID
 	log          *slog.Logger
-	disk         *store.Disk
+	disk         *raftstore.Disk
 	used         bool // groups have been started on this disk
 	birth        game.Birth
 	boots        *boots

@@ -10,11 +10,11 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/service"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

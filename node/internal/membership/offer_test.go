@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/link"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/peer"
 )
 
 func TestLeaderSubtractsItsPauseFromLostLinks(t *testing.T) {

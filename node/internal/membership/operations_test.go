@@ -12,11 +12,11 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/simnet"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/simnet"
-	"teahouse/pkg/versions"
 )
 
 var newestLevel = versions.Levels().Max

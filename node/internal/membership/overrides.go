@@ -11,9 +11,9 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/placement"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/node/placement"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // maxRecords limits the records that travel with each survey.

@@ -9,8 +9,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/placement"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 )
 
 func TestTransferProgress(t *testing.T) {

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/versions"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"teahouse/node/internal/leadership"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 func TestOnlyAWrongReleaseMayBeReplaced(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const (

@@ -2,7 +2,7 @@ package membership
 
 import (
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )
 

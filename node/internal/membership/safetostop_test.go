@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/leadership"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 // TestLacking: a node may stop only if an up-to-date majority remains, including a replica that can lead.

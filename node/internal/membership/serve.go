@@ -15,11 +15,11 @@ import (
 	"teahouse/node/internal/service"
 	"teahouse/node/leader"
 	"teahouse/node/shard"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/tracing"
+	"teahouse/pkg/process/tracing"
 	"teahouse/registry"
 )
 

@@ -1,8 +1,8 @@
 package membership
 
 import (
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // Site implements shard.Config.Site. The cluster counts as reachable if a gateway is linked and the coordinator, which logins need, has a

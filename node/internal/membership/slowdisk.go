@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/phase"
-	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/raftgroup"
 )
 
 const (

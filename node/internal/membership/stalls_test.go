@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 func TestWhichShardsAreStalled(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/leadership"
-	"teahouse/pkg/link"
+	"teahouse/pkg/cluster/link"
 )
 
 // Stats is the cluster's health as the coordinator's leader sees it. On other nodes it is empty.

@@ -10,11 +10,11 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"teahouse/node/coordinator"
+	problem "teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/simnet"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	problem "teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/simnet"
-	"teahouse/pkg/versions"
 )
 
 // term asks nodes to stop, as SIGTERM does.

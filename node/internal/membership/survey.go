@@ -13,12 +13,12 @@ import (
 	"teahouse/node/internal/leadership"
 	"teahouse/node/internal/service"
 	"teahouse/node/placement"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
-	"teahouse/pkg/raftgroup"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

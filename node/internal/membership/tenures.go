@@ -4,8 +4,8 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 // tenures notices a preferred leader that keeps losing its leadership, as behind links that fail every few seconds. Such a node looks

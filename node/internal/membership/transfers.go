@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"teahouse/node/placement"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 // Transfer implements coordinator.Config.Transfer.

@@ -5,9 +5,9 @@ import (
 	"errors"
 
 	"teahouse/node/shard"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/raftgroup"
 )
 
 // OtherVoters returns the voters of a group apart from this node. A voter that has left the member list counts, and never answers.

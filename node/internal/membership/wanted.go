@@ -15,8 +15,8 @@ import (
 	"teahouse/node/internal/duty"
 	"teahouse/node/internal/headroom"
 	"teahouse/node/internal/usage"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 )
 
 // wantedLease keeps the highest count that any node exports right, and leaves no gap during an election or a loss of quorum. A node

@@ -7,7 +7,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/internal/autoscale"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func TestCopyOfNodesWantedHasALease(t *testing.T) {

@@ -2,8 +2,8 @@ package policy
 
 import (
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // PrivateQueue is the queue name of tables created by rooms, backends and unrated challenges.

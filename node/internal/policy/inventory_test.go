@@ -3,8 +3,8 @@ package policy
 import (
 	"testing"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 func TestHostsChangeInventoriesOnlyIfTheGameAllowsIt(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 func TestLateRule(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 // narrowSeats is the most seats that a table can have below cluster level versions.OpenGames.

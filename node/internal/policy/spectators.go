@@ -1,8 +1,8 @@
 package policy
 
 import (
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // Private reports whether a new table admits no spectators, whatever its game and its queue allow. A host opens the table of a room or

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 )
 
 func TestPrivateUnlessOpened(t *testing.T) {

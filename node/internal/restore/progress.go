@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
 )
 
 const (

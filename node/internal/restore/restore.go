@@ -25,9 +25,9 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/duty"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -18,9 +18,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/storetest"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 

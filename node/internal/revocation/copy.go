@@ -4,8 +4,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 )
 
 // currentFor is how long after its last update a Copy counts as up to date.

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -3,7 +3,7 @@ package revocation
 import (
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // A logout is confirmed after one save, so that save must reach the newest revocation however many batches precede it.

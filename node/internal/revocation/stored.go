@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
 )
 
 const revoked = "this login was revoked: log in again"

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/utf8json"
 )
 
 func TestParseCommand(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"os"
 	"time"
 
-	"teahouse/pkg/rawio"
+	"teahouse/pkg/base/rawio"
 )
 
 // intervals is the number of parts into which a time limit is divided.

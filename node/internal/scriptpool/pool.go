@@ -19,9 +19,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/base/latency"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/latency"
 )
 
 // maxQueued limits the requests that wait for a worker.

@@ -11,10 +11,10 @@ import (
 	"strconv"
 	"strings"
 
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
 )
 
 // The messages of deploy/docs/en/reference/worker-protocol.md.

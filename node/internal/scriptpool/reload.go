@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/retry"
 )
 
 const (

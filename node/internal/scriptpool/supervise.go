@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/retry"
 )
 
 // The pause before a worker is replaced, if it failed to start or ended unused within stableAfter. It doubles each time.

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/retry"
 )
 
 // twinsLast is how long one pair of processes answers CallTwins. Two hash seeds may order a set alike by chance, so the next pair gets

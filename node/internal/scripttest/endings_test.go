@@ -19,10 +19,10 @@ import (
 	"teahouse/node/internal/scriptpool"
 	nodetable "teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // The first seat forfeits the first hand and plays all others. The rules score that hand through their resign function.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 )
 
 const (

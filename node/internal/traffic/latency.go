@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"teahouse/pkg/latency"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/base/latency"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // A node is an outlier if its mean latency exceeds both the floor and this multiple of the median node's. The alert NodeSlow

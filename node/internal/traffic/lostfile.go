@@ -8,9 +8,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const (

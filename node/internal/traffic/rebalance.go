@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

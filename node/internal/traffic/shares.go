@@ -3,7 +3,7 @@ package traffic
 import (
 	"sort"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // A gateway is even with the others if it differs from its share by at most this many clients, or this percentage.

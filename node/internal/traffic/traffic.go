@@ -17,10 +17,10 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/service"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/token"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/wire/wirepb"
 )
 

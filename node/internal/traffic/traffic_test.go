@@ -12,8 +12,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/service"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

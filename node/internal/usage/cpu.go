@@ -10,7 +10,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"teahouse/pkg/link"
+	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/process"
 )
 

@@ -3,8 +3,8 @@ package usage
 import (
 	"time"
 
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 const (

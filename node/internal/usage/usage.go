@@ -18,8 +18,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 const (

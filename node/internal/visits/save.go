@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 const (

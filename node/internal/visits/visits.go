@@ -18,9 +18,9 @@ import (
 	"teahouse/node/home"
 	"teahouse/node/internal/service"
 	"teahouse/node/internal/workers"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"time"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
-	"teahouse/pkg/retry"
 )
 
 const (

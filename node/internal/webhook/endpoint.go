@@ -17,7 +17,7 @@ import (
 	"strconv"
 	"time"
 
-	"teahouse/pkg/utf8json"
+	"teahouse/pkg/base/utf8json"
 )
 
 // Endpoint is a URL of the operator's backend.

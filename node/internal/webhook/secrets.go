@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/keyfile"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
 )
 
 const (

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"teahouse/node/internal/duty"
-	"teahouse/pkg/chat"
-	"teahouse/pkg/retry"
+	"teahouse/pkg/base/retry"
+	"teahouse/pkg/wire/chat"
 )
 
 // List is safe for concurrent use. The zero value has no file and no words.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"teahouse/node/home"
-	"teahouse/pkg/panics"
+	"teahouse/pkg/base/panics"
 )
 
 // Within runs a job in a pool and calls done exactly once, from any goroutine: with the job's result, or with an error if the pool

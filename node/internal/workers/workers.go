@@ -15,8 +15,8 @@ import (
 	"github.com/panjf2000/ants/v2"
 
 	"teahouse/node/home"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/panics"
+	"teahouse/pkg/base/panics"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

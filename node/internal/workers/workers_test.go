@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/phase"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const (

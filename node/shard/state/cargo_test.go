@@ -10,8 +10,8 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/versions"
 )
 
 // A compact snapshot stores sleeping matches compressed, as they are in memory. The build that wrote it has already accepted them,

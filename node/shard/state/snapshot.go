@@ -15,8 +15,8 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // snapshot is the state at one moment, copied on write: a table is copied when it is about to change or its turn comes to be

@@ -17,9 +17,9 @@ import (
 	"teahouse/node/internal/creation"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 

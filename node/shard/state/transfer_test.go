@@ -7,8 +7,8 @@ import (
 
 	"teahouse/node/internal/policy"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 )
 
 // No player can move in a frozen match, so a transfer that leaves the match where it was postpones its deadline by as long as it took.

@@ -6,8 +6,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/versions"
-	"teahouse/pkg/versions/versionstest"
+	"teahouse/pkg/cluster/versions"
+	"teahouse/pkg/cluster/versions/versionstest"
 )
 
 // The fast path for frequent commands gives the same answer as versions.Unknown.

@@ -13,11 +13,11 @@ import (
 	"teahouse/node/internal/policy"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

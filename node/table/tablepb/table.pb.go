@@ -15,7 +15,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
-	linkpb "teahouse/pkg/link/linkpb"
+	linkpb "teahouse/pkg/cluster/link/linkpb"
 	wirepb "teahouse/pkg/wire/wirepb"
 	unsafe "unsafe"
 )
@@ -6678,7 +6678,7 @@ var File_node_table_tablepb_table_proto protoreflect.FileDescriptor
 
 const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\x87\x02\n" +
+	"\x1enode/table/tablepb/table.proto\x12\x11teahouse.table.v1\x1a%pkg/cluster/link/linkpb/cluster.proto\x1a,pkg/cluster/link/linkpb/correspondence.proto\x1a\x1dpkg/wire/wirepb/archive.proto\x1a\x1dpkg/wire/wirepb/methods.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\x87\x02\n" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\x04R\tadvanceMs\x12\x16\n" +

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // highWait is the CPU wait from which an operator is told what it means.

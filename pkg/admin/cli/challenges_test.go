@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // askedMethod is a cluster that records the last call.

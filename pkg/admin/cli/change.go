@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func drainCommand(t *target) *cobra.Command {

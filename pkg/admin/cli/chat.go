@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func muteCommand(t *target) *cobra.Command {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // checkCommand checks whether a node or gateway is safe to stop, for scripts that stop machines one at a time.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // small is a fake cluster in which node-2 is not safe to stop and shard 3 gets another leader. Methods that it does not define panic.

@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/process"
 )
 

@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // connectionsText is the part of "why" that comes from the gateways. c is nil if the admin API runs an earlier release.

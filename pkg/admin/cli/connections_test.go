@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 func TestConnectionsText(t *testing.T) {

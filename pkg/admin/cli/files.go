@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/durable"
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/durable"
+	"teahouse/pkg/base/textfile"
 )
 
 // stream is the FILE argument for standard input or output. A command in a container cannot otherwise reach the operator's files.

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/cluster/peer"
 )
 
 // receiver records what the commands with a FILE argument send. Its only bucket is empty.

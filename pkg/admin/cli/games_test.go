@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 )
 
 func TestGamesTellOlderFromMissingVersions(t *testing.T) {

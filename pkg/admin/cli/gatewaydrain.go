@@ -12,10 +12,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
-	"teahouse/pkg/peer"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,9 +8,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 )
 
 func TestMembersNamesTheSlowNode(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/process"
 	"teahouse/pkg/wire/wirepb"
 )

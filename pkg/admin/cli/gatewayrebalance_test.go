@@ -10,8 +10,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

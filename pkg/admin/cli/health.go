@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/health"
+	"teahouse/pkg/admin/health"
 	"teahouse/pkg/process"
 )
 

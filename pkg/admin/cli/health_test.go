@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/health"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/health"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 

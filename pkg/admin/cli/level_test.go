@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 func TestLevelExplainsMissingGateways(t *testing.T) {

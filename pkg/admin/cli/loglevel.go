@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 func logLevelCommand(t *target) *cobra.Command {

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // oneDead is a cluster whose node-4 does not respond.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 )
 
 // maintenanceCommand schedules a period in which no new tables start.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func TestTroubledNodeIsNotBalanced(t *testing.T) {

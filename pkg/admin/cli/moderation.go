@@ -15,9 +15,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 )
 
 func moderationCommands(t *target) []*cobra.Command {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 // A player's text cannot add lines or escape sequences to a moderator's terminal.

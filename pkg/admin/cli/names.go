@@ -10,9 +10,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
 )
 
 // player resolves a PLAYER argument. Digits are always an ID, so that a name equal to another player's ID cannot redirect a command.

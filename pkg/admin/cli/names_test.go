@@ -11,9 +11,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 )
 
 // directory answers searches, and fails every other call with the ID that it was given.

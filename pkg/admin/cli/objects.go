@@ -8,10 +8,10 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/spf13/cobra"
 
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/value"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/process"
-	"teahouse/pkg/value"
 )
 
 // objectsCommand manages the S3 buckets that other applications use.

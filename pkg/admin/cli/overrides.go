@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func moveCommand(t *target) *cobra.Command {

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // playerCommands returns the commands ban, kick, unban, unmute and reset.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 )
 
 // maxQueues is the size of the largest queues.json that nodes accept.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/process"
 )
 

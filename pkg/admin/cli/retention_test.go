@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
 )
 
 // counting is a fake cluster whose Retention method returns answers in order.

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link"
+	"teahouse/pkg/cluster/link"
 )
 
 // rpcCommand calls any published method, so that a new one needs no command of its own.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
-	"teahouse/pkg/operator"
 )
 
 // changes is a cluster that records the last change that it was asked for.

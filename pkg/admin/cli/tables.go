@@ -15,10 +15,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 )
 
 func gamesCommand(t *target) *cobra.Command {

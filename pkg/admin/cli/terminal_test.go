@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"teahouse/pkg/admin"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
+	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 const controls = "\x1b\a\r\u009b\u202e"

@@ -23,7 +23,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/pkg/textfile"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/wire"
 )
 

@@ -22,8 +22,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

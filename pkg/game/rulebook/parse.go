@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strconv"
 
+	"teahouse/pkg/base/jsonint"
 	"teahouse/pkg/game"
-	"teahouse/pkg/jsonint"
 	"teahouse/pkg/wire/wirepb"
 )
 

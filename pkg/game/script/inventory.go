@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
 

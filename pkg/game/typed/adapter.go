@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"time"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
 	"teahouse/pkg/game/rulebook"
-	"teahouse/pkg/utf8json"
 )
 
 // adapter is the game.Game of an engine.

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"maps"
 
+	"teahouse/pkg/base/jsonint"
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
-	"teahouse/pkg/jsonint"
-	"teahouse/pkg/utf8json"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -3,8 +3,8 @@ package typed
 import (
 	"encoding/json"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game/budget"
-	"teahouse/pkg/utf8json"
 )
 
 // Limits on the encoded size of a hand's parts below cluster level 11, in bytes. Package budget has the current ones.

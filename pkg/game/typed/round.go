@@ -7,9 +7,9 @@ import (
 	"reflect"
 	"slices"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
-	"teahouse/pkg/utf8json"
 )
 
 // Conclude implements game.Concluder.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
+	"teahouse/pkg/mahjong/bot"
 )
 
 // Play plays a hand to its end and returns its inputs. Each seat mixes bot moves, random moves and

@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"sync"
 
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
+	"teahouse/pkg/mahjong/bot"
 )
 
 // maxPlayers limits the cached bots, of 128 kB each. A node normally sees a handful of rule sets;

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"teahouse/pkg/base/jsonint"
 	"teahouse/pkg/game"
-	"teahouse/pkg/jsonint"
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/notation"
 )

@@ -7,8 +7,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/bot"
 	"teahouse/pkg/game"
+	"teahouse/pkg/mahjong/bot"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 

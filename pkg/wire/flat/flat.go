@@ -6,7 +6,7 @@
 //	var f flat.Fields
 //	if !f.Read(b, 1<<1, 1<<2) { /* leave it to protobuf */ }
 //
-// It decodes only the common encoding and leaves the rest to protobuf, so all error reports come from protobuf. Only pkg/wire, pkg/link,
+// It decodes only the common encoding and leaves the rest to protobuf, so all error reports come from protobuf. Only pkg/wire, pkg/cluster/link,
 // pkg/client and node/internal/movecodec import it, and their fuzz tests compare it with protobuf.
 package flat
 

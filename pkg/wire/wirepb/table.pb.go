@@ -3473,7 +3473,7 @@ func (x *Prolonged) GetReserveMs() uint32 {
 type Committed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
-	Commitment    []byte                 `protobuf:"bytes,2,opt,name=commitment,proto3" json:"commitment,omitempty"`        // SHA-256 of seed, table and hand: see pkg/fair
+	Commitment    []byte                 `protobuf:"bytes,2,opt,name=commitment,proto3" json:"commitment,omitempty"`        // SHA-256 of seed, table and hand: see pkg/game/fair
 	WaitMs        uint32                 `protobuf:"varint,3,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"` // how long the deal waits for nonces of connected seats
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

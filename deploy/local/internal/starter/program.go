@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"teahouse/pkg/invocation"
+	"teahouse/pkg/base/invocation"
 )
 
 // program describes how this process was built and started.

@@ -13,7 +13,7 @@ import (
 
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
-	"teahouse/pkg/gormstore"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 

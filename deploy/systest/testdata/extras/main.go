@@ -20,12 +20,12 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/program"
+	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed/typedtest"
 	"teahouse/pkg/gomoku/gomokupb"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
+	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
-	"teahouse/pkg/utf8json"
 )
 
 // Round is what a hand knows of its round. It is zero at a table that was created below cluster level 12.

@@ -1,4 +1,4 @@
-// The length limits of a chat message, as in pkg/chat. An input's maxlength cannot apply them, because it counts UTF-16 units.
+// The length limits of a chat message, as in pkg/wire/chat. An input's maxlength cannot apply them, because it counts UTF-16 units.
 import { t } from "./words";
 
 const mostCharacters = 200; // as readers count them

@@ -1,4 +1,4 @@
-// What is said in one place, as pkg/chat's Follower has it: pushed in any order and with losses, and read; each line once.
+// What is said in one place, as pkg/wire/chat's Follower has it: pushed in any order and with losses, and read; each line once.
 import type { ChatLine } from "../../proto/people";
 
 export interface Lines {

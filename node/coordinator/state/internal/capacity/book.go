@@ -6,8 +6,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/ledger"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/ring"
 )
 
 // Want is a table that players wait for.

@@ -11,9 +11,9 @@ import (
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/topology"
 	"teahouse/node/internal/ledger"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/ring"
 )
 
 // Counter counts tables or matches.

@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/ledger"
+	"teahouse/pkg/cluster/ring"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/ring"
-	"teahouse/pkg/versions"
 )
 
 // Placer places live tables at one log time. A table counts from the moment at which it is in an outbox, long before its load shows.

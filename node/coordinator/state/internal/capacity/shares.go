@@ -6,8 +6,8 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/topology"
 	"teahouse/node/coordinator/state/internal/transfers"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // Transfers move matches off retiring shards, and rebalance ("level") the other shards. New matches are placed with some slack, so

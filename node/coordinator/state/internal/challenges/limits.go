@@ -7,8 +7,8 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	"teahouse/pkg/origin"
 	"teahouse/pkg/wire/wirepb"
 )
 

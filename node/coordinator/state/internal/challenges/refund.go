@@ -3,8 +3,8 @@ package challenges
 import (
 	"slices"
 
+	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
-	"teahouse/pkg/planted"
 )
 
 // Refund stops counting the rated challenge of an aborted match, which was accepted at a Unix time.

@@ -3,7 +3,7 @@ package env
 
 import (
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/versions"
+	"teahouse/pkg/cluster/versions"
 )
 
 // Env reads replicated values, so every replica gets the same answers at the same log index.

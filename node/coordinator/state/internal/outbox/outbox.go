@@ -13,9 +13,9 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/creation"
 	"teahouse/node/internal/ledger"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 // Item is one request to a shard. It is never modified once it is in an outbox, because the leader reads Create without the lock.

@@ -8,10 +8,10 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/records"
+	"teahouse/pkg/cluster/origin"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/origin"
-	"teahouse/pkg/token"
-	"teahouse/pkg/versions"
 )
 
 // Registry holds the players. Every login adds its player, so a missing player has been evicted ("forgotten"), and no session epoch

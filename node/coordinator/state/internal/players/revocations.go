@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/token"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

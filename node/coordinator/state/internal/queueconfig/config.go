@@ -14,8 +14,8 @@ import (
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/internal/ledger"
 	"teahouse/node/match"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/policy"
-	"teahouse/pkg/textfile"
-	"teahouse/pkg/value"
+	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/base/value"
 )
 
 // queueFile is a queues.json.

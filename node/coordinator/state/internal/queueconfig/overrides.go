@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/versions"
 )
 
 // DefaultStartAfterMs is the default of Queue.StartAfter.

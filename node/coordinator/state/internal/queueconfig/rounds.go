@@ -6,8 +6,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/internal/policy"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // A queue's mode may have open tables, or rounds that the rules end. Both can have more than MaxHands hands. Like a mode's seats,

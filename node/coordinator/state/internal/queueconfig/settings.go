@@ -11,8 +11,8 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/topology"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/versions"
 )
 
 // Settings are what a leader writes into the log for all replicas, see coordinator.Config.

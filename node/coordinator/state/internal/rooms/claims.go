@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
-	"teahouse/pkg/origin"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // Regroup is a linkpb.Regroup that the leader is to send. It is comparable, and its zero value stands for none.

@@ -9,8 +9,8 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/match"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // botRating stands for a bot when teams are balanced. It is the displayed rating of a strong one.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 )
 
 // A player gets the chosen seat if it exists and no other player wants it. An impossible choice leaves no player without a seat.

@@ -5,10 +5,10 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/placement"
+	"teahouse/pkg/base/planted"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
-	"teahouse/pkg/planted"
-	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 

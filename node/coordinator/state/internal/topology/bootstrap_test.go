@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/cluster/link/linkpb"
 )
 
 func TestPlacement(t *testing.T) {

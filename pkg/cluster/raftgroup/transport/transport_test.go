@@ -1,0 +1,298 @@
+package transport
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"io"
+	"log/slog"
+	"net"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/simnet"
+	"teahouse/pkg/cluster/versions"
+)
+
+const (
+	timeout = 500 * time.Millisecond
+	port    = 7000
+)
+
+// server is a Transport on a simulated host, which answers every request with success.
+type server struct {
+	*Transport
+	process *simnet.Process
+	stuck   atomic.Bool // drops the data on the first connection that this server dialed
+}
+
+func serve(t *testing.T, n *simnet.Net, name string, speaks versions.Range) *server {
+	s := &server{process: n.Start(name)}
+	var dialled atomic.Int32
+	proven := claim(t, peer.RoleNode, strings.TrimSuffix(name, "-0f"), name, s.process, func(c net.Conn) net.Conn {
+		if dialled.Add(1) == 1 {
+			return stuck{c, &s.stuck}
+		}
+		return c
+	})
+	l, err := s.process.Listen(s.process.Addr(port))
+	if err != nil {
+		t.Fatal(err)
+	}
+	peers := Addressed{proven, proven.Port(l), func(id ServerID) (string, bool) { return n.Start(string(id)).Addr(port), true }}
+	s.Transport = New(Config{Peers: peers, Versions: speaks, Timeout: timeout, Logger: slog.New(slog.DiscardHandler), Handler: Handler{
+		Broken: func(ServerID) {},
+		Beat: func(group uint32, req *raft.AppendEntriesRequest) Progress {
+			return Progress{Follows: true, LastIndex: uint64(group), Commit: req.Term}
+		},
+		Request: func(r Request) {
+			if _, is := r.Command.(*raft.AppendEntriesRequest); is {
+				r.Answer(&raft.AppendEntriesResponse{Success: true}, nil)
+				return
+			}
+			r.Answer(nil, nil)
+		},
+	}})
+	s.Start()
+	var running sync.WaitGroup
+	running.Go(func() { peers.Port.Run(t.Context()) })
+	t.Cleanup(func() { s.Close(); running.Wait() })
+	return s
+}
+
+func claim(t *testing.T, role, name, id string, p *simnet.Process, wrap func(net.Conn) net.Conn) *peer.Transport {
+	proven, err := peer.New(peer.Config{
+		Claim: peer.Identity{Cluster: "test", Role: role, Name: name}, Server: id,
+		Connect: func(ctx context.Context, addr string) (net.Conn, error) {
+			c, err := p.Dial(ctx, addr)
+			if err == nil && wrap != nil {
+				c = wrap(c)
+			}
+			return c, err
+		},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return proven
+}
+
+// stuck is a connection whose bytes get lost while a switch is on.
+type stuck struct {
+	net.Conn
+	on *atomic.Bool
+}
+
+func (c stuck) Write(b []byte) (int, error) {
+	if c.on.Load() {
+		return len(b), nil
+	}
+	return c.Conn.Write(b)
+}
+
+// runs lets time pass, also on the server's clock.
+func (s *server) runs(d time.Duration) {
+	for ; d > 0; d -= timeout / 10 {
+		time.Sleep(timeout / 10)
+		s.Tick(timeout/10, timeout/10)
+	}
+}
+
+func hungUp(c net.Conn) bool {
+	defer c.Close()
+	c.SetReadDeadline(time.Now().Add(time.Minute))
+	_, err := c.Read(make([]byte, 1))
+	return errors.Is(err, io.EOF)
+}
+
+// A call fails if a different server answers at the address, and a peer without a server id is refused.
+func TestServersHaveIDs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		s, other := serve(t, n, "a-0f", versions.Raft()), n.Start("other")
+		_, err := claim(t, peer.RoleNode, "b", "b-0f", other, nil).Dial(t.Context(), s.protocol, s.process.Addr(port), peer.Target{Server: "somebody-else"})
+		if !errors.Is(err, peer.ErrRefused) {
+			t.Errorf("another server answered: %v", err)
+		}
+		c, err := claim(t, peer.RoleGateway, "gateway-1", "", other, nil).Dial(t.Context(), s.protocol, s.process.Addr(port), peer.Target{})
+		if err != nil || !hungUp(c) {
+			t.Errorf("a gateway is heard: %v", err)
+		}
+	})
+}
+
+// A peer that violates the protocol loses its connection, and nothing else happens.
+func TestGarbage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a, b := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+		mallory := claim(t, peer.RoleNode, "mallory", "mallory-0f", n.Start("mallory"), nil)
+		head := func(n uint32, kind byte) []byte {
+			b := append(binary.BigEndian.AppendUint32(nil, n), kind)
+			return append(b, make([]byte, headLen-1)...)
+		}
+		for name, frame := range map[string][]byte{
+			"oversize": head(maxFrame+1, kindAppend), "undersize": head(headLen-1, kindAppend),
+			"kind": head(headLen, 99), "body": head(headLen, kindAppend),
+		} {
+			c, err := mallory.Dial(t.Context(), a.protocol, a.process.Addr(port), peer.Target{Server: "a-0f"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if c.Write(frame); !hungUp(c) {
+				t.Errorf("%s: the connection goes on", name)
+			}
+			if err := b.Peer("a-0f").TimeoutNow(1, timeout, nil); err != nil {
+				t.Errorf("after %s: %v", name, err)
+			}
+		}
+	})
+}
+
+// closesStuckLink reports whether the transport replaces a link on which an append is stuck. It calls meanwhile during the stall.
+func closesStuckLink(t *testing.T, meanwhile func()) (closed bool) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+		p := a.Peer("b-0f")
+		p.Kick()
+		a.runs(timeout)
+		a.stuck.Store(true)
+		appended := make(chan error, 1)
+		go func() {
+			appended <- p.Append(1, &raft.AppendEntriesRequest{Term: 1, PrevLogEntry: 1}, new(raft.AppendEntriesResponse), nil)
+		}()
+		synctest.Wait()
+		beat := func() error { return p.Heartbeat(1, 1, new(raft.AppendEntriesResponse), timeout/10, nil) }
+		if err := beat(); err != nil {
+			t.Errorf("behind an entry: %v", err)
+		}
+		if a.runs(timeout); beat() == nil {
+			t.Error("heartbeats keep a leader in place whose entries do not arrive")
+		}
+		meanwhile()
+		a.runs(4 * timeout)
+		closed = len(appended) == 1 && a.Counters().SilentLinks == 1 && beat() == nil
+	})
+	return closed
+}
+
+// Small requests bypass a stuck bulk link over the control link, but only for a while. The stuck link is then closed and redialed.
+func TestControlLink(t *testing.T) {
+	if !closesStuckLink(t, func() {}) {
+		t.Error("a dead link stays")
+	}
+}
+
+func always() bool { return true }
+
+// One beat carries the claims of all groups, and each gets its own answer. A peer without beats is only pinged.
+func TestBeat(t *testing.T) {
+	for version, beats := range map[uint32]uint64{beatVersion: 1, beatVersion - 1: 0} {
+		synctest.Test(t, func(t *testing.T) {
+			n := simnet.New(1)
+			a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Range{Min: version, Max: version})
+			p := a.Peer("b-0f")
+			p.Kick()
+			a.runs(timeout + timeout/10)
+			began := time.Now()
+			var claiming sync.WaitGroup
+			for group := range uint32(5) {
+				claiming.Go(func() {
+					valid, want := group != 2, Progress{}
+					if valid && beats > 0 {
+						want = Progress{Follows: true, LastIndex: uint64(group), Commit: 7}
+					}
+					got := p.Beat(Claim{group, 7}, func() bool { return valid }, nil)
+					if took := time.Since(began); got != want || took < timeout/10 || took > timeout/5 {
+						t.Errorf("version %d, group %d: %+v after %v, want %+v", version, group, got, took, want)
+					}
+				})
+			}
+			claiming.Wait()
+			if sent := a.Counters().Heartbeats; sent != beats || p.RoundTrip() == 0 {
+				t.Errorf("version %d: %d beats, a round trip of %v", version, sent, p.RoundTrip())
+			}
+		})
+	}
+}
+
+// Beats alone find a stuck bulk link, and their claimants are released when it closes.
+func TestBeatsTestTheBulkLink(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+		p := a.Peer("b-0f")
+		p.Kick()
+		a.runs(timeout)
+		a.stuck.Store(true)
+		var unanswered atomic.Int32
+		for group := range uint32(2) {
+			go func() {
+				time.Sleep(time.Duration(group) * timeout) // the second claim waits behind the stuck beat
+				for p.Beat(Claim{group, 1}, always, t.Context().Done()).Follows {
+				}
+				unanswered.Add(1)
+			}()
+		}
+		a.runs(5 * timeout)
+		if closed := a.Counters().SilentLinks; closed != 1 || unanswered.Load() != 2 {
+			t.Errorf("%d links closed, %d claimants released", closed, unanswered.Load())
+		}
+	})
+}
+
+// Gone is true only if the link has broken and the peer's address refuses connections.
+func TestGone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a, b := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+		p := a.Peer("b-0f")
+		p.Kick()
+		if a.runs(timeout); p.Gone() {
+			t.Error("who is connected is gone")
+		}
+		if b.Cut("a-0f"); p.Gone() {
+			t.Error("who listens is gone")
+		}
+		p.Kick()
+		a.runs(timeout)
+		b.process.Kill()
+		if began := time.Now(); !p.Gone() || time.Since(began) > time.Millisecond {
+			t.Errorf("the dead are not gone after %v", time.Since(began))
+		}
+	})
+}
+
+// Calls must fail once Close has begun. Close waits for the calling goroutines, and would otherwise deadlock.
+func TestCallsEndWithTheTransport(t *testing.T) {
+	for _, connected := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			n := simnet.New(1)
+			a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+			p := a.Peer("b-0f")
+			if connected {
+				p.Kick()
+				a.runs(timeout)
+			}
+			a.Go(func() {
+				<-a.Done()
+				for range 3 { // before the link is gone, and after
+					p.Append(1, new(raft.AppendEntriesRequest), new(raft.AppendEntriesResponse), nil)
+					time.Sleep(timeout)
+				}
+				if p.Append(1, new(raft.AppendEntriesRequest), new(raft.AppendEntriesResponse), nil) == nil {
+					t.Error("a closed transport has sent")
+				}
+			})
+			a.Close()
+		})
+	}
+}
