@@ -458,8 +458,8 @@ func TestOnlyStreamsShowTiles(t *testing.T) {
 		}
 	}
 	for _, m := range wire.NewMethods().All() {
-		// Records are released after the round (node/archive), spectators get only public data (node/table), and the daily hand is
-		// a seat's stream (node/daily). A match's result is the public view of a finished round (node/table).
+		// Records are released after the round (node/services/archive), spectators get only public data (node/table), and the daily hand is
+		// a seat's stream (node/services/daily). A match's result is the public view of a finished round (node/table).
 		if !strings.HasPrefix(m.Name, "archive.") && m.Name != "table.watch" && m.Name != "match.result" && !strings.HasPrefix(m.Name, "daily.") {
 			walk(m.Response)
 		}

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/node/retention"
+	"teahouse/node/storage/retention"
 	"teahouse/pkg/game"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/placement"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/placement"
 	"teahouse/pkg/game"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 	"teahouse/node/shard"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link"

@@ -10,8 +10,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/placement"
-	"teahouse/node/roster"
+	"teahouse/node/coordinator/placement"
+	"teahouse/node/membership/roster"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// This file models node/roster without its goroutine. From versions.Voters on, only voters replicate the coordinator; the other
+// This file models node/membership/roster without its goroutine. From versions.Voters on, only voters replicate the coordinator; the other
 // nodes fetch its view.
 
 // lists reports whether the cluster version has versions.Voters, with which non-voters fetch the coordinator's view.

@@ -5,7 +5,7 @@
 //	if r.Violation != "" { … }
 //
 // All decisions are made by production code: the replicated states and their leaders'
-// work (node/coordinator, node/shard, node/table, node/match), the gateway's sessions, streams,
+// work (node/coordinator, node/shard, node/table, node/coordinator/match), the gateway's sessions, streams,
 // routes and parked calls (gateway/session, gateway/upstream, gateway/route), and the client's
 // retries (pkg/client/engine). Transport and storage are modelled: the Raft log, links, sockets
 // and the database.

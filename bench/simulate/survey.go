@@ -3,7 +3,7 @@ package simulate
 import (
 	"slices"
 
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/placement"
 )
 
 // registryName is the service registry's name in network partitions (world.cuts).

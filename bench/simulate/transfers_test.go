@@ -16,7 +16,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/placement"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"

@@ -15,8 +15,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/guardtest"
 	"teahouse/node/shard"
+	"teahouse/node/shard/guardtest"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

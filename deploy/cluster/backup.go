@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"teahouse/node/backup"
+	"teahouse/node/storage/backup"
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/cluster/peer"

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"teahouse/node/backend"
 	"teahouse/node/host"
-	"teahouse/node/login"
+	"teahouse/node/services/backend"
+	"teahouse/node/services/login"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process/logging"
 	"teahouse/pkg/store/gormstore"

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/backend"
+	"teahouse/node/services/backend"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/game"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/backup"
+	"teahouse/node/storage/backup"
 	"teahouse/pkg/base/invocation"
 	"teahouse/pkg/process"
 )

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"teahouse/bench/swarm"
-	"teahouse/node/retention"
+	"teahouse/node/storage/retention"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/store/gormstore"

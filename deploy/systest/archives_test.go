@@ -14,7 +14,7 @@ import (
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/packs"
+	"teahouse/node/storage/packs"
 	"teahouse/pkg/client"
 	"teahouse/pkg/store/gormstore"
 )

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/backend"
+	"teahouse/node/services/backend"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -22,7 +22,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/backend"
+	"teahouse/node/services/backend"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/objects"
+	"teahouse/node/storage/objects"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"

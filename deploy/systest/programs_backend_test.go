@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/node/backend"
+	"teahouse/node/services/backend"
 )
 
 // A backend or an operator's script that was written for a release reads only the fields which that release had. So a trace lists

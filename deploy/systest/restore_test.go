@@ -19,7 +19,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/backup"
+	"teahouse/node/storage/backup"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/admin/operator"

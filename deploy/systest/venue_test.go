@@ -18,7 +18,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
-	"teahouse/node/backend"
+	"teahouse/node/services/backend"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"

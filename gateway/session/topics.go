@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Topic names, as in package node/topic.
+// Topic names, as in package node/services/topic.
 const (
 	topicNews  = "news"
 	topicLobby = "lobby"

@@ -6,7 +6,7 @@
 //	m, missed := b.Next("node-1") // send m, notify the players in missed, and pass the reply to Answered
 //
 // The package is pure, apart from the random source that it is given: no clock, network or lock. gateway/session drives it,
-// and node/topic is the other end.
+// and node/services/topic is the other end.
 package topic
 
 import (

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// told models the node's side (node/topic): what it knows of one gateway's players.
+// told models the node's side (node/services/topic): what it knows of one gateway's players.
 type told struct {
 	run, number uint64
 	players     map[game.PlayerID]linkpb.Doing

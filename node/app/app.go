@@ -6,7 +6,7 @@
 //	process.Main(program.CommandWith(rpcs))
 //
 // A handler runs on the player's home node, concurrently with other calls, and outside the replicated state.
-// node/backend runs the handlers. Any package may import this one.
+// node/services/backend runs the handlers. Any package may import this one.
 package app
 
 import (

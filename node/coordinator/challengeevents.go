@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/duty"
-	"teahouse/node/internal/policy"
+	"teahouse/node/runtime/duty"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/game"
 )
 

@@ -50,7 +50,7 @@ func cleanName(name string) (string, error) {
 		return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name of more than %d characters", maxName)
 	}
 	for _, r := range name {
-		if !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) { // node/login checks where zero-width joiners are allowed
+		if !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) { // node/services/login checks where zero-width joiners are allowed
 			return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name with an unprintable character %U", r)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"

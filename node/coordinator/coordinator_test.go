@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/wire/wirepb"

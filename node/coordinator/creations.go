@@ -8,9 +8,9 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/creation"
-	"teahouse/node/internal/duty"
-	"teahouse/node/internal/policy"
+	"teahouse/node/runtime/duty"
+	"teahouse/node/table/creation"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

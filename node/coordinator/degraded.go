@@ -3,7 +3,7 @@ package coordinator
 import (
 	"fmt"
 
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/placement"
 )
 
 // Degraded says why some group is not fully replicated, or returns "". reports has an entry for each node that has just responded.

@@ -8,10 +8,10 @@
 //	c.Handle(peer, request, reply)   // any of Methods
 //
 // The state machine is package state, whose parts DESIGN.md lists with the paths of a login and a ticket. methods.go has the
-// dispatch table. The leader, by node/leader, batches the requests that arrive while an entry is in flight and advances log time.
+// dispatch table. The leader, by node/runtime/leader, batches the requests that arrive while an entry is in flight and advances log time.
 // leadership.go lists what else it does, such as pairing tickets and sending the shards their outboxes.
 //
-// The package opens no connection, starts no Raft group and knows no game rules. Only node/host, node/roster, the
+// The package opens no connection, starts no Raft group and knows no game rules. Only node/host, node/membership/roster, the
 // services in node/internal and bench may import it.
 //
 // # Answers

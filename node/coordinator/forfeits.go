@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/duty"
+	"teahouse/node/runtime/duty"
 	"teahouse/pkg/cluster/link/linkpb"
 )
 

@@ -4,7 +4,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/ledger"
+	"teahouse/node/coordinator/ledger"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 )

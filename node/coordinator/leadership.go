@@ -8,8 +8,8 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/duty"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/duty"
+	"teahouse/node/runtime/leader"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -2,8 +2,8 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/placement"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/placement"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

@@ -8,7 +8,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 )
 
 // Replicas pair tickets when they apply a Match or a MatchTickets command. The leader only decides when to log such a command, and gives

@@ -7,7 +7,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/creation"
+	"teahouse/node/table/creation"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/placement"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 )

@@ -3,9 +3,9 @@ package host
 import (
 	"errors"
 
-	"teahouse/node/home"
-	"teahouse/node/login"
-	"teahouse/node/rank"
+	"teahouse/node/runtime/home"
+	"teahouse/node/services/login"
+	"teahouse/node/services/rank"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store/redisstore"
 )

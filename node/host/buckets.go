@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/node/buckets"
-	"teahouse/node/internal/admin"
+	"teahouse/node/services/admin"
+	"teahouse/node/storage/buckets"
 	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/store/blobstore"

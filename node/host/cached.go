@@ -6,8 +6,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/cache"
-	"teahouse/node/internal/service"
+	"teahouse/node/runtime/service"
+	"teahouse/node/storage/cache"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

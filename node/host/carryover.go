@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
-	"teahouse/node/internal/carryover"
-	"teahouse/node/internal/duty"
+	"teahouse/node/runtime/duty"
+	"teahouse/node/storage/carryover"
 )
 
 // saveCarryover has the coordinator's leader copy to the database what a restore must keep. In a restored cluster, it first ends the

@@ -23,9 +23,9 @@ import (
 	"github.com/prometheus/procfs"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/outbox"
-	"teahouse/node/internal/service"
-	"teahouse/node/remote"
+	"teahouse/node/coordinator/outbox"
+	"teahouse/node/runtime/remote"
+	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/internal/membership"
+	"teahouse/node/membership"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

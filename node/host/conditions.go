@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/internal/duty"
+	"teahouse/node/runtime/duty"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/cluster/link/linkpb"

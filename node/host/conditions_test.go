@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/internal/duty"
-	"teahouse/node/internal/membership"
+	"teahouse/node/membership"
+	"teahouse/node/runtime/duty"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/cluster/link/linkpb"

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"teahouse/node/internal/service"
+	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 )
 

@@ -6,8 +6,8 @@ import (
 	"log/slog"
 	"time"
 
-	"teahouse/node/internal/dbmonitor"
-	"teahouse/node/internal/inventory"
+	"teahouse/node/services/inventory"
+	"teahouse/node/storage/dbmonitor"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store/gormstore"

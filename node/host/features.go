@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/node/internal/service"
+	"teahouse/node/runtime/service"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )

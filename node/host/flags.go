@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/internal/autoscale"
+	"teahouse/node/membership/autoscale"
 )
 
 // AddFlags adds a node's flags to f. Parsing them fills c.

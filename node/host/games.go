@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/node/internal/catalog"
-	"teahouse/node/internal/guard"
-	"teahouse/node/internal/scriptpool"
+	"teahouse/node/host/catalog"
+	"teahouse/node/shard/guard"
+	"teahouse/node/shard/scriptpool"
 	"teahouse/pkg/base/phase"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

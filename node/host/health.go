@@ -10,7 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/service"
+	"teahouse/node/runtime/service"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link"

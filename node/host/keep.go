@@ -3,7 +3,7 @@ package host
 import (
 	"context"
 
-	"teahouse/node/retention"
+	"teahouse/node/storage/retention"
 	"teahouse/pkg/game"
 )
 

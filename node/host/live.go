@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"teahouse/node/internal/membership"
-	"teahouse/node/internal/service"
+	"teahouse/node/membership"
+	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/internal/headroom"
-	"teahouse/node/internal/usage"
+	"teahouse/node/membership/headroom"
+	"teahouse/node/runtime/usage"
 )
 
 // DefaultFullAt is the default of Capacity.FullAt.

@@ -3,8 +3,8 @@ package host
 import (
 	"context"
 
-	"teahouse/node/internal/admin"
-	"teahouse/node/topic"
+	"teahouse/node/services/admin"
+	"teahouse/node/services/topic"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

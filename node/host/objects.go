@@ -11,9 +11,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/service"
-	"teahouse/node/objects"
-	"teahouse/node/packs"
+	"teahouse/node/runtime/service"
+	"teahouse/node/storage/objects"
+	"teahouse/node/storage/packs"
 	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/base/value"
 	"teahouse/pkg/cluster/link"

@@ -6,10 +6,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/chat"
-	"teahouse/node/home"
-	"teahouse/node/internal/directory"
-	"teahouse/node/people"
+	"teahouse/node/runtime/home"
+	"teahouse/node/services/chat"
+	"teahouse/node/services/directory"
+	"teahouse/node/services/people"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

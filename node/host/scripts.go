@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/internal/scriptpool"
-	"teahouse/node/internal/scripttest"
+	"teahouse/node/shard/scriptpool"
+	"teahouse/node/shard/scripttest"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"

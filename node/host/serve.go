@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/node/internal/membership"
+	"teahouse/node/membership"
 	"teahouse/node/shard"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

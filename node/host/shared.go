@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/internal/autoscale"
+	"teahouse/node/membership/autoscale"
 )
 
 // sharedSettings returns the settings that all nodes must agree on, for admin health to compare.

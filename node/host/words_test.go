@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/node/internal/wordlist"
+	"teahouse/node/services/wordlist"
 )
 
 // A file system may give two writes the same time, and two lists may have the same size.

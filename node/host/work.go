@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/internal/scriptpool"
-	"teahouse/node/internal/workwatch"
+	"teahouse/node/runtime/workwatch"
+	"teahouse/node/shard/scriptpool"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"

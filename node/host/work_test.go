@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"teahouse/node/internal/usage"
+	"teahouse/node/runtime/usage"
 	"teahouse/pkg/game/script"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/node/backup"
 	"teahouse/node/host"
+	"teahouse/node/storage/backup"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
 	"teahouse/pkg/store/blobstore"

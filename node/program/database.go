@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/node/internal/dbmonitor"
+	"teahouse/node/storage/dbmonitor"
 	"teahouse/pkg/process"
 	"teahouse/pkg/store/gormstore"
 )

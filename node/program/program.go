@@ -15,7 +15,7 @@ import (
 
 	"teahouse/node/app"
 	"teahouse/node/host"
-	"teahouse/node/internal/drained"
+	"teahouse/node/program/drained"
 	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/base/teardown"
 	"teahouse/pkg/cluster/peer"

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/node/backup"
 	"teahouse/node/host"
+	"teahouse/node/storage/backup"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process"
 	"teahouse/pkg/store/gormstore"

@@ -14,7 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"

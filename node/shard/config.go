@@ -7,7 +7,7 @@ import (
 	"log/slog"
 	"time"
 
-	"teahouse/node/internal/usage"
+	"teahouse/node/runtime/usage"
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"

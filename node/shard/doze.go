@@ -3,7 +3,7 @@ package shard
 import (
 	"time"
 
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 )
 
 const (

@@ -7,10 +7,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/creation"
-	"teahouse/node/internal/movecodec"
-	"teahouse/node/internal/policy"
 	"teahouse/node/table"
+	"teahouse/node/table/creation"
+	"teahouse/node/table/movecodec"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/jsonint"
 	"teahouse/pkg/base/utf8json"

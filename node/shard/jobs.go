@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"teahouse/node/internal/duty"
+	"teahouse/node/runtime/duty"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/panics"

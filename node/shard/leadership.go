@@ -7,8 +7,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/duty"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/duty"
+	"teahouse/node/runtime/leader"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"

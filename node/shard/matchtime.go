@@ -3,7 +3,7 @@ package shard
 import (
 	"time"
 
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"

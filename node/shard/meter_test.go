@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/node/internal/usage"
+	"teahouse/node/runtime/usage"
 )
 
 // The price of a table is learned from its moves, so one at which mostly bots play must not seem quiet.

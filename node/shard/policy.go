@@ -3,8 +3,8 @@ package shard
 import (
 	"time"
 
-	"teahouse/node/internal/guard"
-	"teahouse/node/internal/policy"
+	"teahouse/node/shard/guard"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

@@ -3,7 +3,7 @@ package shard
 import (
 	"context"
 
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
 )
 
 // OnState records that this replica now leads in term, or (leading false) that it does not.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/node/internal/duty"
+	"teahouse/node/runtime/duty"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"

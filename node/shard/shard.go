@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/node/internal/guard"
-	"teahouse/node/leader"
+	"teahouse/node/runtime/leader"
+	"teahouse/node/shard/guard"
 	"teahouse/node/shard/state"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"

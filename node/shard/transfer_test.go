@@ -9,7 +9,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/guard"
+	"teahouse/node/shard/guard"
 	"teahouse/node/table"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link"

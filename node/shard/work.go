@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/internal/guard"
+	"teahouse/node/shard/guard"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/versions"

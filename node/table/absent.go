@@ -3,7 +3,7 @@ package table
 import (
 	"slices"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 )

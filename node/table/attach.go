@@ -1,7 +1,7 @@
 package table
 
 import (
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link/linkpb"

@@ -11,7 +11,7 @@
 //
 // A table has four parts: its fixed settings (terms) and its round (both in round.go), supervision (supervision.go) and, in a
 // correspondence match, saving (saving.go). The round includes the value carried between hands (carry.go), draw offers and
-// aborts (offers.go) and, at an open table, the roster (roster.go). node/internal/policy says how the table treats time and
+// aborts (offers.go) and, at an open table, the roster (roster.go). node/table/policy says how the table treats time and
 // absence, and internal/clock computes the deadlines.
 //
 // The package has no access to the Raft log, the network or the database: node/shard applies commands to a table and acts on
@@ -78,6 +78,6 @@
 // A rejected command leaves no state behind. Every round ends eventually, even without players (see deserted.go), and the
 // table is then removed.
 //
-// Its main users are node/shard, node/daily, the playground and the readers of archives. It imports only pkg, node/internal/policy,
-// node/internal/movecodec and its own packages.
+// Its main users are node/shard, node/services/daily, the playground and the readers of archives. It imports only pkg, node/table/policy,
+// node/table/movecodec and its own packages.
 package table

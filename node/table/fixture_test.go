@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/node/internal/policy"
 	"teahouse/node/table"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/wire/wirepb"

@@ -5,8 +5,8 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"teahouse/node/internal/movecodec"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/movecodec"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"

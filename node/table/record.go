@@ -3,7 +3,7 @@ package table
 import (
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/movecodec"
+	"teahouse/node/table/movecodec"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -3,8 +3,8 @@ package table
 import (
 	"slices"
 
-	"teahouse/node/internal/policy"
 	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"

@@ -3,8 +3,8 @@ package table
 import (
 	"fmt"
 
-	"teahouse/node/internal/policy"
 	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/link/linkpb"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/node/internal/policy"
 	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"

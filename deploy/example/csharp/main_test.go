@@ -28,8 +28,8 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/app"
-	"teahouse/node/backend"
 	"teahouse/node/program"
+	"teahouse/node/services/backend"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"

@@ -25,7 +25,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/deploy/cluster"
-	settings "teahouse/node/backend"
+	settings "teahouse/node/services/backend"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"

@@ -1418,7 +1418,7 @@ func (x *Budget) GetUnknownMove() uint32 {
 // Account is what the leader has learned about one kind of table. A cost of 100,000,000 saturates the resource on a typical node.
 type Account struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"` // the fields up to bots are the kind, as in node/internal/ledger
+	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"` // the fields up to bots are the kind, as in node/coordinator/ledger
 	Queue         string                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
 	Mode          string                 `protobuf:"bytes,3,opt,name=mode,proto3" json:"mode,omitempty"`
 	Version       uint32                 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`

@@ -9,7 +9,7 @@
 // The data belongs to the parts in the directory internal, each of which keeps its own invariants. State coordinates them: only it
 // changes several parts in one step. DESIGN.md lists the parts and what each may change.
 //
-// Released names use "match" in two senses. The command Match, MatchDue, Matcher, Matched and the package node/match are about
+// Released names use "match" in two senses. The command Match, MatchDue, Matcher, Matched and the package node/coordinator/match are about
 // the pairing of tickets. The others are about correspondence matches.
 //
 // The package is pure: time, random seeds and settings are data in the log, so equal logs give equal bytes on every replica. It has no

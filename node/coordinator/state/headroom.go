@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/ledger"
+	"teahouse/node/coordinator/match"
 	"teahouse/node/coordinator/state/internal/capacity"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/node/internal/ledger"
-	"teahouse/node/match"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/ledger"
+	"teahouse/node/coordinator/ledger"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -3,10 +3,10 @@ package state
 import (
 	"slices"
 
+	"teahouse/node/coordinator/match"
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/node/match"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )

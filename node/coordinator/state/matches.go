@@ -13,7 +13,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/coordinator/state/internal/topology"
-	"teahouse/node/internal/creation"
+	"teahouse/node/table/creation"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/placement"
 	"teahouse/node/coordinator/state/internal/topology"
-	"teahouse/node/placement"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

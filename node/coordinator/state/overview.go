@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/match"
 	"teahouse/node/coordinator/state/internal/capacity"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/node/internal/policy"
-	"teahouse/node/match"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

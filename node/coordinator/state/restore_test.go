@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/placement"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -7,7 +7,7 @@ import (
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/node/internal/creation"
+	"teahouse/node/table/creation"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -7,9 +7,9 @@ import (
 	"pgregory.net/rapid"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/placement"
 	"teahouse/node/coordinator/state/internal/matches"
 	"teahouse/node/coordinator/state/internal/outbox"
-	"teahouse/node/placement"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

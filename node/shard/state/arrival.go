@@ -3,8 +3,8 @@ package state
 import (
 	"cmp"
 
-	"teahouse/node/internal/creation"
 	"teahouse/node/table"
+	"teahouse/node/table/creation"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

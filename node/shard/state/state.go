@@ -14,8 +14,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/creation"
 	"teahouse/node/table"
+	"teahouse/node/table/creation"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"

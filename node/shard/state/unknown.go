@@ -6,8 +6,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/internal/creation"
-	"teahouse/node/internal/movecodec"
+	"teahouse/node/table/creation"
+	"teahouse/node/table/movecodec"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

@@ -10,8 +10,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"teahouse/node/internal/policy"
 	"teahouse/node/table"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

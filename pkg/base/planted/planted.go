@@ -45,7 +45,7 @@ const (
 	LeavesTooSoon  // Placement: a node deletes its replica while the group's membership is still changing
 	KeepsForEver   // Placement: a node does not delete its replica of a removed shard
 
-	// node/placement
+	// node/coordinator/placement
 	VotesTooFew    // Placement: a leaving node gives up its coordinator vote before a replacement can take it
 	NeverRests     // Placement: a replica moves although that does not improve the balance
 	GivesUpOneMore // Placement: a node is evicted while a group may still need it

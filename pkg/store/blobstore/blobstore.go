@@ -4,7 +4,7 @@
 //	err := store.Put(ctx, id, int64(len(data)), bytes.NewReader(data))
 //	data, err = blobstore.Read(ctx, store, id, most)
 //
-// Three implementations pass one suite (blobstoretest): a local directory, S3, and the cluster's own disks (node/objects).
+// Three implementations pass one suite (blobstoretest): a local directory, S3, and the cluster's own disks (node/storage/objects).
 // A store has no names or owners: the caller that puts an object must remember its ID and delete it. An ID's content never
 // changes, so writers cannot conflict, which keeps the implementations small.
 //

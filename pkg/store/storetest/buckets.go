@@ -17,7 +17,7 @@ func piece(n, size int) game.Piece {
 	return game.Piece{Object: [32]byte{byte(n), 1}, Number: n % 10, Size: int64(size)}
 }
 
-// putObject stores an object in one part of one piece, as node/buckets does.
+// putObject stores an object in one part of one piece, as node/storage/buckets does.
 func putObject(t *testing.T, s Store, b game.Bucket, name string, p game.Piece) game.Object {
 	t.Helper()
 	o, part, err := s.Reserve(t.Context(), game.Object{Bucket: b.ID, Name: name, At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1, At: finished}, p)

@@ -7,7 +7,7 @@
 //	if !f.Read(b, 1<<1, 1<<2) { /* leave it to protobuf */ }
 //
 // It decodes only the common encoding and leaves the rest to protobuf, so all error reports come from protobuf. Only pkg/wire, pkg/cluster/link,
-// pkg/client and node/internal/movecodec import it, and their fuzz tests compare it with protobuf.
+// pkg/client and node/table/movecodec import it, and their fuzz tests compare it with protobuf.
 package flat
 
 import "google.golang.org/protobuf/encoding/protowire"

@@ -7,5 +7,5 @@ import (
 	"teahouse/node/table/hostiletest"
 )
 
-// node/internal/scripttest has this test for the other languages.
+// node/shard/scripttest has this test for the other languages.
 func TestHostileSeat(t *testing.T) { hostiletest.Run(t, rules.New()) }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 )
 

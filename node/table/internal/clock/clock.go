@@ -22,7 +22,7 @@ import (
 	"cmp"
 	"time"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 )

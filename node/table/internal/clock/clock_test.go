@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/game"
 )
 

@@ -1,7 +1,7 @@
 package clock
 
 import (
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 )
 

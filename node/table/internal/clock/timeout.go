@@ -6,7 +6,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 )
 

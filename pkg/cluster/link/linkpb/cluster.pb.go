@@ -6550,7 +6550,7 @@ func (x *TellReply) GetRelayed() bool {
 	return false
 }
 
-// Object is an operation on a node's part of the replicated object store (node/objects). The reply's code is OK whatever the outcome,
+// Object is an operation on a node's part of the replicated object store (node/storage/objects). The reply's code is OK whatever the outcome,
 // which ObjectReply.fault reports, unless the node is overloaded (BUSY).
 type Object struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`

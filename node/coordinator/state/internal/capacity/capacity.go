@@ -7,10 +7,10 @@ import (
 	"math"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/ledger"
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/topology"
-	"teahouse/node/internal/ledger"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/ledger"
+	"teahouse/node/coordinator/ledger"
 	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

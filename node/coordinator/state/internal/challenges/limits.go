@@ -6,7 +6,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/records"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/ledger"
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/node/internal/creation"
-	"teahouse/node/internal/ledger"
+	"teahouse/node/table/creation"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

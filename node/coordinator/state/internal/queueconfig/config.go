@@ -10,10 +10,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/ledger"
+	"teahouse/node/coordinator/match"
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/records"
-	"teahouse/node/internal/ledger"
-	"teahouse/node/match"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/base/value"
 )

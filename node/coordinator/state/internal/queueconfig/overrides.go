@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"

@@ -7,13 +7,13 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/records"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Every table starts from a coordpb.RoomPlay: a queue's mode, a room's settings, a rematch or a backend's order. It holds the
-// overrides, which the shard's leader applies to the game's declaration (node/internal/policy).
+// overrides, which the shard's leader applies to the game's declaration (node/table/policy).
 
 // Declarations returns what the coordinator's replicas need to know about games, sorted by name.
 func Declarations(games map[string]game.Traits) (all []*coordpb.Declaration) {

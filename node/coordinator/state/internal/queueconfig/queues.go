@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/internal/policy"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )

@@ -11,9 +11,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/ledger"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/records"
-	"teahouse/node/internal/ledger"
 	"teahouse/pkg/game"
 )
 

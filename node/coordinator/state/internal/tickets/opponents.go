@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"teahouse/node/coordinator/match"
 	"teahouse/node/coordinator/state/internal/env"
-	"teahouse/node/match"
 	"teahouse/pkg/game"
 )
 

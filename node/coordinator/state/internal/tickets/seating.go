@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/match"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/rooms"
-	"teahouse/node/match"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 )

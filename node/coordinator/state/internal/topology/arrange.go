@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/placement"
+	"teahouse/node/coordinator/placement"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

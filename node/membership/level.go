@@ -1,0 +1,155 @@
+package membership
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/runtime/service"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// level reports the cluster's level, or raises it. Before a raise it checks that every member with a replica is responding, which the
+// state machine cannot know. An unresponsive member could return with an older binary than it has reported.
+func (n *Node) level(c service.Call[linkpb.Level]) {
+	m, reply := c.Body, c.Reply
+	refuse := func(code wirepb.Code, format string, args ...any) {
+		reply(&linkpb.Response{Code: code, Detail: fmt.Sprintf(format, args...)})
+	}
+	group, ok := n.raft.Group(raftgroup.Coordinator)
+	if !ok || !n.ServesCoordinator() {
+		refuse(wirepb.Code_NOT_LEADER, "")
+		return
+	}
+	list := n.coord.View().Members
+	silent, unheard := unanswered(n.answering(group), list)
+	if m.Raise == 0 {
+		n.answerLevel(list, silent, reply)
+		return
+	}
+	if m.Raise <= state.Level(list) {
+		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; the level cannot be lowered", state.Level(list))
+		return
+	}
+	gateways := n.contacts.GatewayLevels()
+	isNode := func(name string) bool {
+		return slices.ContainsFunc(list.GetMembers(), func(m *linkpb.Member) bool { return m.Name == name })
+	}
+	for _, name := range m.Without {
+		if _, isGateway := gateways[name]; !isGateway && !isNode(name) {
+			refuse(wirepb.Code_BAD_REQUEST, "unknown node or gateway %q", name)
+			return
+		}
+	}
+	for _, name := range silent {
+		if !hostsReplica(n.coord.View(), name) && !slices.Contains(m.Without, name) {
+			m.Without = append(m.Without, name)
+		}
+	}
+	var blocks []string
+	for _, b := range state.Unable(list, m.Raise, m.Without) {
+		if v := b.GetVersions(); v == nil {
+			blocks = append(blocks, b.Name+" has not reported its levels")
+		} else {
+			blocks = append(blocks, fmt.Sprintf("%s supports %v", b.Name, versions.Range{Min: v.MinLevel, Max: v.MaxLevel}))
+		}
+	}
+	for _, name := range append(unheard, silent...) {
+		if !slices.Contains(m.Without, name) {
+			blocks = append(blocks, name+" is unreachable")
+		}
+	}
+	noNodeCan := len(state.Unable(list, m.Raise, nil)) == len(list.GetMembers()) && !n.cfg.Levels.Holds(m.Raise)
+	if noNodeCan {
+		blocks = slices.Insert(blocks, 0, fmt.Sprintf("%d is the highest level of this release", n.cfg.Levels.Max))
+	} else {
+		blocks = append(blocks, gatewayBlocks(gateways, m.Raise, m.Without)...)
+	}
+	if len(blocks) > 0 {
+		refuse(wirepb.Code_UNAVAILABLE, "level %d: %s", m.Raise, strings.Join(blocks, "; "))
+		return
+	}
+	if own := n.cfg.Levels; !own.Holds(m.Raise) {
+		refuse(wirepb.Code_UNAVAILABLE, "level %d: the leader %s supports %v", m.Raise, n.name, own)
+		return
+	}
+	if m.DryRun {
+		n.answerLevel(list, silent, reply)
+		return
+	}
+	exemptNodes := slices.DeleteFunc(slices.Clone(m.Without), func(name string) bool { return !isNode(name) })
+	n.coord.Raise(m.Raise, exemptNodes, func(r *linkpb.Response) {
+		if r.Code != wirepb.Code_OK {
+			reply(r)
+			return
+		}
+		n.log.Warn("cluster level raised", "level", m.Raise, "without", m.Without)
+		n.answerLevel(n.coord.View().Members, silent, reply)
+	})
+}
+
+// gatewaySupports reports whether a gateway with a reported level is known to work at the cluster's. Releases 0.4.0 and 0.5.0 both
+// report none, so such a gateway counts as the older one.
+func gatewaySupports(reported, level uint32) bool {
+	return level <= cmp.Or(reported, versions.LevelBudgets)
+}
+
+// gatewayBlocks returns a message, with advice, for each gateway that does not support a cluster level and is not listed in without.
+func gatewayBlocks(gateways map[string]uint32, level uint32, without []string) (blocks []string) {
+	for _, name := range slices.Sorted(maps.Keys(gateways)) {
+		if gatewaySupports(gateways[name], level) || slices.Contains(without, name) {
+			continue
+		}
+		why := "runs release 0.5.0 or earlier"
+		if gateways[name] != 0 {
+			why = fmt.Sprintf("supports levels up to %d", gateways[name])
+		}
+		blocks = append(blocks, fmt.Sprintf("the gateway %s %s (upgrade it, or add --without %[1]s)", name, why))
+	}
+	return blocks
+}
+
+// hostsReplica reports whether any group is assigned to a member.
+func hostsReplica(v coordinator.View, name string) bool {
+	return v.KeptBy(name, false) || slices.ContainsFunc(v.Shards, func(s coordinator.Shard) bool { return s.KeptBy(name, false) })
+}
+
+// heardLevel handles the cluster's level in a member list from a link. That is needed because a node that does
+// not support the level gets no entries, and so does not learn it from its own log.
+func (n *Node) heardLevel(level uint32) {
+	for {
+		select {
+		case n.newLevel <- level:
+			return
+		case old := <-n.newLevel:
+			level = max(level, old)
+		}
+	}
+}
+
+func (n *Node) answerLevel(list *linkpb.Members, silent []string, reply func(*linkpb.Response)) {
+	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent, Gateways: n.contacts.GatewayLevels()}))
+}
+
+// unanswered returns the members that do not currently answer the coordinator's leader. silent ones have not done so for lostAfter.
+// For unheard ones it is too early to tell, because the gap is short or the leader is new.
+func unanswered(st raftgroup.Status, list *linkpb.Members) (silent, unheard []string) {
+	for _, m := range list.GetMembers() {
+		id := raftgroup.ServerID(m.Server)
+		switch _, heard := st.Matched[id]; {
+		case id == st.Leader || heard:
+		case st.Silent[id] < lostAfter:
+			unheard = append(unheard, m.Name)
+		default:
+			silent = append(silent, m.Name)
+		}
+	}
+	return silent, unheard
+}

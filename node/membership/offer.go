@@ -1,0 +1,237 @@
+package membership
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/membership/leadership"
+	"teahouse/node/runtime/service"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
+)
+
+const (
+	// offerTimeout bounds one cluster.offer call.
+	offerTimeout = 300 * time.Millisecond
+	// holdsAfter is how long a gateway's link must be back after a break before it speaks for a follower.
+	holdsAfter = 2 * time.Second
+	// stalledTooLong is how long the log store may go without finishing a write before this node declines to lead.
+	stalledTooLong = 100 * time.Millisecond
+)
+
+// The codes with which an up-to-date replica declines cluster.offer. A leader of release 0.8.0 or earlier goes by these alone.
+const (
+	offerLacksGame    = wirepb.Code_NOT_OFFERED
+	offerLacksLink    = wirepb.Code_NOT_FOUND
+	offerIncompatible = wirepb.Code_RULES_INVALID
+)
+
+// describe returns the facts about this node as the leader of a group.
+func (n *Node) describe(group game.GroupID) *linkpb.Yield {
+	own := n.described()
+	own.Gateways = n.gateways(group)
+	s := &linkpb.Standing{
+		CutOff: n.contact.cutOff.Load(), SlowDisk: n.slow(), Probation: n.onProbation(n.name), KeepsLosing: n.tenures.keepsLosing(),
+		Work: own.Standing.GetWork(), FullDisk: own.Standing.GetFullDisk(),
+	}
+	if sh := n.shard(group); sh != nil {
+		running, paused := sh.Unplayable()
+		s.LacksTables, s.LacksPaused, s.Incompatible = uint32(running), uint32(paused), n.incompatible()
+	}
+	own.Standing = s
+	own.Troubled = s.CutOff || s.SlowDisk || s.Probation || s.KeepsLosing || leadership.FailingWork(own) != ""
+	return own
+}
+
+// gateways returns the gateways that have a link to this node. A very lossy link is up for a moment now and then, so a follower leaves
+// out those that have just returned, unless it has no other.
+func (n *Node) gateways(group game.GroupID) []string {
+	linked := n.in.Gateways()
+	if n.ServingSince(group) != 0 {
+		return withReturning(linked, n.contacts.List(nil), n.transport.Pauses().Within(holdsAfter))
+	}
+	held := slices.DeleteFunc(slices.Clone(linked), func(name string) bool { return n.contacts.Relinked(peer.RoleGateway, name, holdsAfter) })
+	if len(held) == 0 {
+		return linked
+	}
+	return held
+}
+
+// withReturning adds the gateways that a leader has lost through its own recent pause, because they are connecting again.
+func withReturning(linked []string, contacts []link.Contact, paused time.Duration) []string {
+	if paused == 0 {
+		return linked
+	}
+	for _, c := range contacts {
+		heardLately := time.Duration(c.SinceMS)*time.Millisecond < paused+holdsAfter
+		if c.Role == peer.RoleGateway && heardLately && !slices.Contains(linked, c.Name) {
+			linked = append(linked, c.Name)
+		}
+	}
+	return linked
+}
+
+// replica returns the facts about a node that has described itself, and takes ownership of that description.
+func (n *Node) replica(group game.GroupID, name string, said *linkpb.Yield) leadership.Replica {
+	if said.Standing == nil { // release 0.8.0 or earlier
+		said.Standing = &linkpb.Standing{Probation: said.Troubled}
+	}
+	said.Standing.Probation = said.Standing.Probation || n.onProbation(name)
+	return leadership.Replica{Name: name, Yield: said, Preferred: n.Preferred(group) == name}
+}
+
+// facts returns the facts about a group, without its other replicas.
+func (n *Node) facts(group game.GroupID, leader string, said *linkpb.Yield) leadership.Group {
+	v := n.View()
+	g := leadership.Group{Leader: n.replica(group, leader, said), Signs: group == game.Coordinator, Voters: [][]string{v.Voters}}
+	for _, s := range v.Shards {
+		g.Voters = append(g.Voters, s.Replicas)
+	}
+	return g
+}
+
+// target is another voter of a group that this node leads.
+type target struct {
+	leadership.Replica
+	server raftgroup.ServerID
+	answer game.Code // to cluster.offer
+}
+
+// request is a node's cluster.yield.
+type request struct {
+	from string
+	said *linkpb.Yield
+}
+
+// targets collects the facts about the voters that acknowledge entries and are not shutting down. asked may be zero.
+func (n *Node) targets(ctx context.Context, group *raftgroup.Group, asked request) (all []target) {
+	st, id := group.Status(), game.GroupID(group.ID())
+	own := n.describe(id)
+	var mu sync.Mutex
+	var asking sync.WaitGroup
+	for name, server := range servers(n.View().Members) {
+		matched, answers := st.Matched[server]
+		if server == n.server || !answers || !Votes(st, server) {
+			continue
+		}
+		asking.Go(func() {
+			t := n.examine(ctx, id, name, own, asked)
+			t.server, t.Matched = server, matched
+			if t.Asks { // it has checked how much it has applied, and may be too far away to answer an offer in time
+				t.Ready = matched+maxLag >= st.LastIndex
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			if t.answer != wirepb.Code_SHUTTING_DOWN {
+				all = append(all, t)
+			}
+		})
+	}
+	asking.Wait()
+	return all
+}
+
+// examine asks a node for its facts. Earlier releases tell less, and nothing but a code if they decline.
+func (n *Node) examine(ctx context.Context, group game.GroupID, name string, own *linkpb.Yield, asked request) target {
+	said, answer := new(linkpb.Yield), wirepb.Code_OK
+	if err := n.offer(ctx, name, group, own, said); err != nil {
+		answer = game.CodeOf(err, wirepb.Code_UNAVAILABLE)
+	}
+	switch {
+	case proto.Size(said) > 0:
+	case name == asked.from:
+		said = asked.said
+	case answer != offerLacksLink:
+		said.Gateways = own.Gateways
+	}
+	n.compareWorkOf(said)
+	counted := said.Standing != nil
+	t := target{Replica: n.replica(group, name, said), answer: answer}
+	t.Asks = name == asked.from
+	t.Ready = answer == wirepb.Code_OK || answer == offerLacksGame || answer == offerLacksLink || answer == offerIncompatible
+	t.Standing.Incompatible = t.Standing.Incompatible || answer == offerIncompatible
+	if answer == offerLacksGame && !counted {
+		t.Standing.LacksTables, t.Standing.LacksPaused = own.Standing.LacksTables, own.Standing.LacksPaused
+		if t.Standing.LacksPaused == 0 {
+			t.Standing.LacksTables = max(1, t.Standing.LacksTables)
+		}
+	}
+	return t
+}
+
+func (n *Node) compareWorkOf(said *linkpb.Yield) {
+	for _, work := range said.Standing.GetWork() {
+		n.compareWork(work)
+	}
+}
+
+// offer asks a node whether it could lead a group at once, or host a replica of it; nil means yes. The node describes itself in answer.
+func (n *Node) offer(ctx context.Context, to string, group game.GroupID, what, answer *linkpb.Yield) error {
+	payload, err := proto.Marshal(what)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, n.transport.Stretch(offerTimeout))
+	defer cancel()
+	r, err := n.peers.Ask(ctx, to, &linkpb.Request{Method: link.MethodOffer, Group: uint32(group), Payload: payload})
+	if err != nil {
+		return err
+	}
+	return errors.Join(service.Refusal(link.MethodOffer, r), proto.Unmarshal(r.Payload, answer))
+}
+
+// offered handles cluster.offer. Only the node itself knows how much of the group's log it has applied and to
+// which gateways it has links.
+func (n *Node) offered(from string, req *linkpb.Request) *linkpb.Response {
+	m, id := new(linkpb.Yield), game.GroupID(req.Group)
+	if err := proto.Unmarshal(req.Payload, m); err != nil {
+		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: err.Error()}
+	}
+	if m.Members != 0 {
+		if why := n.keeps(id, m.Members); why != "" {
+			return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: why}
+		}
+		return &linkpb.Response{}
+	}
+	group, ok := n.raft.Group(raftgroup.GroupID(id))
+	if !ok {
+		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "no such group here"}
+	}
+	n.compareWorkOf(m)
+	own := n.replica(id, n.name, n.describe(id))
+	r := service.OK(own.Yield)
+	r.Code, r.Detail = n.answerOffer(group.Status(), n.facts(id, from, m), own)
+	return r
+}
+
+func (n *Node) answerOffer(st raftgroup.Status, g leadership.Group, own leadership.Replica) (code game.Code, detail string) {
+	g.Others = []leadership.Replica{own}
+	switch {
+	case n.leaving.Load():
+		return wirepb.Code_SHUTTING_DOWN, "this node is leaving as well"
+	case st.Halted != "":
+		return wirepb.Code_UNAVAILABLE, "it is halted"
+	case !Votes(st, n.server):
+		return wirepb.Code_UNAVAILABLE, "it is not a voter"
+	case !n.catchUp.keepsUp(st):
+		return wirepb.Code_UNAVAILABLE, "it has not applied all entries yet"
+	case n.stalledFor() > n.transport.Stretch(stalledTooLong):
+		return wirepb.Code_UNAVAILABLE, "its log store is stalled"
+	case own.Standing.Incompatible:
+		return offerIncompatible, "its build of a game cannot continue a running table"
+	case leadership.LosesGateway(g, own):
+		return offerLacksLink, "it lacks a link to a gateway"
+	case own.Standing.LacksTables+own.Standing.LacksPaused > 0:
+		return offerLacksGame, "it lacks the game version of a running table"
+	}
+	return wirepb.Code_OK, ""
+}

@@ -1,0 +1,51 @@
+package membership
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"teahouse/node/coordinator/placement"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
+	"teahouse/pkg/game"
+)
+
+// Transfer implements coordinator.Config.Transfer.
+func (n *Node) Transfer(ctx context.Context, shard game.GroupID, step *linkpb.Transfer, done func(*linkpb.TransferReply, error)) {
+	go func() { // ends with ctx
+		reply := new(linkpb.TransferReply)
+		err := n.Call(ctx, shard, link.MethodTransfer, 0, step, reply)
+		done(reply, err)
+	}()
+}
+
+// reportTransfers adds the progress of moving correspondence matches to out, whose other fields must already be set.
+func (n *Node) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
+	healthy := len(out.Silent)+len(out.Halted)+len(out.Slow)+len(out.Probation) == 0
+	switch left := n.coord.TransfersLeft(); {
+	case left > 0:
+		out.Transfers = describeTransfers(left)
+	case healthy && !out.Hold && versions.Growth.At(out.Members.GetLevel()) && hasSurplusMatches(plan):
+		out.Transfers = "choosing the shards to retire"
+	}
+	if out.Next == "" {
+		out.Next = out.Transfers
+	}
+}
+
+// describeTransfers rounds the count up to two significant digits, so that a command which prints each change prints few lines.
+func describeTransfers(left int) string {
+	unit := 1
+	for left > 100*unit {
+		unit *= 10
+	}
+	return fmt.Sprintf("moving correspondence matches between shards (about %d left)", (left+unit-1)/unit*unit)
+}
+
+// hasSurplusMatches reports whether the planner is about to retire a shard, in a cluster that has correspondence matches.
+func hasSurplusMatches(plan placement.Cluster) bool {
+	open := slices.DeleteFunc(slices.Clone(plan.Shards), func(s placement.Shard) bool { return s.Retiring })
+	return len(open) > plan.Led*len(plan.Members) && slices.ContainsFunc(open, func(s placement.Shard) bool { return s.Matches > 0 })
+}
