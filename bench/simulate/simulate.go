@@ -6,7 +6,7 @@
 //
 // All decisions are made by production code: the replicated states and their leaders'
 // work (node/coordinator, node/shard, node/table, node/coordinator/match), the gateway's sessions, streams,
-// routes and parked calls (gateway/session, gateway/upstream, gateway/route), and the client's
+// routes and parked calls (gateway/session, gateway/upstream, gateway/upstream/route), and the client's
 // retries (pkg/client/engine). Transport and storage are modelled: the Raft log, links, sockets
 // and the database.
 //

@@ -135,7 +135,7 @@ func (c *impatient) Done() <-chan struct{} {
 	return done
 }
 
-// gate makes some joins wait for admission, as gateway/internal/admission does under a crowd.
+// gate makes some joins wait for admission, as gateway/session/admission does under a crowd.
 type gate struct {
 	*gateway
 	waiting map[uint64]*func(*linkpb.Response) // by session

@@ -22,9 +22,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"teahouse/gateway/certs"
 	"teahouse/gateway/edge"
-	"teahouse/gateway/handover"
+	"teahouse/gateway/edge/handover"
+	"teahouse/gateway/front/certs"
 	"teahouse/node/app"
 	"teahouse/node/host"
 	"teahouse/node/services/backend"

@@ -6,7 +6,7 @@ import (
 	"net"
 	"path/filepath"
 
-	"teahouse/gateway/certs"
+	"teahouse/gateway/front/certs"
 )
 
 func ticketsFile(dir string) string { return filepath.Join(dir, "tickets") }

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/deploy/cluster"
-	"teahouse/gateway/certs"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
 	"teahouse/pkg/process/status"

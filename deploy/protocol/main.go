@@ -7,7 +7,7 @@
 // Its inputs are the .proto files (structure, options, comments), the documentation of pkg/wire (framing,
 // flow, limits, versions), the texts in ./text (what a client must do) and the examples in this package.
 // Below --root, it writes only pkg/wire/PROTOCOL.md, the pages in pkg/wire/protocol, frames.json,
-// messages.json and fair.json in pkg/wire/vectors, and gateway/httpapi/openapi.json. The client scripts in
+// messages.json and fair.json in pkg/wire/vectors, and gateway/front/httpapi/openapi.json. The client scripts in
 // pkg/wire/vectors/client are written by hand. deploy/tools/generate.sh runs this program.
 //
 // It fails, naming the place, if a definition lacks a comment or option that the reference needs.
@@ -61,7 +61,7 @@ func run(root, descriptors string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(filepath.Join(root, "gateway/httpapi/openapi.json"), api, 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(root, "gateway/front/httpapi/openapi.json"), api, 0o644); err != nil {
 		return err
 	}
 	dir := filepath.Join(root, "pkg/wire")

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
-	"teahouse/gateway/certs"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/client"
 )
 

@@ -127,9 +127,9 @@ func routeSurface(t *testing.T) (lines []string) {
 		sources          []string
 		prefixes         []string
 	}{
-		{"client", address("gateway", "client"), "", []string{"gateway/httpapi", "gateway/internal/availability"}, nil},
+		{"client", address("gateway", "client"), "", []string{"gateway/front/httpapi", "gateway/conn/availability"}, nil},
 		{"admin", dashboard, adminToken, []string{"pkg/admin", "gateway/dashboard"}, []string{admin.Prefix, admin.Prefix + "dashboard/"}},
-		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/process/status", "gateway/internal/availability"}, nil},
+		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/process/status", "gateway/conn/availability"}, nil},
 		{"node-status", address("node", "status"), state.StatusToken, []string{"pkg/process/status"}, nil},
 	} {
 		var paths []string

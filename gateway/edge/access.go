@@ -9,10 +9,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/edge/handover"
+	"teahouse/gateway/edge/handover/handoverpb"
 	"teahouse/gateway/front"
-	"teahouse/gateway/handover"
-	"teahouse/gateway/handover/handoverpb"
-	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session/imagepb"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"

@@ -17,8 +17,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/certs"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client/endpoint"
 	"teahouse/pkg/cluster/link"

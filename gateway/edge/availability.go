@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"time"
 
-	"teahouse/gateway/certs"
-	"teahouse/gateway/internal/availability"
-	"teahouse/gateway/internal/fleet"
+	"teahouse/gateway/conn/availability"
+	"teahouse/gateway/fleet"
+	"teahouse/gateway/front/certs"
 	"teahouse/registry"
 )
 

@@ -20,8 +20,8 @@ import (
 	"go.uber.org/goleak"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/certs"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/client"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"

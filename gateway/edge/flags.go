@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/gateway/certs"
-	"teahouse/gateway/handover"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/edge/handover"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/base/value"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/peer"

@@ -1,7 +1,7 @@
 package edge
 
 import (
-	"teahouse/gateway/internal/admission"
+	"teahouse/gateway/session/admission"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )

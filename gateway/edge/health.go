@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/gateway/certs"
+	"teahouse/gateway/conn/availability"
 	"teahouse/gateway/front"
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/gateway/certs"
+	"teahouse/gateway/conn/availability"
 	"teahouse/gateway/front"
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/admin/health"
 )
 

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/gateway/certs"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/client/endpoint"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/peer/peertest"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/gateway/internal/availability"
-	"teahouse/gateway/internal/load"
+	"teahouse/gateway/conn/availability"
+	"teahouse/gateway/fleet/load"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/registry/consul"

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/internal/availability"
-	"teahouse/gateway/route"
+	"teahouse/gateway/conn/availability"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/game"
 )
 

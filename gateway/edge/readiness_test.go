@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/gateway/route"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/cluster/link/linkpb"
 )
 

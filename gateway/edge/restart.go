@@ -10,10 +10,10 @@ import (
 	"syscall"
 	"time"
 
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/edge/handover"
+	"teahouse/gateway/edge/handover/handoverpb"
 	"teahouse/gateway/front"
-	"teahouse/gateway/handover"
-	"teahouse/gateway/handover/handoverpb"
-	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session"
 	"teahouse/pkg/process/status"
 )

@@ -18,8 +18,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/handover"
-	"teahouse/gateway/handover/handoverpb"
+	"teahouse/gateway/edge/handover"
+	"teahouse/gateway/edge/handover/handoverpb"
 	"teahouse/gateway/session"
 	"teahouse/pkg/client"
 	"teahouse/pkg/cluster/peer"

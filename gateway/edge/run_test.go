@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"teahouse/gateway/handover"
+	"teahouse/gateway/edge/handover"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/peer/peertest"
 )

@@ -4,8 +4,8 @@ import (
 	"net"
 	"net/netip"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/limit"
 )
 
 // Access returns the connection's record, which Leave passes to Config.Access.

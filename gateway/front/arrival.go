@@ -6,8 +6,8 @@ import (
 	"net"
 	"time"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

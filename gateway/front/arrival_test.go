@@ -20,8 +20,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/gateway/certs"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/internal/access"
+	"teahouse/gateway/conn/access"
 	"teahouse/pkg/base/phase"
 )
 

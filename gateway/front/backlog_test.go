@@ -15,7 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/gateway/internal/access"
+	"teahouse/gateway/conn/access"
 	"teahouse/pkg/process/logging"
 )
 

@@ -10,9 +10,9 @@ import (
 	"net/url"
 	"time"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/internal/availability"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/availability"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

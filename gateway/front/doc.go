@@ -22,6 +22,6 @@
 // Handshake buffers count as incomplete-frame memory, and records without data are limited (records.go). Closing a
 // connection never waits for the client to read, since the closer may hold locks.
 //
-// ACME certificates (gateway/certs, with certmagic) are ordered only once the listener accepts clients, because the CA validates
+// ACME certificates (gateway/front/certs, with certmagic) are ordered only once the listener accepts clients, because the CA validates
 // on the same port.
 package front

@@ -14,10 +14,10 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/internal/availability"
-	"teahouse/gateway/internal/cors"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/availability"
+	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/front/cors"
 	"teahouse/pkg/base/retry"
 )
 

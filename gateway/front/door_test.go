@@ -16,8 +16,8 @@ import (
 	"go.uber.org/goleak"
 
 	"teahouse/bench/origin"
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -5,8 +5,8 @@ import (
 	"net"
 	"time"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/availability"
 )
 
 // watchedFor is how long after its last health check a proxy is assumed to be still polling.

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire/wirepb"
 )
 

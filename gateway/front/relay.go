@@ -3,7 +3,7 @@ package front
 import (
 	"net/netip"
 
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire/wirepb"
 )
 

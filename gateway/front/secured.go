@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"teahouse/gateway/internal/access"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire/wirepb"
 )
 

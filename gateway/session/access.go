@@ -3,7 +3,7 @@ package session
 import (
 	"time"
 
-	"teahouse/gateway/internal/access"
+	"teahouse/gateway/conn/access"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/gateway/internal/access"
+	"teahouse/gateway/conn/access"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"

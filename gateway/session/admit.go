@@ -3,7 +3,7 @@ package session
 import (
 	"time"
 
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"

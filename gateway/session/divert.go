@@ -3,7 +3,7 @@ package session
 import (
 	"slices"
 
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/conn/availability"
 	"teahouse/pkg/game"
 )
 

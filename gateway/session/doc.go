@@ -6,7 +6,7 @@
 //
 // A session starts with Hello and opens with a login. It checks what it can without a node (frames, methods, tokens,
 // limits), adds the player and epoch to each call, and passes the call to the Upstream. Every call ends in a Reply with
-// a code or in a Bye. The wire.Framer in Via decides the framing: length-prefixed, or WebSocket (gateway/websocket).
+// a code or in a Bye. The wire.Framer in Via decides the framing: length-prefixed, or WebSocket (gateway/conn/websocket).
 //
 // A session forwards a table's events in order, each once (see stream). It reattaches on its own after a gap, or if it
 // has missed events when the table's group gets a leader (see reattachAll). If the table refuses, the client gets the
@@ -31,7 +31,7 @@
 // A session does no I/O itself. Its driver reads into the session's input, has the frames handled, and writes the pending
 // output. There are three drivers, and the same tests run on the first two:
 //
-//   - The event loops of gateway/engine (Config.Loops) serve TCP, including TLS, WebSocket and the PROXY protocol. An idle
+//   - The event loops of gateway/conn/engine (Config.Loops) serve TCP, including TLS, WebSocket and the PROXY protocol. An idle
 //     connection has no goroutine, and no buffers except those of TLS.
 //   - Goroutines serve all other connections, and all connections if Config.Loops is nil. One waits for input, without
 //     a buffer where the platform allows it. Another runs while there is output to write.
@@ -63,5 +63,5 @@
 //   - Limits.MaxFrame bytes per frame: Bye FRAME_TOO_LONG. A longer reply is replaced by INTERNAL.
 //   - MaxOutbound pending bytes: Bye TOO_SLOW.
 //
-// The package does not listen and knows nothing of links. Only gateway/edge, gateway/httpapi and simulations may import it.
+// The package does not listen and knows nothing of links. Only gateway/edge, gateway/front/httpapi and simulations may import it.
 package session

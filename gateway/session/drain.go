@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/conn/availability"
 	"teahouse/pkg/wire/wirepb"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/limit"
 	"teahouse/gateway/session/imagepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"

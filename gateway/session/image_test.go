@@ -17,10 +17,10 @@ import (
 	"google.golang.org/protobuf/encoding/prototext"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/engine"
-	"teahouse/gateway/limit"
+	"teahouse/gateway/conn/engine"
+	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/conn/websocket"
 	"teahouse/gateway/session/imagepb"
-	"teahouse/gateway/websocket"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/internal/slowlink"
+	"teahouse/gateway/conn/slowlink"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/engine"
+	"teahouse/gateway/conn/engine"
 	"teahouse/gateway/session/imagepb"
 	"teahouse/pkg/game"
 )

@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/conn/availability"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"

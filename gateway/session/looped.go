@@ -4,7 +4,7 @@ import (
 	"errors"
 	"net"
 
-	"teahouse/gateway/engine"
+	"teahouse/gateway/conn/engine"
 )
 
 // loop hands the session to an event loop. If the connection does not support that, it returns false and leaves conn unchanged.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/gateway/engine"
+	"teahouse/gateway/conn/engine"
 	"teahouse/pkg/base/rawio"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"

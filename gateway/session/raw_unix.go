@@ -7,7 +7,7 @@ import (
 	"net"
 	"syscall"
 
-	"teahouse/gateway/engine"
+	"teahouse/gateway/conn/engine"
 )
 
 const canReadRaw = true

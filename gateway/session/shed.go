@@ -3,7 +3,7 @@ package session
 import (
 	"time"
 
-	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/conn/availability"
 )
 
 // Shed is one step of a reversible drain. It disconnects the clients whose grace period is over, and sends GoingAway to others, first

@@ -22,7 +22,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite testdata/traits.golden")
 
-// TestTraits pins what a session does with each method, by calling it. gateway/internal/admission pins the admission classes.
+// TestTraits pins what a session does with each method, by calling it. gateway/session/admission pins the admission classes.
 func TestTraits(t *testing.T) {
 	var got strings.Builder
 	for _, m := range wire.NewMethods().All() {

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/engine"
+	"teahouse/gateway/conn/engine"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"

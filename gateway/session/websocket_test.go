@@ -11,7 +11,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/websocket"
+	"teahouse/gateway/conn/websocket"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )

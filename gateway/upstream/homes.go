@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"teahouse/gateway/route"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/route"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"

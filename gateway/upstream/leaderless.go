@@ -3,7 +3,7 @@ package upstream
 import (
 	"time"
 
-	"teahouse/gateway/route"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/game"
 )
 

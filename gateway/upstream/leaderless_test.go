@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"teahouse/gateway/route"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 )

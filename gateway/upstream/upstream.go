@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/gateway/route"
+	"teahouse/gateway/upstream/route"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"

@@ -10,7 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/topic"
+	"teahouse/gateway/session/topic"
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"

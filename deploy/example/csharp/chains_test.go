@@ -32,7 +32,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/gateway/certs"
+	"teahouse/gateway/front/certs"
 	"teahouse/pkg/process/daemon"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/gateway/websocket"
+	"teahouse/gateway/conn/websocket"
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"

@@ -15,7 +15,7 @@ import (
 	"github.com/gobwas/ws"
 	"github.com/gobwas/ws/wsutil"
 
-	"teahouse/gateway/websocket"
+	"teahouse/gateway/conn/websocket"
 	"teahouse/pkg/game"
 )
 

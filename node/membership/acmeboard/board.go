@@ -1,6 +1,6 @@
 // Package acmeboard keeps the gateways' pending ACME challenges, so that any gateway can answer the CA.
 //
-// Nothing is replicated or stored: a gateway repeats its offer to every node (gateway/internal/acmeshare).
+// Nothing is replicated or stored: a gateway repeats its offer to every node (gateway/front/acmeshare).
 package acmeboard
 
 import (

@@ -1,0 +1,36 @@
+package httpapi
+
+import (
+	"io"
+	"net"
+	"net/http"
+
+	"teahouse/gateway/conn/availability"
+)
+
+// checker is a Visitor that knows the gateway's availability; *front.Visit is one.
+type checker interface {
+	Check(availability.Check) (status int, body string)
+	AnswerCheck(conn net.Conn, read io.Writer) bool
+}
+
+// answerCheck answers the request if it is a health check, outside the client's limits. It then closes the connection, which
+// frees the slot and subjects the next check to the limit on new connections.
+func (a *ask) answerCheck() bool {
+	from, knows := a.from.from.(checker)
+	check, asked := requestedCheck(a.r)
+	if !knows || !asked {
+		return false
+	}
+	a.last()
+	a.text(from.Check(check))
+	return true
+}
+
+// requestedCheck returns the health check that r asks for. A signed request is for a bucket that has a check's name.
+func requestedCheck(r *http.Request) (availability.Check, bool) {
+	if signed(r) {
+		return availability.Check{}, false
+	}
+	return availability.Requested(r.Method, r.URL.Path)
+}
