@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"teahouse/bench/chaos/siege"
 	"teahouse/bench/report"
-	"teahouse/bench/siege"
 	"teahouse/pkg/process"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/bots"
+	"teahouse/bench/games/bots"
+	"teahouse/bench/harness/target"
 	"teahouse/bench/report"
-	"teahouse/bench/target"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong"
 )

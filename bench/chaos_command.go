@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/bench/chaos"
-	"teahouse/bench/live"
+	"teahouse/bench/load/live"
 	"teahouse/bench/report"
 	"teahouse/deploy/systest/netlab"
 	"teahouse/pkg/base/durable"

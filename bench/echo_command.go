@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/echo"
+	"teahouse/bench/harness/target"
+	"teahouse/bench/load/echo"
 	"teahouse/bench/report"
-	"teahouse/bench/target"
 	"teahouse/pkg/base/invocation"
 )
 

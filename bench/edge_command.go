@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/versus"
+	"teahouse/bench/load/versus"
 )
 
 func edgeCommand() *cobra.Command {

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/explain"
+	"teahouse/bench/games/explain"
 	"teahouse/pkg/game"
 )
 

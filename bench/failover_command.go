@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/failover"
-	"teahouse/bench/live"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/load/live"
 	"teahouse/bench/report"
 	"teahouse/pkg/process"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/proof"
+	"teahouse/bench/games/proof"
 )
 
 func fairCommand() *cobra.Command {

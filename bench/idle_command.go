@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/idle"
+	"teahouse/bench/load/idle"
 	"teahouse/bench/report"
 )
 

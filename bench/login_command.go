@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/login"
+	"teahouse/bench/load/login"
 	"teahouse/bench/report"
 	"teahouse/pkg/process"
 )

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/bench/audit"
-	"teahouse/bench/logs"
+	"teahouse/bench/audit/logs"
 	"teahouse/bench/report"
 	"teahouse/pkg/game"
 )

@@ -19,8 +19,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"teahouse/bench/hand"
-	"teahouse/bench/internal/number"
+	"teahouse/bench/games/hand"
+	"teahouse/bench/report/number"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/base/invocation"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/objects"
+	"teahouse/bench/load/objects"
 	"teahouse/bench/report"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/page"
 	"teahouse/bench/report"
+	"teahouse/bench/report/page"
 )
 
 // result is a measurement in the form common to all commands.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/plan"
+	"teahouse/bench/load/plan"
 	"teahouse/bench/report"
 	"teahouse/node/host"
 )

@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/play"
-	"teahouse/bench/target"
+	"teahouse/bench/games/play"
+	"teahouse/bench/harness/target"
 )
 
 func playCommand() *cobra.Command {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 )
 
 // playFlags adds the flags that choose what simulated players play. binaryUse is appended to the help of --binary.

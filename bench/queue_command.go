@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/live"
-	"teahouse/bench/queue"
+	"teahouse/bench/load/live"
+	"teahouse/bench/load/queue"
 	"teahouse/bench/report"
 	"teahouse/pkg/process"
 )

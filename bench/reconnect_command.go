@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/reconnect"
+	"teahouse/bench/chaos/reconnect"
 	"teahouse/bench/report"
 )
 

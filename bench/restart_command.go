@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"teahouse/bench/chaos/restart"
 	"teahouse/bench/report"
-	"teahouse/bench/restart"
 	"teahouse/pkg/base/invocation"
 )
 

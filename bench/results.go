@@ -11,11 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/bench/chaos"
-	"teahouse/bench/failover"
-	"teahouse/bench/find"
-	"teahouse/bench/page"
-	"teahouse/bench/queue"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/load/find"
+	"teahouse/bench/load/queue"
 	"teahouse/bench/report"
+	"teahouse/bench/report/page"
 	"teahouse/pkg/base/textfile"
 )
 

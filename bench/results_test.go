@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 )
 
 func TestSavedResultKeepsItsFailedThresholds(t *testing.T) {

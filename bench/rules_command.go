@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"teahouse/bench/games/rules"
 	"teahouse/bench/report"
-	"teahouse/bench/rules"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rulebook"
 )

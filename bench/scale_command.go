@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/fresh"
+	"teahouse/bench/harness/fresh"
+	"teahouse/bench/load/scale"
 	"teahouse/bench/report"
-	"teahouse/bench/scale"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/process"

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/simulate"
+	"teahouse/bench/chaos/simulate"
 )
 
 func simulateCommand() *cobra.Command {

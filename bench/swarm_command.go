@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/live"
-	"teahouse/bench/origin"
+	"teahouse/bench/harness/origin"
+	"teahouse/bench/load/live"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/process"
 	"teahouse/pkg/process/status"

@@ -6,10 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/find"
-	"teahouse/bench/page"
+	"teahouse/bench/load/find"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
+	"teahouse/bench/report/page"
 )
 
 // findFlag adds --find to the swarm command.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/bench/find"
+	"teahouse/bench/load/find"
 	"teahouse/bench/report"
 )
 

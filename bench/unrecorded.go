@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"teahouse/bench/chaos"
-	"teahouse/bench/queue"
+	"teahouse/bench/load/queue"
 	"teahouse/bench/report"
 )
 

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"teahouse/bench/outage"
+	"teahouse/bench/harness/outage"
 	"teahouse/bench/report"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 )
 
 // crowd runs the extra players of an overload step and measures their effect on the main swarm. They are not audited.

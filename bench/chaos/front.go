@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/net/dns/dnsmessage"
 
-	"teahouse/bench/greet"
+	"teahouse/bench/harness/greet"
 	"teahouse/deploy/balance"
 	"teahouse/deploy/systest/netlab"
 )

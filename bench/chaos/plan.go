@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"teahouse/bench/failover"
+	"teahouse/bench/chaos/failover"
 	"teahouse/deploy/systest/netlab"
 	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/base/value"

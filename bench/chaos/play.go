@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/bench/failover"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/systest/netlab"
 	"teahouse/pkg/admin/operator"

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"teahouse/bench/target"
+	"teahouse/bench/harness/target"
 )
 
 // Replicas summarizes the Raft groups, as reported by the reachable nodes.

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"teahouse/bench/internal/number"
+	"teahouse/bench/report/number"
 )
 
 // Threshold is a condition on a figure, such as p99<50ms.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/bench/internal/number"
+	"teahouse/bench/report/number"
 )
 
 func TestThresholds(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/plan"
+	"teahouse/bench/load/plan"
 )
 
 // The tables of the capacity guide are what bench plan computes.

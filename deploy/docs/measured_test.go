@@ -120,7 +120,7 @@ func readable(v float64) string {
 // Both READMEs and the manual show what ".ci/long figures" has measured.
 func TestMeasuredFigures(t *testing.T) {
 	var figures map[string]any
-	if err := json.Unmarshal([]byte(read(t, "../../bench/plan/figures.json")), &figures); err != nil {
+	if err := json.Unmarshal([]byte(read(t, "../../bench/load/plan/figures.json")), &figures); err != nil {
 		t.Fatal(err)
 	}
 	value := func(placeholder string) string {

@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/node/storage/retention"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"

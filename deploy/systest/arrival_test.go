@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"teahouse/bench/audit"
+	"teahouse/bench/harness/target"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
-	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"teahouse/bench/audit"
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 )

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/failover"
+	"teahouse/bench/chaos/failover"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/cluster/peer"

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/failover"
-	"teahouse/bench/logs"
+	"teahouse/bench/audit/logs"
+	"teahouse/bench/chaos/failover"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/cluster/raftgroup/raftstore"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/cli"

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"

@@ -13,8 +13,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/bench/failover"
-	"teahouse/bench/swarm"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/admin/operator"

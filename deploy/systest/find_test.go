@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/find"
-	"teahouse/bench/plan"
+	"teahouse/bench/load/find"
+	"teahouse/bench/load/plan"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/bench/failover"
-	"teahouse/bench/reconnect"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/chaos/reconnect"
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
 	"teahouse/pkg/game"

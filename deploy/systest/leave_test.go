@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/failover"
+	"teahouse/bench/chaos/failover"
 	"teahouse/deploy/cluster"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/bench/logs"
+	"teahouse/bench/audit/logs"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/cluster/raftgroup/raftstore"

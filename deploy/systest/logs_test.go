@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/registry/connect"

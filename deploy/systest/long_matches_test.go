@@ -14,7 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/admin/operator"

@@ -18,9 +18,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"teahouse/bench/failover"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/admin/operator"

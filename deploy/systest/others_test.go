@@ -10,7 +10,7 @@ import (
 
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	"teahouse/bench/attack"
+	"teahouse/bench/chaos/attack"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"

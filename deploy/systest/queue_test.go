@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/queue"
+	"teahouse/bench/load/queue"
 	"teahouse/deploy/cluster"
 )
 

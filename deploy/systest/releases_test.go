@@ -19,7 +19,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/bench/logs"
+	"teahouse/bench/audit/logs"
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/raftgroup/raftstore"

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/restart"
-	"teahouse/bench/swarm"
+	"teahouse/bench/chaos/restart"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
 	"teahouse/pkg/client"

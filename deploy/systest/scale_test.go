@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/scale"
+	"teahouse/bench/load/scale"
 	"teahouse/deploy/cluster"
 )
 

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/failover"
-	"teahouse/bench/swarm"
+	"teahouse/bench/chaos/failover"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/internal/checkout"
 	"teahouse/node/host"

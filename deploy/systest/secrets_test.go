@@ -16,8 +16,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/proof"
-	"teahouse/bench/swarm"
+	"teahouse/bench/games/proof"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
 	"teahouse/pkg/process/logging"

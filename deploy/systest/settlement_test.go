@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/failover"
+	"teahouse/bench/chaos/failover"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/process/daemon"

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/store/gormstore"

@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/balance"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/operator"

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"teahouse/bench/play"
+	"teahouse/bench/games/play"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
 )

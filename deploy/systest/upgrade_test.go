@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/client"

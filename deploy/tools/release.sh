@@ -44,7 +44,7 @@ for platform; do
   name=teahouse-$version-$GOOS-$GOARCH
   cp -R "$work/shared" "$work/$name"
   programs=(node=./node gateway=./gateway bench=./bench local=./deploy/local)
-  [ "$GOOS" != windows ] || programs=(play=./bench/play/terminal)
+  [ "$GOOS" != windows ] || programs=(play=./bench/games/play/terminal)
   for program in "${programs[@]}"; do
     go build -trimpath -ldflags "-s -w" -o "$work/$name/teahouse-${program%=*}$(go env GOEXE)" "${program#*=}"
   done

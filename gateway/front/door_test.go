@@ -15,7 +15,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"teahouse/bench/origin"
+	"teahouse/bench/harness/origin"
 	"teahouse/gateway/conn/access"
 	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/wire"

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// sampleGame is the part of a recorded game that these tests use. Package bench/hand compares
+// sampleGame is the part of a recorded game that these tests use. Package bench/games/hand compares
 // offers, scores and items; these compare the order of events and the final state.
 type sampleGame struct {
 	ID      string          `json:"id"`

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"teahouse/bench/chaos"
-	"teahouse/bench/swarm"
+	"teahouse/bench/load/swarm"
 	"teahouse/node/host"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link/linkpb"

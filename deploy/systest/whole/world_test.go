@@ -25,8 +25,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"teahouse/bench/chaos"
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
-	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
 	"teahouse/node/host"

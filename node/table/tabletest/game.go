@@ -1,4 +1,4 @@
-// Package tabletest has a tiny game for tests of packages that run tables. Only tests and bench/simulate import it.
+// Package tabletest has a tiny game for tests of packages that run tables. Only tests and bench/chaos/simulate import it.
 //
 // All four seats open at the same time with a number; then they take turns, beginning with the dealer.
 // A turn's number is the points that every other seat pays. After an odd number, one other seat may

@@ -3,7 +3,7 @@
 //
 //	if planted.Is(planted.LowerEpoch) { … }
 //
-// Each breaks a guarantee of DESIGN.md, or a rule that upholds one. Package bench/simulate lists them
+// Each breaks a guarantee of DESIGN.md, or a rule that upholds one. Package bench/chaos/simulate lists them
 // with their effects. Is may be called only in the code that enforces the rule, and only tests may
 // choose a bug.
 package planted
@@ -69,7 +69,7 @@ const (
 	EndedStays     // Sessions: a gateway that learns of a revoked login keeps its session open
 	NoReattach     // guarantee 3: a session does not reattach to a new leader, and misses events that the old one did not push
 
-	// Each of these breaks a property that TestPeople in bench/simulate checks.
+	// Each of these breaks a property that TestPeople in bench/chaos/simulate checks.
 	LonePlayersStay     // an open table neither moves its only player to another table nor offers to
 	MoveLosesTotal      // a queue moves a player to another table although the player has a score total
 	SitInKeepsChair     // sitting back in at an open table restarts the player's idle time

@@ -6,5 +6,5 @@
 //
 // It is not for regular files, which block. On systems other than Linux, Conn and Pipe change nothing. Under the race detector the calls
 // are ordinary ones, which the detector knows to order memory. Only pkg/cluster/peer, pkg/cluster/link, gateway/conn/engine, node/shard/scriptpool and
-// bench/swarm import it.
+// bench/load/swarm import it.
 package rawio

@@ -99,7 +99,7 @@ func TestSQLite(t *testing.T) {
 	})
 }
 
-// The load test (bench/swarm) may audit a cluster of an earlier release, whose database it must not migrate.
+// The load test (bench/load/swarm) may audit a cluster of an earlier release, whose database it must not migrate.
 func TestResultsInAReleasedSchema(t *testing.T) {
 	ctx, s, hand := t.Context(), open(t, sqliteDSN(t)), handOf(1)
 	must(t, s.Migrate(ctx))

@@ -1,4 +1,4 @@
-// Package blobstoretest is the suite that every implementation of the object store must pass. Only tests and bench/objects import it.
+// Package blobstoretest is the suite that every implementation of the object store must pass. Only tests and bench/load/objects import it.
 package blobstoretest
 
 import (
