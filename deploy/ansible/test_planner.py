@@ -204,7 +204,7 @@ class WrongInventory(Case):
             self.refused("cannot be a node's name")
 
     def test_named_file(self):
-        path = "/etc/teahouse/node/services/backend.secret"
+        path = "/etc/teahouse/node/backend.secret"
         self.shared["settings"] = {"node": {"backend-secret-file": path}}
         self.refused("add that to teahouse_files")
         with mock.patch.dict(self.shared, files={path: "admin.dsn"}):

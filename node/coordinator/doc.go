@@ -12,7 +12,7 @@
 // leadership.go lists what else it does, such as pairing tickets and sending the shards their outboxes.
 //
 // The package opens no connection, starts no Raft group and knows no game rules. Only node/host, node/membership/roster, the
-// services in node/internal and bench may import it.
+// services in node and bench may import it.
 //
 // # Answers
 //

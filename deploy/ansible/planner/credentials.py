@@ -12,7 +12,7 @@ from .inventory import Cluster, Machine
 RENEW_WITHIN = timedelta(days=90)
 TICKET_KEY_LIFE = timedelta(days=1)
 # The node certificate with which a backup fetches other machines' objects, and where it looks for it.
-BACKUP_NAME, BACKUP_DIRECTORY = "teahouse-backup", "/etc/teahouse/node/storage/backup"
+BACKUP_NAME, BACKUP_DIRECTORY = "teahouse-backup", "/etc/teahouse/node/backup"
 
 
 def certificates(text: str) -> list[str]:

@@ -136,9 +136,9 @@ func TestAnswer(t *testing.T) {
 
 // This test scans the source: a job that sends a reply must use Pool.Answer instead of Submit, unless it handles its own panic.
 func TestJobsOweNoReply(t *testing.T) {
-	files, _ := filepath.Glob("../../internal/*/*.go")
-	host, _ := filepath.Glob("../../host/*.go")
-	files = slices.DeleteFunc(append(files, host...), func(name string) bool { return filepath.Base(name) == "workers.go" })
+	files, _ := filepath.Glob("../../*/*/*.go")
+	upper, _ := filepath.Glob("../../*/*.go")
+	files = slices.DeleteFunc(append(files, upper...), func(name string) bool { return filepath.Base(name) == "workers.go" })
 	set, jobs := token.NewFileSet(), 0
 	for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
 		file, err := parser.ParseFile(set, name, nil, 0)
