@@ -130,7 +130,7 @@ def obsolete(cluster: Cluster, machine: Machine) -> list[str]:
     paths = []
     if not cluster.single:
         paths += [f"/etc/teahouse/{name}" for name in ("node-1", "gateway-1", "operator")]
-        paths += [f"/etc/teahouse/{f}" for f in ("backup.cnf", "node/storage/backup.cnf", "verify-ca.sh")]
+        paths += [f"/etc/teahouse/{f}" for f in ("backup.cnf", "node/backup.cnf", "verify-ca.sh")]
     if not cluster.hosts_registry(machine):
         paths.append("/etc/teahouse/registry")
     there = list(machine.state["files"])
