@@ -16,8 +16,8 @@ import (
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/token"
-	"teahouse/pkg/game"
 	"teahouse/pkg/process/status"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -231,11 +231,11 @@ func (s *Supervisor) bootstrappedID() (string, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), bootstrapQueryTimeout)
 	defer cancel()
-	store, err := gormstore.Open(ctx, gormstore.Config{DSN: s.dsn(), Existing: true})
+	db, err := gormstore.Open(ctx, gormstore.Config{DSN: s.dsn(), Existing: true})
 	if err == nil {
-		defer store.Close()
-		var birth game.Birth
-		if birth, err = store.Born(ctx); err == nil {
+		defer db.Close()
+		var birth store.Birth
+		if birth, err = db.Born(ctx); err == nil {
 			return birth.Cluster, nil
 		}
 	}

@@ -22,6 +22,7 @@ import (
 	"teahouse/node/storage/retention"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -196,18 +197,18 @@ func (a *aged) expire() {
 	gone := make(map[string]int64)
 	for _, kind := range kinds {
 		days := kind.Days
-		if kind.What == game.OldVisits || kind.What == game.OldLogins { // these have their own lifetimes
+		if kind.What == store.OldVisits || kind.What == store.OldLogins { // these have their own lifetimes
 			days = 32
 		}
-		for out := (game.Expired{More: true}); out.More; gone[kind.What] += out.Gone {
+		for out := (store.Expired{More: true}); out.More; gone[kind.What] += out.Gone {
 			term := uint64(a.number("SELECT term FROM retention"))
-			out, err = a.store.Expire(a.ctx, game.Expiry{What: kind.What, Before: time.Now().AddDate(0, 0, -days), After: out.After, Limit: 200, Term: term})
+			out, err = a.store.Expire(a.ctx, store.Expiry{What: kind.What, Before: time.Now().AddDate(0, 0, -days), After: out.After, Limit: 200, Term: term})
 			a.must(err)
 		}
 	}
 	for _, what := range []string{
-		game.OldArchives, game.OldHands, game.OldDays, game.OldVisits, game.OldRevocations, game.OldGuests, game.OldLogins, game.OldAccounts,
-		game.OldReports, game.OldComplaints, game.OldLines, game.OldTalks, game.OldMatches,
+		store.OldArchives, store.OldHands, store.OldDays, store.OldVisits, store.OldRevocations, store.OldGuests, store.OldLogins, store.OldAccounts,
+		store.OldReports, store.OldComplaints, store.OldLines, store.OldTalks, store.OldMatches,
 	} {
 		if gone[what] == 0 {
 			a.Errorf("no %s have expired: %v", what, gone)

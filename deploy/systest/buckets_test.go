@@ -15,7 +15,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/operator"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore/blobstoretest"
 )
 
@@ -37,7 +37,7 @@ func newProject(l lossy) *project {
 	p := &project{lossy: l, admin: operator.Buckets{Ask: operate(l.T, now).Objects}, kept: make(map[string]int)}
 	ctx := l.Context()
 	for _, name := range []string{"clips", "copies"} {
-		if err := p.admin.Set(ctx, game.Bucket{Name: name, Owner: "films"}); err != nil {
+		if err := p.admin.Set(ctx, store.Bucket{Name: name, Owner: "films"}); err != nil {
 			l.Fatal(err)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"teahouse/node/services/backend"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -112,8 +113,8 @@ func TestChallenges(t *testing.T) {
 			t.Fatalf("the challenge is %v", state)
 		}
 	}
-	announces(game.ChallengeCreated, sent, fmt.Sprintf(`"challenger":{"player":"%d"}`, ann.Player()), `"free_seats":1`)
-	announces(game.ChallengeEnded, sent, `"outcome":"started"`, fmt.Sprintf(`"table":"%d"`, only(bob, wirepb.Match_OPEN).Id))
+	announces(store.ChallengeCreated, sent, fmt.Sprintf(`"challenger":{"player":"%d"}`, ann.Player()), `"free_seats":1`)
+	announces(store.ChallengeEnded, sent, `"outcome":"started"`, fmt.Sprintf(`"table":"%d"`, only(bob, wirepb.Match_OPEN).Id))
 
 	ann = dial(client.Config{Token: ann.Token()})
 	first := finish(bob, ann)
@@ -135,7 +136,7 @@ func TestChallenges(t *testing.T) {
 		t.Errorf("a guest's rated challenge: %v", err)
 	}
 	named := got(cat.SendChallenge(ctx, rated))
-	announces(game.ChallengeCreated, named, fmt.Sprintf(`"opponents":[{"player":"%d"}]`, dan.Player()))
+	announces(store.ChallengeCreated, named, fmt.Sprintf(`"opponents":[{"player":"%d"}]`, dan.Player()))
 	got(dan.AcceptChallenge(ctx, &wirepb.ChallengeRequest{Id: named.Id}))
 	again := got(cat.ChallengeRematch(ctx, finish(cat, dan).Id))
 	history := new(wirepb.HandsReply)
@@ -150,7 +151,7 @@ func TestChallenges(t *testing.T) {
 	if _, err := dan.AcceptChallenge(ctx, &wirepb.ChallengeRequest{Id: again.Id}); game.CodeOf(err, 0) != wirepb.Code_CHALLENGE_GONE {
 		t.Errorf("accepting after a block: %v", err)
 	}
-	announces(game.ChallengeCreated, got(cat.SendChallenge(ctx, rated)), `"opponents":[]`)
+	announces(store.ChallengeCreated, got(cat.SendChallenge(ctx, rated)), `"opponents":[]`)
 	if list, err := dan.Matches(ctx); err != nil || len(list.Challenges) > 0 {
 		t.Errorf("the list of the player that has blocked the challenger: %v, %v", list, err)
 	}

@@ -22,6 +22,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku/gomokupb"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -66,8 +67,8 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 	}
 	lost[0].expect(want, 2*won, -2*won)
 	r.wantChips(want)
-	eventually(t, "the lost table's event", func() bool { return len(r.distinct(game.RoundVoided)) > 0 })
-	voided := r.distinct(game.RoundVoided)[0]
+	eventually(t, "the lost table's event", func() bool { return len(r.distinct(store.RoundVoided)) > 0 })
+	voided := r.distinct(store.RoundVoided)[0]
 	r.mu.Lock()
 	if body := string(r.events[voided]); !strings.Contains(body, `"reason":"The table was lost`) {
 		t.Errorf("the lost table's event has no reason: %s", body)
@@ -78,7 +79,7 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 	host := r.player("Hal", "")
 	challenge, err := host.SendChallenge(r.ctx, &wirepb.ChallengeSendRequest{LinkSeats: 1, Play: &wirepb.RoomPlay{Game: "gomoku", Hands: 1}})
 	r.must(err)
-	eventually(t, "the challenge's event", func() bool { return len(r.distinct(game.ChallengeCreated)) == 1 })
+	eventually(t, "the challenge's event", func() bool { return len(r.distinct(store.ChallengeCreated)) == 1 })
 	eventually(t, "the saved challenge", func() bool { return r.value("SELECT COUNT(*) FROM teahouse.carryover") == "2" })
 	dump := r.dump()
 
@@ -119,7 +120,7 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 		return r.value(`SELECT COUNT(*) FROM teahouse.webhooks WHERE type = 'challenge.ended' AND data LIKE '%started%Supersedes%'`) == "1"
 	})
 	// A webhook receiver that ignores restores, and only deduplicates by id, must see one arrival and one departure per player.
-	if arrived, left := r.distinct(game.PlayerArrived), r.distinct(game.PlayerLeft); len(arrived) != len(want) || len(left) != len(want) {
+	if arrived, left := r.distinct(store.PlayerArrived), r.distinct(store.PlayerLeft); len(arrived) != len(want) || len(left) != len(want) {
 		t.Errorf("%d stays have the arrivals %v and the departures %v", len(want), arrived, left)
 	}
 }

@@ -26,6 +26,7 @@ import (
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -236,7 +237,7 @@ func (r *dumping) restore(d dump) {
 					To time.Time `json:"restored_to"`
 				}
 			}
-			if r.must(json.Unmarshal(r.events[id], &e)); e.Type == game.ClusterRestored {
+			if r.must(json.Unmarshal(r.events[id], &e)); e.Type == store.ClusterRestored {
 				times = append(times, e.Data.To)
 			}
 		}

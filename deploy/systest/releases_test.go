@@ -25,6 +25,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed/typedtest"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/vectors"
 	"teahouse/pkg/wire/wirepb"
@@ -373,13 +374,13 @@ func (f fixture) equalReplicas(t *testing.T) {
 }
 
 // replays replays a settled hand with this build's rules.
-func replays(t *testing.T, store *gormstore.Store, s gormstore.Settlement) error {
+func replays(t *testing.T, db *gormstore.Store, s gormstore.Settlement) error {
 	i := slices.IndexFunc(s.Players, func(id game.PlayerID) bool { return id != 0 })
 	if i < 0 {
 		return errors.New("no player sat there")
 	}
-	archive, err := store.Archive(t.Context(), s.Key, s.Players[i])
-	if errors.Is(err, game.ErrNotOver) && !s.Last { // an open match withholds its hands; TestUpgrade ends it and replays them
+	archive, err := db.Archive(t.Context(), s.Key, s.Players[i])
+	if errors.Is(err, store.ErrNotOver) && !s.Last { // an open match withholds its hands; TestUpgrade ends it and replays them
 		return nil
 	}
 	if err != nil {

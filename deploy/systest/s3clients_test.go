@@ -15,7 +15,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/operator"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore/blobstoretest"
 )
 
@@ -51,7 +51,7 @@ func TestS3Clients(t *testing.T) {
 		},
 	} {
 		t.Run(c.program, func(t *testing.T) {
-			must(t, admin.Set(t.Context(), game.Bucket{Name: c.program, Owner: "films"}))
+			must(t, admin.Set(t.Context(), store.Bucket{Name: c.program, Owner: "films"}))
 			home, source, target := t.TempDir(), t.TempDir(), t.TempDir()
 			config := filepath.Join(home, "config")
 			must(t, os.WriteFile(config, fmt.Appendf(nil, c.config, state.Address, key.Access, key.Secret), 0o600))

@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -46,7 +47,7 @@ func (r *restoring) fromAfar(args ...string) string {
 type stores struct {
 	owner, friend *correspondent
 	replayed      *pairing
-	key           game.BucketKey
+	key           store.BucketKey
 	clip          string
 	challenge     uint64
 }

@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -152,7 +153,7 @@ func testLateSeats(t *testing.T, p *venue) {
 		return n.GetMatchNews().GetId() == id && n.GetMatchNews().GetOut() == wirepb.Out_OUT_RESIGNED
 	})
 	eventually(t, "the webhook", func() bool {
-		event, _ := p.events.Load(fmt.Sprint(game.PlayerLeft, " ", id))
+		event, _ := p.events.Load(fmt.Sprint(store.PlayerLeft, " ", id))
 		data, _ := event.(map[string]any)
 		return data["reason"] == "resigned" && data["player"] == ids[0]
 	})

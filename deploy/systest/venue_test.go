@@ -22,6 +22,7 @@ import (
 	"teahouse/pkg/admin"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -41,7 +42,7 @@ func startVenue(t *testing.T, cfg cluster.Config) *venue {
 			Type string
 			Data map[string]any
 		}
-		if body, _ := io.ReadAll(r.Body); json.Unmarshal(body, &e) == nil && e.Type != game.HandSettled {
+		if body, _ := io.ReadAll(r.Body); json.Unmarshal(body, &e) == nil && e.Type != store.HandSettled {
 			p.events.Store(e.Data["table"], e.Data)
 			p.events.Store(fmt.Sprint(e.Type, " ", e.Data["table"]), e.Data)
 		}

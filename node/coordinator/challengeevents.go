@@ -9,6 +9,7 @@ import (
 	"teahouse/node/runtime/duty"
 	"teahouse/node/table/policy"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -39,7 +40,7 @@ func (sv *eventSaver) save() {
 	if len(batch) == 0 {
 		return
 	}
-	events := make([]game.ChallengeEvent, len(batch))
+	events := make([]store.ChallengeEvent, len(batch))
 	for i, e := range batch {
 		events[i] = challengeEvent(e)
 	}
@@ -54,9 +55,9 @@ func (sv *eventSaver) save() {
 	})
 }
 
-func challengeEvent(e *coordpb.ChallengeEvent) game.ChallengeEvent {
+func challengeEvent(e *coordpb.ChallengeEvent) store.ChallengeEvent {
 	c, play := e.GetChallenge(), e.GetChallenge().GetPlay()
-	out := game.ChallengeEvent{
+	out := store.ChallengeEvent{
 		ID: c.GetId(), Game: play.GetGame(), Queue: c.GetQueue(), Rated: c.GetRated(), Hands: play.GetHands(), TurnMs: policy.MatchTurn(play.GetTimers()),
 		Rematch: game.TableID(c.GetRematch()), ExpiresMs: int64(c.GetExpiresUnixMs()), By: game.PlayerID(e.GetBy()), Match: game.TableID(c.GetMatch()),
 	}

@@ -13,6 +13,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -20,7 +21,7 @@ import (
 type fakeChallenges struct {
 	mu       sync.Mutex
 	down     bool
-	finished game.MatchResult
+	finished store.MatchResult
 	events   []string
 	edit     func([]*coordpb.ChallengeParty) // runs during Parties
 }
@@ -54,17 +55,17 @@ func (f *fakeChallenges) Parties(caller game.PlayerID, others []game.PlayerID, n
 	done(parties, err)
 }
 
-func (f *fakeChallenges) Finished(_ game.PlayerID, match game.TableID, done func(game.MatchResult, error)) {
-	var r game.MatchResult
+func (f *fakeChallenges) Finished(_ game.PlayerID, match game.TableID, done func(store.MatchResult, error)) {
+	var r store.MatchResult
 	f.change(func() { r = f.finished })
 	if r.Match != match {
-		done(game.MatchResult{}, game.ErrNotFound)
+		done(store.MatchResult{}, store.ErrNotFound)
 		return
 	}
 	done(r, nil)
 }
 
-func (f *fakeChallenges) SaveEvents(events []game.ChallengeEvent, done func(error)) {
+func (f *fakeChallenges) SaveEvents(events []store.ChallengeEvent, done func(error)) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.down {
@@ -221,7 +222,7 @@ func TestRatingPoolDecidesTheLookup(t *testing.T) {
 		summary, _ := proto.Marshal(&wirepb.Match{Game: "gomoku", Queue: "correspondence", Hands: 1})
 		settings, _ := proto.Marshal(&linkpb.CreateTable{Game: "gomoku", Timers: &linkpb.Timers{Correspondence: true}, RatingPool: "blitz"})
 		db.change(func() {
-			db.finished = game.MatchResult{Match: 9, Players: []game.PlayerID{game.PlayerID(a.Player), game.PlayerID(b.Player)}, Summary: summary, Settings: settings}
+			db.finished = store.MatchResult{Match: 9, Players: []game.PlayerID{game.PlayerID(a.Player), game.PlayerID(b.Player)}, Summary: summary, Settings: settings}
 		})
 		asked := r.challenge(t, "match.rematch", b, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
 		r.challenge(t, "match.rematch", a, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
@@ -277,7 +278,7 @@ func TestRematchSettings(t *testing.T) {
 				summary, _ := proto.Marshal(&wirepb.Match{Game: "gomoku", Queue: c.queue, Hands: 1, Aborted: name == "aborted"})
 				settings, _ := proto.Marshal(c.last)
 				db.change(func() {
-					db.finished = game.MatchResult{Match: 9, Players: players, Summary: summary, Settings: settings}
+					db.finished = store.MatchResult{Match: 9, Players: players, Summary: summary, Settings: settings}
 				})
 				asked := r.challenge(t, "match.rematch", b, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
 				r.challenge(t, "match.rematch", a, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)

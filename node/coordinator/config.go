@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/tracing"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -62,9 +63,9 @@ type Config struct {
 		// returns the caller and the others with only their last known blocks, or nil if those are unknown.
 		Parties(caller game.PlayerID, others []game.PlayerID, names []string, done func([]*coordpb.ChallengeParty, error))
 		// Finished returns the Players, Summary and Settings of a player's finished match, or game.ErrNotFound.
-		Finished(player game.PlayerID, match game.TableID, done func(game.MatchResult, error))
+		Finished(player game.PlayerID, match game.TableID, done func(store.MatchResult, error))
 		// SaveEvents stores webhooks, and skips those that it already has.
-		SaveEvents(events []game.ChallengeEvent, done func(error))
+		SaveEvents(events []store.ChallengeEvent, done func(error))
 	}
 
 	// Tell sends a notice to a player whose session, if any, is not known here. Optional.
@@ -139,7 +140,7 @@ type Config struct {
 	// Line returns what others see of what a player says in his room, or why they see nothing. It must not block. Default: nobody says anything.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
 	// HasBlock reports whether a player has blocked another, so that neither gets the other's messages. It must not wait. Default: no blocks.
-	HasBlock func(game.Block) bool
+	HasBlock func(store.Block) bool
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 
@@ -221,7 +222,7 @@ func (c Config) withDefaults() (Config, error) {
 		c.Validate = func(_ string, _ game.Setup, done func(error)) { done(game.ErrNoValidation) }
 	}
 	if c.HasBlock == nil {
-		c.HasBlock = func(game.Block) bool { return false }
+		c.HasBlock = func(store.Block) bool { return false }
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {

@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -23,14 +24,14 @@ func (c *challengeCall) rematch(m *wirepb.MatchRematchRequest) error {
 	}
 	id := game.TableID(m.Id)
 	_, open := c.MatchTable(id) // read this first: a match that finishes meanwhile is in the database before the coordinator drops it
-	c.cfg.Challenges.Finished(c.player(), id, func(r game.MatchResult, err error) {
+	c.cfg.Challenges.Finished(c.player(), id, func(r store.MatchResult, err error) {
 		var draft *coordpb.Challenge
 		switch {
 		case err == nil:
 			draft, err = c.readRematch(c.player(), r)
-		case errors.Is(err, game.ErrNotFound) && open:
+		case errors.Is(err, store.ErrNotFound) && open:
 			err = game.Errorf(wirepb.Code_NOT_OVER, "match %d has not finished", m.Id)
-		case errors.Is(err, game.ErrNotFound):
+		case errors.Is(err, store.ErrNotFound):
 			err = game.Errorf(wirepb.Code_NOT_FOUND, "you have no finished match %d", m.Id)
 		}
 		if err != nil {
@@ -44,7 +45,7 @@ func (c *challengeCall) rematch(m *wirepb.MatchRematchRequest) error {
 }
 
 // readRematch returns the draft of a rematch that one of a finished match's players sends.
-func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) (*coordpb.Challenge, error) {
+func (c *Coordinator) readRematch(challenger game.PlayerID, r store.MatchResult) (*coordpb.Challenge, error) {
 	last, summary := &linkpb.CreateTable{}, &wirepb.Match{}
 	if err := errors.Join(proto.Unmarshal(r.Settings, last), proto.Unmarshal(r.Summary, summary)); err != nil {
 		return nil, game.Errorf(wirepb.Code_INTERNAL, "the result of match %d is damaged", uint64(r.Match))

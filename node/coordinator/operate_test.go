@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -173,7 +174,7 @@ func TestRoomSettingsAreValidated(t *testing.T) {
 func TestRoomChatAndItsSessions(t *testing.T) {
 	var blocker game.PlayerID
 	studioBubble(t, func(s *studio, c *Config) {
-		c.HasBlock = func(b game.Block) bool { return b.Player == blocker && b.Other != blocker }
+		c.HasBlock = func(b store.Block) bool { return b.Player == blocker && b.Other != blocker }
 		c.Line = func(_ game.PlayerID, text string, _ wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 			return &wirepb.ChatLine{Text: text}, nil
 		}

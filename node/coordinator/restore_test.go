@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -35,19 +36,19 @@ func (b *backup) save(t *testing.T, match game.TableID, changes uint64, spec []b
 			Restores: uint64(match), Game: "gomoku", Seats: []*linkpb.Seat{{Player: 2 * uint64(match), Name: "Ann"}, {Player: 2*uint64(match) + 1, Name: "Bob"}},
 		})
 	}
-	if _, err := b.SaveMatches(t.Context(), "c1", []game.Checkpoint{{Match: match, Table: match, Changes: changes, Spec: spec, State: []byte{1}}}, nil); err != nil {
+	if _, err := b.SaveMatches(t.Context(), "c1", []store.Checkpoint{{Match: match, Table: match, Changes: changes, Spec: spec, State: []byte{1}}}, nil); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func (b *backup) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]game.Checkpoint, error) {
+func (b *backup) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]store.Checkpoint, error) {
 	if time.Sleep(5 * time.Millisecond); b.down.Load() {
 		return nil, errTest
 	}
 	return b.Matches.OpenMatches(ctx, cluster, after, limit)
 }
 
-func (b *backup) VoidRound(_ context.Context, r game.VoidedRound) error {
+func (b *backup) VoidRound(_ context.Context, r store.VoidedRound) error {
 	b.voided.Store(r.Table, r.Reason)
 	return nil
 }
@@ -201,7 +202,7 @@ func TestFailedRestoresAreKept(t *testing.T) {
 
 		// Match 4 loses its shard, and has no checkpoint any more.
 		table, _ := c.MatchTable(4)
-		if err := db.FinishMatch(t.Context(), "c1", game.MatchResult{Match: 4}); err != nil {
+		if err := db.FinishMatch(t.Context(), "c1", store.MatchResult{Match: 4}); err != nil {
 			t.Fatal(err)
 		}
 		on := c.MatchesOn(table.Shard())

@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -38,7 +39,7 @@ func (c call) say(m *wirepb.TalkRequest) (*wirepb.TalkReply, error) {
 		return answer, nil
 	}
 	circle.Omit(func(p game.PlayerID) bool {
-		block := game.Block{Player: p, Other: id}
+		block := store.Block{Player: p, Other: id}
 		return c.cfg.HasBlock(block) || c.cfg.HasBlock(block.Reversed())
 	})
 	now := c.cfg.Now()

@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -156,8 +157,8 @@ func (noParties) Parties(_ game.PlayerID, _ []game.PlayerID, _ []string, done fu
 	done(nil, game.Errorf(wirepb.Code_NOT_FOUND, "no such player"))
 }
 
-func (noParties) Finished(_ game.PlayerID, _ game.TableID, done func(game.MatchResult, error)) {
-	done(game.MatchResult{}, game.ErrNotFound)
+func (noParties) Finished(_ game.PlayerID, _ game.TableID, done func(store.MatchResult, error)) {
+	done(store.MatchResult{}, store.ErrNotFound)
 }
 
-func (noParties) SaveEvents(_ []game.ChallengeEvent, done func(error)) { done(nil) }
+func (noParties) SaveEvents(_ []store.ChallengeEvent, done func(error)) { done(nil) }

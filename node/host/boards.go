@@ -6,7 +6,7 @@ import (
 	"teahouse/node/runtime/home"
 	"teahouse/node/services/login"
 	"teahouse/node/services/rank"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/redisstore"
 )
 
@@ -36,7 +36,7 @@ func (n *node) makeBoards(redis *redisstore.Store, looking home.Pool) (err error
 	cfg := rank.Config{
 		Standings: n.cached, Pool: looking, Logger: n.log,
 		Leads: n.member.LeadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.Friends,
-		Days: func() int { return n.keep.Days(game.OldDays) },
+		Days: func() int { return n.keep.Days(store.OldDays) },
 	}
 	if redis != nil {
 		cfg.Boards = redis

@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -18,7 +19,7 @@ import (
 type cached struct {
 	*gormstore.Store
 	known  *cache.Cache
-	record func(game.HandResult, error) // is told of each attempt to settle a hand
+	record func(store.HandResult, error) // is told of each attempt to settle a hand
 }
 
 func newCached(n *node) (*cached, error) {
@@ -63,7 +64,7 @@ func (n *node) stale(c service.Call[linkpb.Stale]) {
 		n.cached.known.Forget(game.PlayerID(p))
 	}
 	if c.Body.Blocker != 0 {
-		n.blocks.Note(game.Block{Player: game.PlayerID(c.Body.Blocker), Other: game.PlayerID(c.Body.Blocked)}, !c.Body.Unblocked)
+		n.blocks.Note(store.Block{Player: game.PlayerID(c.Body.Blocker), Other: game.PlayerID(c.Body.Blocked)}, !c.Body.Unblocked)
 	}
 	if c.Body.Muted != 0 {
 		n.chat.NoteMute(game.PlayerID(c.Body.Muted), !c.Body.Unmuted)
@@ -74,7 +75,7 @@ func (n *node) stale(c service.Call[linkpb.Stale]) {
 	c.Reply(&linkpb.Response{})
 }
 
-func (c *cached) Profile(ctx context.Context, player game.PlayerID) (game.Profile, error) {
+func (c *cached) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
 	return c.known.Profile(ctx, player)
 }
 
@@ -82,7 +83,7 @@ func (c *cached) Names(ctx context.Context, players []game.PlayerID) (map[game.P
 	return c.known.Names(ctx, players)
 }
 
-func (c *cached) Settle(ctx context.Context, r game.HandResult) error {
+func (c *cached) Settle(ctx context.Context, r store.HandResult) error {
 	err := c.Store.Settle(ctx, r)
 	c.record(r, err)
 	if !r.Practice { // also after an error: the write may have succeeded
@@ -99,19 +100,19 @@ func (c *cached) Points(ctx context.Context, player game.PlayerID, least int64, 
 	return points, err
 }
 
-func (c *cached) Register(ctx context.Context, a game.Account) error {
+func (c *cached) Register(ctx context.Context, a store.Account) error {
 	defer c.known.Changed(a.Player)
 	return c.Store.Register(ctx, a)
 }
 
-func (c *cached) RegisterExternal(ctx context.Context, a game.Account, l game.ExternalLogin) error {
+func (c *cached) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
 	defer c.known.Changed(a.Player)
 	return c.Store.RegisterExternal(ctx, a, l)
 }
 
-func (c *cached) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*game.Account) error) (game.Account, error) {
+func (c *cached) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (store.Account, error) {
 	renamed := false
-	a, err := c.Store.Change(ctx, player, now, func(a *game.Account) error {
+	a, err := c.Store.Change(ctx, player, now, func(a *store.Account) error {
 		before := a.Name
 		err := f(a)
 		renamed = a.Name != before

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -35,7 +36,7 @@ type checkedGame struct {
 
 // CheckMatches tries this build's games and the scripts on the checkpoints of a cluster's open correspondence matches, and writes a
 // report to out. It only reads the store. The error says if a match would be paused or would lose a view field.
-func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
+func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, db store.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
 	var notice atomic.Pointer[string] // the workers report their first exception with its stack
 	s.Notice = func(text string) { notice.Store(&text) }
 	n, err := s.load(ctx, own, log)
@@ -45,7 +46,7 @@ func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.C
 	defer n.scripts.Close()
 	report := make(map[string]*checkedGame)
 	for after := game.TableID(0); ; {
-		page, err := store.OpenMatches(ctx, cluster, after, checkPage)
+		page, err := db.OpenMatches(ctx, cluster, after, checkPage)
 		if err != nil {
 			return err
 		}
@@ -54,8 +55,8 @@ func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.C
 		}
 		for _, listed := range page {
 			after = listed.Match
-			stored, err := store.Checkpoint(ctx, cluster, listed.Match)
-			if errors.Is(err, game.ErrNotFound) { // the match has finished since it was listed
+			stored, err := db.Checkpoint(ctx, cluster, listed.Match)
+			if errors.Is(err, store.ErrNotFound) { // the match has finished since it was listed
 				continue
 			} else if err != nil {
 				return err

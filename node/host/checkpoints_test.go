@@ -12,26 +12,27 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 )
 
 // checkpoints lists one match on each page. A match without a state has just finished.
 type checkpoints struct {
-	game.Checkpoints
+	store.Checkpoints
 	states [][]byte // states[i] belongs to match i+1
 }
 
-func (c checkpoints) OpenMatches(_ context.Context, _ string, after game.TableID, _ int) ([]game.Checkpoint, error) {
+func (c checkpoints) OpenMatches(_ context.Context, _ string, after game.TableID, _ int) ([]store.Checkpoint, error) {
 	if int(after) == len(c.states) {
 		return nil, nil
 	}
-	return []game.Checkpoint{{Match: after + 1, Table: after + 1}}, nil
+	return []store.Checkpoint{{Match: after + 1, Table: after + 1}}, nil
 }
 
-func (c checkpoints) Checkpoint(_ context.Context, _ string, match game.TableID) (game.Checkpoint, error) {
+func (c checkpoints) Checkpoint(_ context.Context, _ string, match game.TableID) (store.Checkpoint, error) {
 	if c.states[match-1] == nil {
-		return game.Checkpoint{}, game.ErrNotFound
+		return store.Checkpoint{}, store.ErrNotFound
 	}
-	return game.Checkpoint{State: c.states[match-1]}, nil
+	return store.Checkpoint{State: c.states[match-1]}, nil
 }
 
 func checkpointOf(t *testing.T, match uint64, g game.Game, encodedScript []byte) []byte {

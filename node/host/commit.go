@@ -10,7 +10,7 @@ import (
 	"teahouse/node/membership"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // maxShardsPerNode is the most shards per node that the coordinator accepts.
@@ -52,7 +52,7 @@ func (c Commit) interval() time.Duration {
 }
 
 // shards returns the number of shards per node. The default depends on the cluster's creation, so an upgrade retires no shard.
-func (c Commit) shards(birth game.Birth) int {
+func (c Commit) shards(birth store.Birth) int {
 	level := membership.BirthLevel(birth)
 	switch {
 	case c.ShardsPerNode != 0:

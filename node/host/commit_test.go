@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestCommitFlags(t *testing.T) {
@@ -33,7 +33,7 @@ func TestCommitFlags(t *testing.T) {
 }
 
 func TestUpgradedClusterKeepsItsShards(t *testing.T) {
-	createdAt := func(level uint32) game.Birth { return game.Birth{Voters: []game.Server{{Level: level}}} }
+	createdAt := func(level uint32) store.Birth { return store.Birth{Voters: []store.Server{{Level: level}}} }
 	for level, want := range map[uint32]int{9: 2, 10: 1, 15: 1, 16: 2, versions.Levels().Max: 2} {
 		if got := (Commit{}).shards(createdAt(level)); got != want {
 			t.Errorf("created at level %d: %d shards per node, want %d", level, got, want)

@@ -10,6 +10,7 @@ import (
 	"teahouse/node/storage/dbmonitor"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -87,17 +88,17 @@ func (n *node) checkIssuers(ctx context.Context) error {
 }
 
 // births returns the store of the cluster's bootstrap record. Its calls wait while the database is unreachable.
-func (n *node) births() game.Births { return awaitedBirths{n.store, n.log} }
+func (n *node) births() store.Births { return awaitedBirths{n.store, n.log} }
 
 type awaitedBirths struct {
-	store game.Births
+	store store.Births
 	log   *slog.Logger
 }
 
-func (b awaitedBirths) Born(ctx context.Context) (game.Birth, error) {
-	return awaitDatabase(ctx, b.log, func() (game.Birth, error) { return b.store.Born(ctx) })
+func (b awaitedBirths) Born(ctx context.Context) (store.Birth, error) {
+	return awaitDatabase(ctx, b.log, func() (store.Birth, error) { return b.store.Born(ctx) })
 }
 
-func (b awaitedBirths) Bear(ctx context.Context, proposal game.Birth) (game.Birth, error) {
-	return awaitDatabase(ctx, b.log, func() (game.Birth, error) { return b.store.Bear(ctx, proposal) })
+func (b awaitedBirths) Bear(ctx context.Context, proposal store.Birth) (store.Birth, error) {
+	return awaitDatabase(ctx, b.log, func() (store.Birth, error) { return b.store.Bear(ctx, proposal) })
 }

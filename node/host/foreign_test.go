@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"teahouse/pkg/cluster/raftgroup/raftstore"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore/blobstoretest"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/gormstore"
@@ -39,7 +39,7 @@ func TestObjectsNeedTheirDatabase(t *testing.T) {
 	if err := n.refuseForeignObjects(ctx); err == nil || !strings.Contains(err.Error(), "the database has no cluster") {
 		t.Errorf("objects and an empty database: %v", err)
 	}
-	_, born := db.Bear(ctx, game.Birth{Cluster: "c", Created: time.Now(), Voters: []game.Server{{Name: "a"}}})
+	_, born := db.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a"}}})
 	_, renewed := db.Renew(ctx, time.Now())
 	must(errors.Join(born, renewed))
 	if err := n.refuseForeignObjects(ctx); err != nil {

@@ -48,6 +48,7 @@ import (
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/tracing"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/store/redisstore"
@@ -72,7 +73,7 @@ type node struct {
 	name        string // node name, from the certificate
 	log         *slog.Logger
 	server      raftgroup.ServerID
-	birth       game.Birth
+	birth       store.Birth
 	store       *gormstore.Store
 	cached      *cached // store, with a cache of profiles and names
 	signer      *token.Signer

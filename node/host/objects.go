@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/base/value"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/blobstore/s3"
@@ -211,7 +211,7 @@ func (n *node) makePacks(store blobstore.Store) (err error) {
 }
 
 // packed reads an archive that has moved from the database to the object store.
-func (n *node) packed(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) {
+func (n *node) packed(ctx context.Context, p store.Pack, at store.InPack) ([]byte, error) {
 	if n.packs == nil {
 		return nil, fmt.Errorf("the record is in the archive store %s, but this node has no --archive", p.Place)
 	}

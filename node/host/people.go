@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -62,13 +63,13 @@ func (n *node) makePeople() (err error) {
 }
 
 // blockChanged updates every node's copy of the blocks.
-func (n *node) blockChanged(b game.Block, on bool) {
+func (n *node) blockChanged(b store.Block, on bool) {
 	n.blocks.Note(b, on)
 	n.broadcastStale(&linkpb.Stale{Blocker: uint64(b.Player), Blocked: uint64(b.Other), Unblocked: !on})
 }
 
 // hasBlock looks up a block in this node's copy, so that chat at tables and in rooms never waits for the database.
-func (n *node) hasBlock(b game.Block) bool {
+func (n *node) hasBlock(b store.Block) bool {
 	has, _ := n.blocks.Has(b)
 	return has
 }

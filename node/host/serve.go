@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store"
 	"teahouse/registry"
 )
 
@@ -58,7 +59,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 // voidLost voids a table whose shard is lost.
 func (n *node) voidLost(ctx context.Context, cluster string, table game.TableID) error {
 	const reason = "The table was lost in a server failure."
-	return n.store.VoidRound(ctx, game.VoidedRound{Cluster: cluster, Table: table, BackendKey: n.coord.BackendKey(table), Reason: reason})
+	return n.store.VoidRound(ctx, store.VoidedRound{Cluster: cluster, Table: table, BackendKey: n.coord.BackendKey(table), Reason: reason})
 }
 
 // onMembers passes the member list of a new view to the services that place data by it.

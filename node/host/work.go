@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -22,9 +23,9 @@ import (
 const settlement = "settlement"
 
 // recordSettlement tells the watch of an attempt to settle a hand.
-func (n *node) recordSettlement(r game.HandResult, err error) {
+func (n *node) recordSettlement(r store.HandResult, err error) {
 	task := workwatch.Task{Kind: settlement, Table: r.Key.Table.String(), Repeat: func(ctx context.Context) error { return n.store.Rehearse(ctx, r) }}
-	refused := errors.Is(err, game.ErrResultConflict) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_TABLE_GONE
+	refused := errors.Is(err, store.ErrResultConflict) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_TABLE_GONE
 	switch {
 	case refused, errors.Is(err, context.Canceled):
 		return

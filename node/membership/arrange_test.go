@@ -8,10 +8,11 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestNewcomer(t *testing.T) {
-	birth := game.Birth{Voters: []game.Server{{Name: "a", ID: "a-1"}}}
+	birth := store.Birth{Voters: []store.Server{{Name: "a", ID: "a-1"}}}
 	for _, test := range []struct {
 		server string
 		used   bool

@@ -15,7 +15,7 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/registry"
 )
 
@@ -30,12 +30,12 @@ var errBootstrapped = errors.New("the registry lists a node of a bootstrapped cl
 // awaitBootstrap returns the cluster's bootstrap record. If there is none yet, it waits for expect nodes in the registry and proposes
 // them as the first members. The first proposal of any node becomes the record. It fails with errBootstrapped if the database is empty
 // although a node other than self has joined a cluster.
-func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, self, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
+func awaitBootstrap(ctx context.Context, births store.Births, nodes <-chan registry.Snapshot, self, cluster string, expect int, log *slog.Logger) (store.Birth, error) {
 	tick := time.NewTicker(bootstrapPoll)
 	defer tick.Stop()
 	for joined, warned := "", ""; ; {
 		birth, err := births.Born(ctx)
-		if err == nil || !errors.Is(err, game.ErrNotFound) {
+		if err == nil || !errors.Is(err, store.ErrNotFound) {
 			return birth, err
 		}
 		// The database was read after the registry, so it would show a bootstrap that has only just happened.
@@ -51,16 +51,16 @@ func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan regist
 		}
 		select {
 		case <-ctx.Done():
-			return game.Birth{}, ctx.Err()
+			return store.Birth{}, ctx.Err()
 		case <-tick.C:
 		case snapshot, open := <-nodes:
 			if !open {
-				return game.Birth{}, registry.ErrClosed
+				return store.Birth{}, registry.ErrClosed
 			}
-			var voters []game.Server
+			var voters []store.Server
 			voters, joined = candidates(snapshot, expect)
 			if voters != nil {
-				return births.Bear(ctx, game.Birth{Cluster: cluster, Voters: voters, Created: time.Now()})
+				return births.Bear(ctx, store.Birth{Cluster: cluster, Voters: voters, Created: time.Now()})
 			}
 		}
 	}
@@ -69,19 +69,19 @@ func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan regist
 // candidates returns the first expect nodes by name, or nil if there are fewer. It also returns nil, with the node's name, while the
 // registry lists a node of an earlier cluster (see database renew). That node would be counted but never join, and if it is running,
 // it writes to the same database.
-func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string) {
-	var servers []game.Server
+func candidates(s registry.Snapshot, expect int) (_ []store.Server, former string) {
+	var servers []store.Server
 	for _, i := range s.Instances {
 		if i.Server != "" {
 			if i.Meta[metaBootstrapping] == "" {
 				return nil, i.Name
 			}
 			level, _ := strconv.ParseUint(i.Meta[metaLevel], 10, 32) // 0 if not reported, which means the first level
-			servers = append(servers, game.Server{Name: i.Name, ID: i.Server, Zone: i.Meta[metaZone], Level: uint32(level)})
+			servers = append(servers, store.Server{Name: i.Name, ID: i.Server, Zone: i.Meta[metaZone], Level: uint32(level)})
 		}
 	}
-	slices.SortFunc(servers, func(a, b game.Server) int { return cmp.Compare(a.Name, b.Name) })
-	servers = slices.CompactFunc(servers, func(a, b game.Server) bool { return a.Name == b.Name })
+	slices.SortFunc(servers, func(a, b store.Server) int { return cmp.Compare(a.Name, b.Name) })
+	servers = slices.CompactFunc(servers, func(a, b store.Server) bool { return a.Name == b.Name })
 	if len(servers) < expect {
 		return nil, ""
 	}
@@ -90,7 +90,7 @@ func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string
 
 // BirthLevel returns the initial level of a cluster with this bootstrap record: the highest that the binaries
 // of all its first members supported. It depends on the record alone.
-func BirthLevel(birth game.Birth) uint32 {
+func BirthLevel(birth store.Birth) uint32 {
 	if len(birth.Voters) == 0 {
 		return versions.FirstLevel
 	}
@@ -103,7 +103,7 @@ func BirthLevel(birth game.Birth) uint32 {
 
 // checkBootstrap returns an error if the bootstrap record belongs to another cluster than this node. It does not check membership:
 // the current members are in the coordinator's log.
-func checkBootstrap(birth game.Birth, cluster string) error {
+func checkBootstrap(birth store.Birth, cluster string) error {
 	if birth.Cluster != cluster {
 		return fmt.Errorf("host: the database belongs to cluster %s, this node's certificate to cluster %s; check --db and --certs", birth.Cluster, cluster)
 	}
@@ -127,16 +127,16 @@ type renewal interface {
 // waits for the record.
 //
 // The certificate, the data directory and the database must belong to the same cluster. Otherwise it fails and changes nothing.
-func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg registry.Registry, self registry.Instance, cluster string) (birth game.Birth, err error) {
+func (n *Node) AwaitBirthRecord(ctx context.Context, births store.Births, reg registry.Registry, self registry.Instance, cluster string) (birth store.Birth, err error) {
 	defer func() { n.birth = birth }()
 	n.clocks.follow(reg)
 	birth, err = births.Born(ctx)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return birth, err
 	}
 	waits, renewed := errors.AsType[renewal](err)
 	if renewed {
-		if err := checkBootstrap(game.Birth{Cluster: waits.Renewed()}, cluster); err != nil {
+		if err := checkBootstrap(store.Birth{Cluster: waits.Renewed()}, cluster); err != nil {
 			return birth, err
 		}
 	}
@@ -198,7 +198,7 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 		return birth, n.disk.Adopt(cluster, birth.Log)
 	}
 	// An earlier release's data directory has a disk id but no cluster id. It belongs to this cluster if the record names that disk.
-	if !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == string(n.server) }) {
+	if !slices.ContainsFunc(birth.Voters, func(s store.Server) bool { return s.ID == string(n.server) }) {
 		return birth, n.refuseData("has data but no cluster id")
 	}
 	return birth, n.disk.Adopt(cluster, birth.Log)

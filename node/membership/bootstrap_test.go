@@ -15,14 +15,14 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/raftgroup/raftstore"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/registry"
 )
 
 // births keeps the first record that is proposed.
 type births struct {
 	mu      sync.Mutex
-	birth   *game.Birth
+	birth   *store.Birth
 	renewed bool
 }
 
@@ -31,7 +31,7 @@ type renewedError struct{ error }
 func (e renewedError) Unwrap() error { return e.error }
 func (renewedError) Renewed() string { return "k" }
 
-func (b *births) Bear(_ context.Context, proposal game.Birth) (game.Birth, error) {
+func (b *births) Bear(_ context.Context, proposal store.Birth) (store.Birth, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.birth == nil {
@@ -40,14 +40,14 @@ func (b *births) Bear(_ context.Context, proposal game.Birth) (game.Birth, error
 	return *b.birth, nil
 }
 
-func (b *births) Born(context.Context) (game.Birth, error) {
+func (b *births) Born(context.Context) (store.Birth, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.birth == nil && b.renewed {
-		return game.Birth{}, renewedError{game.ErrNotFound}
+		return store.Birth{}, renewedError{store.ErrNotFound}
 	}
 	if b.birth == nil {
-		return game.Birth{}, game.ErrNotFound
+		return store.Birth{}, store.ErrNotFound
 	}
 	return *b.birth, nil
 }
@@ -65,14 +65,14 @@ func snapshot(names ...string) registry.Snapshot {
 // TestOneBirth: every node proposes the members that it sees, and all get the same bootstrap record.
 func TestOneBirth(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := new(births)
-		records := make(chan game.Birth, 3)
+		db := new(births)
+		records := make(chan store.Birth, 3)
 		for _, seen := range [][]string{{"c", "a", "b"}, {"b", "a", "c", "d"}, {"d", "c", "b"}} {
 			nodes := make(chan registry.Snapshot, 2)
 			nodes <- snapshot(seen[:1]...) // too few nodes at first
 			nodes <- snapshot(seen...)
 			go func() {
-				birth, err := awaitBootstrap(t.Context(), store, nodes, "a", "k", 3, slog.New(slog.DiscardHandler))
+				birth, err := awaitBootstrap(t.Context(), db, nodes, "a", "k", 3, slog.New(slog.DiscardHandler))
 				if err != nil {
 					t.Error(err)
 				}
@@ -95,17 +95,17 @@ func TestOneBirth(t *testing.T) {
 // ends with its context if there is none.
 func TestBirthSeenInTheStore(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := new(births)
+		db := new(births)
 		ctx, cancel := context.WithTimeout(t.Context(), 10*bootstrapPoll)
 		defer cancel()
-		if _, err := awaitBootstrap(ctx, store, make(chan registry.Snapshot), "a", "k", 3, slog.New(slog.DiscardHandler)); !errors.Is(err, context.DeadlineExceeded) {
+		if _, err := awaitBootstrap(ctx, db, make(chan registry.Snapshot), "a", "k", 3, slog.New(slog.DiscardHandler)); !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatalf("alone: %v", err)
 		}
-		if _, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "a", "k", 0, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "--expect") {
+		if _, err := awaitBootstrap(t.Context(), db, make(chan registry.Snapshot), "a", "k", 0, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "--expect") {
 			t.Errorf("a node that starts no cluster, and there is none: %v", err)
 		}
-		time.AfterFunc(3*bootstrapPoll, func() { store.Bear(t.Context(), game.Birth{Cluster: "theirs"}) })
-		birth, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "a", "k", 3, slog.New(slog.DiscardHandler))
+		time.AfterFunc(3*bootstrapPoll, func() { db.Bear(t.Context(), store.Birth{Cluster: "theirs"}) })
+		birth, err := awaitBootstrap(t.Context(), db, make(chan registry.Snapshot), "a", "k", 3, slog.New(slog.DiscardHandler))
 		if err != nil || birth.Cluster != "theirs" {
 			t.Fatalf("%+v, %v", birth, err)
 		}
@@ -116,10 +116,10 @@ func TestBirthSeenInTheStore(t *testing.T) {
 // gone.
 func TestFormerNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store, nodes := &births{renewed: true}, make(chan registry.Snapshot)
-		born := make(chan game.Birth, 1)
+		db, nodes := &births{renewed: true}, make(chan registry.Snapshot)
+		born := make(chan store.Birth, 1)
 		go func() {
-			birth, err := awaitBootstrap(t.Context(), store, nodes, "a", "k", 2, slog.New(slog.DiscardHandler))
+			birth, err := awaitBootstrap(t.Context(), db, nodes, "a", "k", 2, slog.New(slog.DiscardHandler))
 			if err != nil {
 				t.Error(err)
 			}
@@ -129,7 +129,7 @@ func TestFormerNodes(t *testing.T) {
 		delete(seen.Instances[1].Meta, metaBootstrapping) // a node of the former cluster
 		nodes <- seen
 		synctest.Wait()
-		if _, err := store.Born(t.Context()); err == nil {
+		if _, err := db.Born(t.Context()); err == nil {
 			t.Fatal("the cluster began beside a node of before")
 		}
 		nodes <- snapshot("a", "c")
@@ -216,7 +216,7 @@ func TestBirthLevel(t *testing.T) {
 			s.Instances[i].Meta[metaLevel] = level
 		}
 		voters, _ := candidates(s, 3)
-		if got := BirthLevel(game.Birth{Voters: voters}); got != test.want {
+		if got := BirthLevel(store.Birth{Voters: voters}); got != test.want {
 			t.Errorf("levels %q: born at %d, want %d", test.says, got, test.want)
 		}
 	}
@@ -224,7 +224,7 @@ func TestBirthLevel(t *testing.T) {
 
 // If the certificate and the database belong to different clusters, the check fails and names both.
 func TestForeignDatabase(t *testing.T) {
-	birth := game.Birth{Cluster: "theirs", Voters: []game.Server{{Name: "a", ID: "a-1"}}}
+	birth := store.Birth{Cluster: "theirs", Voters: []store.Server{{Name: "a", ID: "a-1"}}}
 	err := checkBootstrap(birth, "ours")
 	if err == nil || !strings.Contains(err.Error(), "theirs") || !strings.Contains(err.Error(), "ours;") {
 		t.Error(err)

@@ -39,6 +39,7 @@ import (
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
 	"teahouse/registry"
 )
@@ -219,7 +220,7 @@ func (m *machine) newShard(id game.GroupID) (*shard.Shard, error) {
 	}
 	return shard.New(shard.Config{
 		Group: id, Cluster: "test", Node: n.name, Games: games, Pool: n.pool, Level: n.raft.Level,
-		Results: struct{ game.Results }{}, Reports: struct{ game.Reports }{},
+		Results: struct{ store.Results }{}, Reports: struct{ store.Reports }{},
 		Ended:    func(context.Context, *linkpb.TableEnded) error { return nil },
 		Push:     func(string, *linkpb.Push) {},
 		Announce: func(term uint64, withdrawn bool) { n.Announce(id, term, !withdrawn) },

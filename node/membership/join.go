@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )
@@ -37,8 +38,8 @@ const (
 // newcomer reports whether this node's disk is unused and not in the bootstrap record. The node may then start its groups only once the
 // cluster has accepted the disk, for a new member or as a replacement. A disk that was accepted earlier must not wait, because the other
 // nodes may need its vote.
-func newcomer(birth game.Birth, server string, used bool) bool {
-	return !used && !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == server })
+func newcomer(birth store.Birth, server string, used bool) bool {
+	return !used && !slices.ContainsFunc(birth.Voters, func(s store.Server) bool { return s.ID == server })
 }
 
 // join asks the coordinator's leader to accept this disk, and waits for the answer. With fresh, the node may become a new member.

@@ -26,6 +26,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Config holds the settings and dependencies that exist before the node has any connection.
@@ -90,7 +91,7 @@ type Node struct {
 	log          *slog.Logger
 	disk         *raftstore.Disk
 	used         bool // groups have been started on this disk
-	birth        game.Birth
+	birth        store.Birth
 	boots        *boots
 	contacts     *link.Contacts
 	raft         *raftgroup.Host

@@ -13,11 +13,12 @@ import (
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // founders returns the initial members of the coordinator's group.
-func founders(birth game.Birth) (members []raftgroup.Member) {
+func founders(birth store.Birth) (members []raftgroup.Member) {
 	voters := placement.Voters(len(birth.Voters), 0)
 	for i, s := range birth.Voters {
 		if i < voters || !versions.Voters.At(BirthLevel(birth)) {

@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/tracing"
+	"teahouse/pkg/store"
 	"teahouse/registry"
 )
 
@@ -268,7 +269,7 @@ func (n *Node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 // all others wait to be added.
 func (n *Node) first(s coordinator.Shard) (members []raftgroup.Member) {
 	for _, server := range s.First {
-		if i := slices.IndexFunc(n.birth.Voters, func(s game.Server) bool { return s.Name == server }); i >= 0 {
+		if i := slices.IndexFunc(n.birth.Voters, func(s store.Server) bool { return s.Name == server }); i >= 0 {
 			server = n.birth.Voters[i].ID
 		}
 		members = append(members, raftgroup.Member{ID: raftgroup.ServerID(server), Voter: true})

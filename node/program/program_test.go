@@ -13,8 +13,8 @@ import (
 
 	"teahouse/node/host"
 	"teahouse/node/storage/backup"
-	"teahouse/pkg/game"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -48,7 +48,7 @@ func TestRestoreCommand(t *testing.T) {
 		t.Fatal(err)
 	}
 	migrated := db.Migrate(ctx)
-	_, err = db.Bear(ctx, game.Birth{Cluster: "c", Created: time.Now()})
+	_, err = db.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now()})
 	if err := errors.Join(migrated, err, db.Close(), backup.Take(ctx, backup.Config{Dir: backups, Database: dsn, Days: 1, Out: t.Output()})); err != nil {
 		t.Fatal(err)
 	}

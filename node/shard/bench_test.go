@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -39,7 +40,7 @@ func BenchmarkMove(b *testing.B) {
 	var s *Shard
 	s, err := New(Config{
 		Group: 7, Cluster: "c", Node: "n", Games: map[string]game.Game{"tiny": tabletest.Game{}},
-		Results: &fakeResults{settled: make(map[game.HandKey]game.HandResult)}, Reports: &fakeResults{}, Pool: goPool{}, Announce: func(uint64, bool) {},
+		Results: &fakeResults{settled: make(map[store.HandKey]store.HandResult)}, Reports: &fakeResults{}, Pool: goPool{}, Announce: func(uint64, bool) {},
 		Ended: func(context.Context, *linkpb.TableEnded) error { return nil },
 		Push: func(_ string, p *linkpb.Push) {
 			if len(p.GetPayload()) > 0 && p.GetPayload()[0] == 4<<3|2 { // TableEvent.prompt

@@ -21,6 +21,7 @@ import (
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -246,7 +247,7 @@ func TestHandAtTheLimits(t *testing.T) {
 		if size := proto.Size(&wirepb.Watched{Items: watcher.items}); size > 3*budget.View || !bytes.Equal(watcher.items[len(watcher.items)-1].GetView().GetGame(), want) {
 			t.Errorf("the spectator got %d bytes, or not the last view", size)
 		}
-		record := c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive
+		record := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive
 		told, err := table.Retell(record, func(name string) (game.Game, bool) { return c.shards[0].cfg.Games[name], true })
 		if err != nil || !bytes.Equal(told.Info.Summary, want) {
 			t.Errorf("the replay fails, or ends with another view: %v", err)

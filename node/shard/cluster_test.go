@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -132,7 +133,7 @@ func newCluster(t *testing.T, nodes int, change func(*Config)) *cluster {
 	ctx, cancel := context.WithCancel(t.Context())
 	c := &cluster{
 		t: t, cancel: cancel, leader: -1, ended: make(map[uint64]int), pushes: make(map[uint64][]*linkpb.Push),
-		onPush: make(map[uint64]func(*linkpb.Push)), results: &fakeResults{settled: make(map[game.HandKey]game.HandResult)},
+		onPush: make(map[uint64]func(*linkpb.Push)), results: &fakeResults{settled: make(map[store.HandKey]store.HandResult)},
 	}
 	for n := range nodes {
 		s := c.newShard(n, change)
@@ -323,16 +324,16 @@ func dump(t testing.TB, s *Shard) []byte {
 
 // fakeResults is a database of hands.
 type fakeResults struct {
-	game.Results
+	store.Results
 	mu      sync.Mutex
-	settled map[game.HandKey]game.HandResult
+	settled map[store.HandKey]store.HandResult
 	calls   int
 	err     error
 	voided  []game.TableID
-	reports []game.Report
+	reports []store.Report
 }
 
-func (f *fakeResults) Report(_ context.Context, r game.Report) error {
+func (f *fakeResults) Report(_ context.Context, r store.Report) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.err == nil {
@@ -350,7 +351,7 @@ func (f *fakeResults) Void(_ context.Context, _ string, id game.TableID) error {
 	return f.err
 }
 
-func (f *fakeResults) Settle(_ context.Context, r game.HandResult) error {
+func (f *fakeResults) Settle(_ context.Context, r store.HandResult) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.calls++
@@ -358,7 +359,7 @@ func (f *fakeResults) Settle(_ context.Context, r game.HandResult) error {
 		return f.err
 	}
 	if old, ok := f.settled[r.Key]; ok && old.Hash != r.Hash {
-		return game.ErrResultConflict
+		return store.ErrResultConflict
 	}
 	f.settled[r.Key] = r
 	return nil
@@ -376,7 +377,7 @@ func (f *fakeResults) count() (settled, calls int) {
 	return len(f.settled), f.calls
 }
 
-func (f *fakeResults) all() map[game.HandKey]game.HandResult {
+func (f *fakeResults) all() map[store.HandKey]store.HandResult {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return maps.Clone(f.settled)

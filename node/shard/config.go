@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/tracing"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -53,9 +54,9 @@ type Config struct {
 	Games   map[string]game.Game
 
 	// Results settles hands; called in Pool.
-	Results game.Results
+	Results store.Results
 	// Checkpoints stores correspondence matches; called in Pool. Default: they are stored nowhere, and leave no result.
-	Checkpoints game.Checkpoints
+	Checkpoints store.Checkpoints
 	// Notify tells a player of a turn or the end of a correspondence match. It must neither block nor call the Shard. Optional.
 	Notify func(game.PlayerID, *wirepb.MatchChanged)
 	// TalkInMatch answers table.talk at a correspondence match. It must not block. Default: a match has the chat of a live table.
@@ -63,7 +64,7 @@ type Config struct {
 	// Tell sends a notice to a player, if online. It must neither block nor call the Shard. Optional.
 	Tell func(game.PlayerID, *wirepb.Notice)
 	// Reports stores players' reports about each other; called in Pool.
-	Reports game.Reports
+	Reports store.Reports
 	// Ended tells the coordinator that it can free a table's players. Called in Pool, and retried until it returns nil.
 	Ended func(context.Context, *linkpb.TableEnded) error
 	// Push sends to the session on a gateway. Called in order, while the state is locked: it
@@ -90,7 +91,7 @@ type Config struct {
 	// Line returns a player's chat message as others will see it, or why it is rejected. It must not block. Default: chat is disabled.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
 	// HasBlock reports whether a player has blocked another, so that neither gets the other's messages. It must not wait. Default: no blocks.
-	HasBlock func(game.Block) bool
+	HasBlock func(store.Block) bool
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 	// MayCheer calls then once, from any goroutine, with nil if the player may post to spectator chat. It must not block. Optional.
@@ -174,7 +175,7 @@ func (c Config) withDefaults() (Config, error) {
 		c.Name = func(_ game.PlayerID, then func(string)) { then("") }
 	}
 	if c.HasBlock == nil {
-		c.HasBlock = func(game.Block) bool { return false }
+		c.HasBlock = func(store.Block) bool { return false }
 	}
 	if c.Line == nil {
 		c.Line = func(game.PlayerID, string, wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {

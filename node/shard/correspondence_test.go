@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/gomoku"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -233,7 +234,7 @@ func TestBrokenScriptPausesItsMatch(t *testing.T) {
 					c.answer(1, player, "1")
 				}
 				time.Sleep(5 * time.Second)
-				streams, err := table.Replay(c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive, nil, nil)
+				streams, err := table.Replay(c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive, nil, nil)
 				if err != nil {
 					t.Fatal(err)
 				}

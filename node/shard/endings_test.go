@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -78,7 +79,7 @@ func TestNewLeaderConcludesAHand(t *testing.T) {
 		w.down.Store(false)
 		time.Sleep(time.Hour) // auto-play finishes the round
 		c.equal()
-		last := c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 2}]
+		last := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 2}]
 		if !last.Last || !slices.Equal(last.Places, []int{1, 2}) || last.RoundTotals[0] >= last.RoundTotals[1] {
 			t.Errorf("the second hand is the last: %t, with the places %v and the totals %v", last.Last, last.Places, last.RoundTotals)
 		}
@@ -91,15 +92,15 @@ func TestNewLeaderConcludesAHand(t *testing.T) {
 
 // ratedResults is a database that remembers ratings, but fails to read them once.
 type ratedResults struct {
-	game.Results
+	store.Results
 	reads *atomic.Int32
 }
 
-func (r ratedResults) RatingChanges(context.Context, game.HandKey) ([]*game.RatingChange, error) {
+func (r ratedResults) RatingChanges(context.Context, store.HandKey) ([]*store.RatingChange, error) {
 	if r.reads.Add(1) == 1 {
 		return nil, context.DeadlineExceeded
 	}
-	return []*game.RatingChange{{Before: 1000, After: 1138}, {Before: 1000, After: 927}, {Before: 1000, After: 990}, nil}, nil
+	return []*store.RatingChange{{Before: 1000, After: 1138}, {Before: 1000, After: 927}, {Before: 1000, After: 990}, nil}, nil
 }
 
 func TestResultHasTheSettledRatings(t *testing.T) {

@@ -10,10 +10,11 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // exitOf returns what the database must have before a player is freed early from a table, or nil. The caller holds Shard.mu.
-func (s *Shard) exitOf(t *table.Table, player uint64) *game.MatchExit {
+func (s *Shard) exitOf(t *table.Table, player uint64) *store.MatchExit {
 	if !s.cfg.allows(versions.Growth) { // a node of an earlier release would neither render the webhook nor close the record
 		return nil
 	}
@@ -21,8 +22,8 @@ func (s *Shard) exitOf(t *table.Table, player uint64) *game.MatchExit {
 }
 
 // recordExit stores a departure from a match; it is idempotent.
-func (s *Shard) recordExit(ctx context.Context, e *game.MatchExit) error {
-	if store, ok := s.cfg.Checkpoints.(game.MatchExits); ok && e != nil {
+func (s *Shard) recordExit(ctx context.Context, e *store.MatchExit) error {
+	if store, ok := s.cfg.Checkpoints.(store.MatchExits); ok && e != nil {
 		return store.LeaveMatch(ctx, s.cfg.Cluster, *e)
 	}
 	return nil

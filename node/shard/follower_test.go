@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 )
 
 // followed is the Raft log of a mahjong table with four human players and the standard queue's settings.
@@ -34,7 +35,7 @@ func newFollower(t testing.TB) *Shard {
 	}
 	s, err := New(Config{
 		Group: 7, Cluster: "c", Node: "n", Games: map[string]game.Game{g.Name(): g},
-		Results: &fakeResults{settled: make(map[game.HandKey]game.HandResult)}, Reports: &fakeResults{}, Pool: goPool{}, Announce: func(uint64, bool) {},
+		Results: &fakeResults{settled: make(map[store.HandKey]store.HandResult)}, Reports: &fakeResults{}, Pool: goPool{}, Announce: func(uint64, bool) {},
 		Ended: func(context.Context, *linkpb.TableEnded) error { return nil },
 		Push:  func(string, *linkpb.Push) { t.Error("a follower pushed something") },
 	})

@@ -13,10 +13,11 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
-var errConflict = game.ErrResultConflict
+var errConflict = store.ErrResultConflict
 
 // sitDown creates table 1 with four players and attaches them with epoch 1.
 func sitDown(t *testing.T, c *cluster, rules string) {

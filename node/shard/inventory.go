@@ -7,6 +7,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // inventoryQuery is the work of a job that reads the inventories for a table.
@@ -36,7 +37,7 @@ func (j *jobs) findInventoryReads(t *table.Table) {
 
 // readInventories is idempotent.
 func (s *Shard) readInventories(ctx context.Context, q *inventoryQuery) error {
-	store, keeps := s.cfg.Results.(game.Inventories)
+	store, keeps := s.cfg.Results.(store.Inventories)
 	if !keeps {
 		return errors.New("the store keeps no inventories")
 	}

@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -55,7 +56,7 @@ func TestOpenTablePlaysOnWithoutAnUnreadInventory(t *testing.T) {
 		time.Sleep(time.Second)
 		c.attachTo1(12, wirepb.Code_OK)
 		time.Sleep(30 * time.Second)
-		if second := c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 2}]; !slices.Equal(second.Players, []game.PlayerID{12}) {
+		if second := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 2}]; !slices.Equal(second.Players, []game.PlayerID{12}) {
 			t.Errorf("the second hand has the players %v, after %d settlements", second.Players, len(c.results.all()))
 		}
 		o.locked(func() {

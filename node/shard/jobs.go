@@ -12,6 +12,7 @@ import (
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -47,19 +48,19 @@ type jobKey struct {
 
 type job struct {
 	key    jobKey
-	result game.HandResult
+	result store.HandResult
 	// ratings is what the settlement of result has done to the players' ratings, by seat.
 	ratings []*wirepb.RatingChange
 	ended   *linkpb.TableEnded
-	voided  *game.VoidedRound // not nil if the ended table was voided, or is an open table that has closed
+	voided  *store.VoidedRound // not nil if the ended table was voided, or is an open table that has closed
 	// finished is not nil if the ended table is a correspondence match.
-	finished *game.MatchResult
+	finished *store.MatchResult
 	// exit is not nil if key.player leaves a correspondence match.
-	exit *game.MatchExit
+	exit *store.MatchExit
 	// results are for the players that have left a finished seat of the ended table.
 	results map[game.PlayerID]*wirepb.RoundResult
 	// stays are an open table's arrivals and departures. news is the sequence number up to which the Reported command marks them as stored.
-	stays []game.StayEvent
+	stays []store.StayEvent
 	news  uint64
 	// query is set if key.inventories is.
 	query *inventoryQuery
@@ -234,7 +235,7 @@ func (l *leadership) finishJob(one *job, err error) (again bool) {
 	}
 	switch {
 	case one.unconfirmed && l.dropUnconfirmed(one, err):
-	case errors.Is(err, game.ErrResultConflict):
+	case errors.Is(err, store.ErrResultConflict):
 		// A retry succeeds only once an operator has corrected the database; until then the hand stays
 		// unsettled. Only the first conflict is logged, not every retry.
 		if !one.conflict {

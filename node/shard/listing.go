@@ -6,6 +6,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -64,7 +65,7 @@ func (l *leadership) announceTurns(t *table.Table, after uint64) {
 }
 
 // announceResult notifies the players of a finished match.
-func (l *leadership) announceResult(r *game.MatchResult) {
+func (l *leadership) announceResult(r *store.MatchResult) {
 	for _, player := range r.Players {
 		if player != 0 {
 			l.s.cfg.Notify(player, &wirepb.MatchChanged{Kind: wirepb.MatchChanged_FINISHED, Id: uint64(r.Match)})

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -172,7 +172,7 @@ func TestOrdersReplay(t *testing.T) {
 		}
 		s.results.mu.Lock()
 		defer s.results.mu.Unlock()
-		streams, err := table.Replay(s.results.settled[game.HandKey{Cluster: s.shards[0].cfg.Cluster, Table: tableID(1), Hand: 1}].Archive, tabletest.Game{}, nil)
+		streams, err := table.Replay(s.results.settled[store.HandKey{Cluster: s.shards[0].cfg.Cluster, Table: tableID(1), Hand: 1}].Archive, tabletest.Game{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -14,14 +14,15 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // outboxes records what a shard tells the database, the coordinator and the players about arrivals and departures.
 type outboxes struct {
 	*fakeResults
-	stays   []game.StayEvent
-	rounds  []game.VoidedRound
+	stays   []store.StayEvent
+	rounds  []store.VoidedRound
 	freed   []*linkpb.TableEnded
 	notices map[game.PlayerID]*wirepb.Notice
 	down    bool // the coordinator is unreachable
@@ -34,7 +35,7 @@ func (o *outboxes) locked(f func()) {
 	f()
 }
 
-func (o *outboxes) RecordStays(_ context.Context, _ string, events []game.StayEvent) (err error) {
+func (o *outboxes) RecordStays(_ context.Context, _ string, events []store.StayEvent) (err error) {
 	o.locked(func() {
 		if o.noStays {
 			err = errors.New("a lock has timed out")
@@ -49,13 +50,13 @@ func (o *outboxes) RecordStays(_ context.Context, _ string, events []game.StayEv
 	return err
 }
 
-func (o *outboxes) VoidRound(_ context.Context, r game.VoidedRound) error {
+func (o *outboxes) VoidRound(_ context.Context, r store.VoidedRound) error {
 	o.locked(func() { o.rounds = append(o.rounds, r) })
 	return nil
 }
 
-func (o *outboxes) RoundEvent(context.Context, game.TableID) (game.Webhook, error) {
-	return game.Webhook{}, game.ErrNotFound
+func (o *outboxes) RoundEvent(context.Context, game.TableID) (store.Webhook, error) {
+	return store.Webhook{}, store.ErrNotFound
 }
 
 func (o *outboxes) ended(_ context.Context, e *linkpb.TableEnded) (err error) {

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // seldom panics at every second call.
@@ -36,11 +37,11 @@ func (g forgetfulGame) Think(rules, view, prompt []byte, strength game.Strength)
 }
 
 type forgetfulResults struct {
-	game.Results
+	store.Results
 	settling *seldom
 }
 
-func (r forgetfulResults) Settle(ctx context.Context, result game.HandResult) error {
+func (r forgetfulResults) Settle(ctx context.Context, result store.HandResult) error {
 	r.settling.call()
 	return r.Results.Settle(ctx, result)
 }

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/cluster/raftgroup/transport"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -28,7 +29,7 @@ func (l groupLog) Propose(data []byte) leader.Future { return l.group.Propose(da
 // on the same disk.
 func TestOverRaft(t *testing.T) {
 	dir := t.TempDir()
-	results := &fakeResults{settled: make(map[game.HandKey]game.HandResult)}
+	results := &fakeResults{settled: make(map[store.HandKey]store.HandResult)}
 	ended := make(chan struct{}, 1)
 	start := func() (s *Shard, stop func()) {
 		disk, err := raftstore.Open(dir, raftstore.Config{})

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -241,7 +242,7 @@ func (b brittleTable) say(player uint64, text string, want game.Code) {
 func (b brittleTable) wantLoser(seat int) {
 	b.t.Helper()
 	time.Sleep(5 * time.Second)
-	r, settled := b.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
+	r, settled := b.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
 	if !settled || r.Scores[seat] >= r.Scores[1-seat] || len(b.results.voids()) > 0 {
 		b.t.Fatalf("scores %v, voids %v, want a loss of seat %d\n%s", r.Scores, b.results.voids(), seat, b.log)
 	}

@@ -21,6 +21,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -214,10 +215,10 @@ func (d *deploying) wantSuspended() {
 }
 
 // wantFinished expects one settled hand with this many moves.
-func (d *deploying) wantFinished(moves int) game.HandResult {
+func (d *deploying) wantFinished(moves int) store.HandResult {
 	d.t.Helper()
 	time.Sleep(10 * time.Second)
-	result := d.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
+	result := d.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
 	var archive wirepb.HandArchive
 	if err := proto.Unmarshal(result.Archive, &archive); err != nil {
 		d.t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -26,7 +27,7 @@ func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) 
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "a report must be 1 to %d characters", maxReport)
 	}
 	id := game.TableID(req.GetTable())
-	r := game.Report{
+	r := store.Report{
 		Cluster: s.cfg.Cluster, Table: id, Hand: m.GetHand(), By: game.PlayerID(req.GetPlayer()), Text: text, At: s.cfg.Now(),
 	}
 	err := s.cfg.Pool.Go(func() {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -39,7 +39,7 @@ func TestReports(t *testing.T) {
 		}
 		got := c.results.reports[0]
 		got.At = got.At.Round(0)
-		if want := (game.Report{Cluster: "c", Table: tableID(1), Hand: 2, By: 11, About: 12, Text: "slow", At: got.At}); got != want || got.At.IsZero() {
+		if want := (store.Report{Cluster: "c", Table: tableID(1), Hand: 2, By: 11, About: 12, Text: "slow", At: got.At}); got != want || got.At.IsZero() {
 			t.Errorf("stored %+v", got)
 		}
 		if n := c.entryCount(); n != before {

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -82,7 +83,7 @@ type exits struct {
 	reasons chan string
 }
 
-func (e exits) LeaveMatch(_ context.Context, _ string, exit game.MatchExit) error {
+func (e exits) LeaveMatch(_ context.Context, _ string, exit store.MatchExit) error {
 	e.reasons <- exit.Reason
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -80,7 +81,7 @@ func (s *Shard) restore(spec *linkpb.CreateTable, arrived time.Time, req *linkpb
 	if now, before := s.known.has(game.TableID(spec.GetTable())); now || before {
 		create.Refuse = "a repetition" // the state machine repeats its answer to the first request
 	} else if err := s.load(create, arrived); err != nil {
-		create = &tablepb.Create{Spec: spec, Refuse: validText(err), Permanent: errors.Is(err, game.ErrNotFound)}
+		create = &tablepb.Create{Spec: spec, Refuse: validText(err), Permanent: errors.Is(err, store.ErrNotFound)}
 	}
 	for len(create.Checkpoint) > partBytes {
 		part := &tablepb.Part{Offset: create.CheckpointOffset, Data: create.Checkpoint[:partBytes]}
@@ -126,7 +127,7 @@ func (s *Shard) load(create *tablepb.Create, arrived time.Time) error {
 	defer cancel()
 	match := game.TableID(spec.GetRestores())
 	stored, err := s.cfg.Checkpoints.Checkpoint(ctx, s.cfg.Cluster, match)
-	if errors.Is(err, game.ErrNotFound) { // the caller takes ErrNotFound for a finished match, so check that it is not listed as open
+	if errors.Is(err, store.ErrNotFound) { // the caller takes ErrNotFound for a finished match, so check that it is not listed as open
 		if open, failed := s.cfg.Checkpoints.OpenMatches(ctx, s.cfg.Cluster, match-1, 1); failed != nil || len(open) > 0 && open[0].Match == match {
 			err = failed
 		}

@@ -21,12 +21,13 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed/typedtest"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // shardOn starts a shard whose replicas have one game each, and share a database. The first replica leads.
-func shardOn(t *testing.T, db game.Checkpoints, games ...game.Game) *cluster {
+func shardOn(t *testing.T, db store.Checkpoints, games ...game.Game) *cluster {
 	c := newCluster(t, len(games), func(cfg *Config) {
 		cfg.Checkpoints, cfg.Games, games = db, map[string]game.Game{games[0].Name(): games[0]}, games[1:]
 	})
@@ -150,7 +151,7 @@ func TestRestoredMatchSettlesOnce(t *testing.T) {
 		defer c.close()
 		c.create(restoreOrder(9, 0), false)
 		time.Sleep(5 * time.Second)
-		key := game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}
+		key := store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}
 		first, again := old.results.all()[key], c.results.all()[key]
 		if first.Archive == nil || first.Hash != again.Hash || len(c.results.all()) != 1 || c.endings(9) != 1 {
 			t.Errorf("the hashes %x and %x, and %d endings", first.Hash, again.Hash, c.endings(9))
@@ -162,9 +163,9 @@ func TestRestoredMatchSettlesOnce(t *testing.T) {
 }
 
 // unfinished is a database that never stores a match's result.
-type unfinished struct{ game.Checkpoints }
+type unfinished struct{ store.Checkpoints }
 
-func (unfinished) FinishMatch(context.Context, string, game.MatchResult) error {
+func (unfinished) FinishMatch(context.Context, string, store.MatchResult) error {
 	return errors.New("down")
 }
 
@@ -192,7 +193,7 @@ func TestRestoreOfAPausedMatch(t *testing.T) {
 		c.moveAt(9, 2, 1, 2)
 		time.Sleep(5 * time.Second)
 		c.wantScores(1, 2, 2)
-		told, err := table.Retell(c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive, nil)
+		told, err := table.Retell(c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive, nil)
 		if err != nil || !slices.Equal(told.Info.Scores, []int64{2, 2}) {
 			t.Errorf("the hand replays as %v, %v", told, err)
 		}
@@ -231,11 +232,11 @@ func TestRestoreOfAPinnedMatch(t *testing.T) {
 
 // reading is a database whose checkpoints pass through a function.
 type reading struct {
-	game.Checkpoints
-	through func(context.Context, game.Checkpoint) (game.Checkpoint, error)
+	store.Checkpoints
+	through func(context.Context, store.Checkpoint) (store.Checkpoint, error)
 }
 
-func (r reading) Checkpoint(ctx context.Context, cluster string, match game.TableID) (game.Checkpoint, error) {
+func (r reading) Checkpoint(ctx context.Context, cluster string, match game.TableID) (store.Checkpoint, error) {
 	c, err := r.Checkpoints.Checkpoint(ctx, cluster, match)
 	if err != nil {
 		return c, err
@@ -245,21 +246,21 @@ func (r reading) Checkpoint(ctx context.Context, cluster string, match game.Tabl
 
 // A refusal keeps the checkpoint, says why, and lets the creations behind it go ahead.
 func TestRestoreRefusals(t *testing.T) {
-	whole := func(_ context.Context, c game.Checkpoint) (game.Checkpoint, error) { return c, nil }
+	whole := func(_ context.Context, c store.Checkpoint) (store.Checkpoint, error) { return c, nil }
 	for why, test := range map[string]struct {
 		game    game.Game
-		through func(context.Context, game.Checkpoint) (game.Checkpoint, error)
+		through func(context.Context, store.Checkpoint) (store.Checkpoint, error)
 	}{
 		`n0 does not have the game "tiny"`:              {tabletest.Game{}, whole}, // a Go game of the script's name
 		"n0 has version 1 of tiny, and the match needs": {scriptOf(t, newTally(1)), whole},
-		"the checkpoint is damaged": {scriptOf(t, newTally(2)), func(_ context.Context, c game.Checkpoint) (game.Checkpoint, error) {
+		"the checkpoint is damaged": {scriptOf(t, newTally(2)), func(_ context.Context, c store.Checkpoint) (store.Checkpoint, error) {
 			c.State = c.State[:len(c.State)-1]
 			return c, nil
 		}},
-		"is damaged": {scriptOf(t, newTally(2)), func(context.Context, game.Checkpoint) (game.Checkpoint, error) {
-			return game.Checkpoint{}, game.ErrNotFound // its state is missing
+		"is damaged": {scriptOf(t, newTally(2)), func(context.Context, store.Checkpoint) (store.Checkpoint, error) {
+			return store.Checkpoint{}, store.ErrNotFound // its state is missing
 		}},
-		"deadline exceeded": {scriptOf(t, newTally(2)), func(ctx context.Context, c game.Checkpoint) (game.Checkpoint, error) {
+		"deadline exceeded": {scriptOf(t, newTally(2)), func(ctx context.Context, c store.Checkpoint) (store.Checkpoint, error) {
 			<-ctx.Done()
 			return c, ctx.Err()
 		}},

@@ -9,6 +9,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -122,8 +123,8 @@ type checkpointed struct {
 
 // save takes checkpoints and stores them, in the pool. It holds the lock for one table at a time, and encodes without it.
 func (s *Shard) save(ctx context.Context, w *write) (err error) {
-	var checkpoints []game.Checkpoint
-	var turns []game.Turn
+	var checkpoints []store.Checkpoint
+	var turns []store.Turn
 	w.taken = make(map[game.TableID]checkpointed)
 	for size := 0; w.visited < len(w.tables) && size < saveBytes; w.visited++ {
 		id := w.tables[w.visited]
@@ -145,7 +146,7 @@ func (s *Shard) save(ctx context.Context, w *write) (err error) {
 }
 
 // checkpoint copies a match with its unsaved turns and its last pending hand. encode is nil if the table is gone or quarantined.
-func (s *Shard) checkpoint(id game.TableID, now table.Moment) (encode func() game.Checkpoint, turns []game.Turn, hand uint32) {
+func (s *Shard) checkpoint(id game.TableID, now table.Moment) (encode func() store.Checkpoint, turns []store.Turn, hand uint32) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if t := s.state.Table(id); t != nil {

@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -27,7 +28,7 @@ type mailroom struct {
 	db *storetest.Matches
 
 	lock    sync.Mutex
-	refuse  func(context.Context, game.Checkpoint) error
+	refuse  func(context.Context, store.Checkpoint) error
 	steps   []string
 	batches []int
 	notices []string
@@ -45,7 +46,7 @@ func (m *mailroom) note(step string) {
 	m.steps = append(m.steps, step)
 }
 
-func (s mailroomStore) SaveMatches(ctx context.Context, cluster string, all []game.Checkpoint, turns []game.Turn) ([]game.TableID, error) {
+func (s mailroomStore) SaveMatches(ctx context.Context, cluster string, all []store.Checkpoint, turns []store.Turn) ([]game.TableID, error) {
 	s.m.lock.Lock()
 	refuse := s.m.refuse
 	s.m.batches = append(s.m.batches, len(all))
@@ -61,12 +62,12 @@ func (s mailroomStore) SaveMatches(ctx context.Context, cluster string, all []ga
 	return s.Matches.SaveMatches(ctx, cluster, all, turns)
 }
 
-func (s mailroomStore) FinishMatch(ctx context.Context, cluster string, r game.MatchResult) error {
+func (s mailroomStore) FinishMatch(ctx context.Context, cluster string, r store.MatchResult) error {
 	s.m.note("finish")
 	return s.Matches.FinishMatch(ctx, cluster, r)
 }
 
-func (s mailroomStore) Settle(ctx context.Context, r game.HandResult) error {
+func (s mailroomStore) Settle(ctx context.Context, r store.HandResult) error {
 	s.m.note("settle")
 	return s.fakeResults.Settle(ctx, r)
 }
@@ -109,7 +110,7 @@ func (m *mailroom) begin(seq uint64, hands uint32) {
 	m.create(spec, false)
 }
 
-func (m *mailroom) failSaves(refuse func(context.Context, game.Checkpoint) error) {
+func (m *mailroom) failSaves(refuse func(context.Context, store.Checkpoint) error) {
 	m.lock.Lock()
 	defer m.lock.Unlock()
 	m.refuse = refuse
@@ -121,7 +122,7 @@ func (m *mailroom) forgetSteps() {
 	m.steps = nil
 }
 
-func hang(ctx context.Context, _ game.Checkpoint) error {
+func hang(ctx context.Context, _ store.Checkpoint) error {
 	<-ctx.Done()
 	return ctx.Err()
 }
@@ -205,7 +206,7 @@ func TestEarlierCheckpointDoesNotSettleALaterHand(t *testing.T) {
 
 		// The second hand ends while the checkpoint with the first is being written. No later checkpoint is stored.
 		release := make(chan struct{})
-		m.failSaves(func(context.Context, game.Checkpoint) error { <-release; return nil })
+		m.failSaves(func(context.Context, store.Checkpoint) error { <-release; return nil })
 		m.play(1, 1)
 		m.failSaves(hang)
 		time.Sleep(10 * time.Second)
@@ -264,7 +265,7 @@ func TestSavingCatchesUpAfterAnOutage(t *testing.T) {
 
 func TestRefusedCheckpointDoesNotBlockOthers(t *testing.T) {
 	inMailroom(t, firstRelease(), func(t *testing.T, m *mailroom) {
-		m.failSaves(func(_ context.Context, c game.Checkpoint) error {
+		m.failSaves(func(_ context.Context, c store.Checkpoint) error {
 			if c.Match == tableID(3) {
 				return errors.New("refused")
 			}

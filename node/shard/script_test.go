@@ -22,6 +22,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -170,7 +171,7 @@ func (c *cluster) wantLog(want string) {
 
 func (c *cluster) wantScores(seq uint64, want ...int64) {
 	c.t.Helper()
-	if r := c.results.all()[game.HandKey{Cluster: "c", Table: tableID(seq), Hand: 1}]; !slices.Equal(r.Scores, want) {
+	if r := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(seq), Hand: 1}]; !slices.Equal(r.Scores, want) {
 		c.t.Errorf("table %d has the scores %v, want %v", seq, r.Scores, want)
 	}
 }
@@ -203,7 +204,7 @@ func TestScriptedRound(t *testing.T) {
 			watcher.ask(1)
 		}
 		c.wantScores(1, 2, 4, 6, 2)
-		archive := c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive
+		archive := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}].Archive
 		streams, err := table.Replay(archive, nil, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -420,7 +421,7 @@ func TestScriptedResignationDecidesTheRound(t *testing.T) {
 			c.want(c.call("table.move", tableID(1), 1, 1, &wirepb.MoveRequest{Number: 1, Resign: true}), wirepb.Code_OK)
 			time.Sleep(time.Second)
 			c.wantScores(1, 0, 1)
-			r := c.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
+			r := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
 			if told, err := table.Retell(r.Archive, nil); err != nil || !r.Last || string(told.Info.Summary) != `{"log":"setup0 resign0"}` {
 				t.Errorf("last %t: %v, %v", r.Last, told, err)
 			}

@@ -10,11 +10,12 @@ import (
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // settle writes a finished hand to the database; it is idempotent. transcribed, if not nil, is stored instead of the archive.
-func (s *Shard) settle(ctx context.Context, r game.HandResult, transcribed []byte) error {
+func (s *Shard) settle(ctx context.Context, r store.HandResult, transcribed []byte) error {
 	if r.Hash = table.Hash(r); transcribed != nil {
 		r.Archive = transcribed
 	}
@@ -35,45 +36,45 @@ func (s *Shard) settle(ctx context.Context, r game.HandResult, transcribed []byt
 
 // ratingChanges reads what a settled hand has done to the ratings, for its Settled command. It asks the database because an earlier
 // leader may have settled the hand.
-func (s *Shard) ratingChanges(ctx context.Context, r game.HandResult) (all []*wirepb.RatingChange, err error) {
-	history, remembers := s.cfg.Results.(game.RatingHistory)
+func (s *Shard) ratingChanges(ctx context.Context, r store.HandResult) (all []*wirepb.RatingChange, err error) {
+	history, remembers := s.cfg.Results.(store.RatingHistory)
 	if !remembers || len(r.Totals) == 0 || !s.cfg.allows(versions.Liveness) {
 		return nil, nil
 	}
 	changes, err := history.RatingChanges(ctx, r.Key)
-	if !slices.ContainsFunc(changes, func(c *game.RatingChange) bool { return c != nil }) {
+	if !slices.ContainsFunc(changes, func(c *store.RatingChange) bool { return c != nil }) {
 		return nil, err
 	}
 	for _, c := range changes {
-		c = cmp.Or(c, &game.RatingChange{})
+		c = cmp.Or(c, &store.RatingChange{})
 		all = append(all, &wirepb.RatingChange{Before: c.Before, After: c.After})
 	}
 	return all, nil
 }
 
 // voidedRound describes, for the database, a voided round or an open table that has closed. For any other table it returns nil.
-func voidedRound(cluster string, t *table.Table) *game.VoidedRound {
+func voidedRound(cluster string, t *table.Table) *store.VoidedRound {
 	closed := t.Closing()
 	if !t.Voided() && closed == nil {
 		return nil
 	}
 	v := t.Summary()
-	r := &game.VoidedRound{Cluster: cluster, Table: t.MatchID(), Reason: v.GetReason(), JSON: game.TraitsOf(t.Game()).JSON, Aborted: v.GetAborted(), Closed: closed}
+	r := &store.VoidedRound{Cluster: cluster, Table: t.MatchID(), Reason: v.GetReason(), JSON: game.TraitsOf(t.Game()).JSON, Aborted: v.GetAborted(), Closed: closed}
 	r.Ending, r.View, r.BackendKey = t.Conclusion()
 	return r
 }
 
 // void records a voided round in the database; it is idempotent.
-func (s *Shard) void(ctx context.Context, r game.VoidedRound) error {
-	if rounds, ok := s.cfg.Results.(game.Rounds); ok {
+func (s *Shard) void(ctx context.Context, r store.VoidedRound) error {
+	if rounds, ok := s.cfg.Results.(store.Rounds); ok {
 		return rounds.VoidRound(ctx, r)
 	}
 	return s.cfg.Results.Void(ctx, r.Cluster, r.Table)
 }
 
 // recordStays writes the webhooks of an open table's arrivals and departures; it is idempotent.
-func (s *Shard) recordStays(ctx context.Context, events []game.StayEvent) error {
-	if stays, ok := s.cfg.Results.(game.Stays); ok {
+func (s *Shard) recordStays(ctx context.Context, events []store.StayEvent) error {
+	if stays, ok := s.cfg.Results.(store.Stays); ok {
 		return stays.RecordStays(ctx, s.cfg.Cluster, events)
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -69,7 +70,7 @@ func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wir
 		return nil
 	}
 	hearers = slices.DeleteFunc(hearers, func(p game.PlayerID) bool {
-		block := game.Block{Player: p, Other: player}
+		block := store.Block{Player: p, Other: player}
 		return s.cfg.HasBlock(block) || s.cfg.HasBlock(block.Reversed())
 	})
 	now := s.cfg.Now()

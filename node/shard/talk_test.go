@@ -12,6 +12,7 @@ import (
 
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -31,10 +32,10 @@ func (wonHand) Left(seat int) bool { return seat == 1 }
 // Players can fetch again only the messages that they may see.
 func TestTalk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var block game.Block
+		var block store.Block
 		c := newCluster(t, 1, func(cfg *Config) {
 			cfg.Games = map[string]game.Game{"tiny": won{}}
-			cfg.HasBlock = func(b game.Block) bool { return b == block }
+			cfg.HasBlock = func(b store.Block) bool { return b == block }
 			cfg.Line = func(_ game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 				if text == "forbidden" {
 					return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no")
@@ -100,7 +101,7 @@ func TestTalk(t *testing.T) {
 		if got := talk(12, 1, &wirepb.TalkRequest{After: first.Line.Number}, wirepb.Code_OK).Lines; len(got) != 2 {
 			t.Errorf("after the first line there are %v", got)
 		}
-		block = game.Block{Player: 11, Other: 14}
+		block = store.Block{Player: 11, Other: 14}
 		blocked := talk(14, 1, &wirepb.TalkRequest{Emote: wirepb.ChatLine_TEA}, wirepb.Code_OK).Line
 		want(11, "14 TEA") // only the earlier one
 		want(12, "11 HELLOEMOTE_UNSPECIFIED", "14 TEA", "14 TEA")

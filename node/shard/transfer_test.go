@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -136,7 +137,7 @@ func TestTransferKeepsMovesAndTime(t *testing.T) {
 				target.equal()
 
 				time.Sleep(24 * time.Hour) // deadlines end the match
-				hand, settled := target.results.all()[game.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
+				hand, settled := target.results.all()[store.HandKey{Cluster: "c", Table: tableID(1), Hand: 1}]
 				if _, err := table.Replay(hand.Archive, g, nil); !settled || err != nil || len(source.results.all()) > 0 {
 					t.Errorf("settled by the target: %t, by the source: %d; replay: %v", settled, len(source.results.all()), err)
 				}

@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // A checkpoint is stored data, so every later release must read it. It is one version byte, then a zstd frame with a checksum,
@@ -32,7 +33,7 @@ func init() { compressor.EncodeAll(nil, nil) }
 
 // Checkpoint captures a correspondence match. The returned encode may run later, while the table changes; it leaves Saved unset.
 // ok is false for a live or quarantined table. Checkpoint calls the game.
-func (t *Table) Checkpoint() (encode func() game.Checkpoint, ok bool) {
+func (t *Table) Checkpoint() (encode func() store.Checkpoint, ok bool) {
 	if !t.Correspondence() || t.Quarantined() {
 		return nil, false
 	}
@@ -43,10 +44,10 @@ func (t *Table) Checkpoint() (encode func() game.Checkpoint, ok bool) {
 	}
 	m.Correspondence.Turns = nil
 	m.Correspondence.ClockOffsetMs = 0 // a restore starts all timers again, in its shard's log time
-	return func() game.Checkpoint { return encodeCheckpoint(m) }, true
+	return func() store.Checkpoint { return encodeCheckpoint(m) }, true
 }
 
-func encodeCheckpoint(m *tablepb.Table) game.Checkpoint {
+func encodeCheckpoint(m *tablepb.Table) store.Checkpoint {
 	match := m.GetCorrespondence()
 	spec := &linkpb.CreateTable{
 		Restores: match.GetMatch(), Game: m.Game, GameVersion: m.GameVersion, Hands: m.Hands, Stake: m.Stake, Queue: m.Queue,
@@ -59,7 +60,7 @@ func encodeCheckpoint(m *tablepb.Table) game.Checkpoint {
 		}
 		spec.Seats = append(spec.Seats, seat)
 	}
-	return game.Checkpoint{
+	return store.Checkpoint{
 		Match: game.TableID(match.GetMatch()), Table: game.TableID(m.Id), Changes: match.GetChanges(),
 		Spec: encode(spec), State: compressor.EncodeAll(encode(m), []byte{checkpointVersion}),
 	}

@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 )
 
 // newcomers describes a table whose players play at no other.
@@ -26,11 +27,11 @@ func newcomers(table uint64, f fixture, hands uint32, timers *linkpb.Timers) *li
 }
 
 // changes settles a round, and returns how far each rating is from a newcomer's.
-func (l ledger) changes(table uint64, hands []game.HandResult) (changes []int64) {
+func (l ledger) changes(table uint64, hands []store.HandResult) (changes []int64) {
 	l.settle(table, hands...)
 	for _, player := range hands[0].Players {
 		p, err := l.store.Profile(l.Context(), player)
-		if errors.Is(err, game.ErrNotFound) { // no round has counted for the player
+		if errors.Is(err, store.ErrNotFound) { // no round has counted for the player
 			p.Rating = 1000
 		} else if err != nil {
 			l.Error(err)
@@ -204,10 +205,10 @@ func TestNotPlayingNeverPays(t *testing.T) {
 }
 
 func TestPlayersLearnOfALoadTest(t *testing.T) {
-	guest, l := game.LoadTestName(1, 1), newLedger(t)
+	guest, l := store.LoadTestName(1, 1), newLedger(t)
 	for i, c := range []struct{ queue, first, second, want string }{
-		{"standard", "ann", "bo", ""}, {"standard", "ann", guest, "load_test"}, {game.LoadTestQueue, "ann", "bo", "load_test"},
-		{game.LoadTestQueue, guest, game.LoadTestName(1, 2), ""},
+		{"standard", "ann", "bo", ""}, {"standard", "ann", guest, "load_test"}, {store.LoadTestQueue, "ann", "bo", "load_test"},
+		{store.LoadTestQueue, guest, store.LoadTestName(1, 2), ""},
 	} {
 		f, table := fixture{scores: []int64{10, 0}, active: []int{0}}, uint64(i+1)
 		spec := newcomers(table, f, 1, nil)

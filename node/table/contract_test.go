@@ -14,6 +14,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -207,8 +208,8 @@ func TestRestoreRefuses(t *testing.T) {
 
 // The hash distinguishes results under the same key, so it must cover every field that is not listed in aside.
 func TestHashCoversEveryField(t *testing.T) {
-	base := game.HandResult{
-		Key: game.HandKey{Table: 1, Hand: 2}, Game: "tiny", Queue: "standard", Stake: 5,
+	base := store.HandResult{
+		Key: store.HandKey{Table: 1, Hand: 2}, Game: "tiny", Queue: "standard", Stake: 5,
 		Players: []game.PlayerID{1, 2}, Names: []string{"one", "two"}, Scores: []int64{5, -5}, Archive: []byte("archive"), Last: true, Practice: true,
 		Mode: "tiny", Bots: game.Strong, Totals: []int64{7, -7}, Unstaked: true,
 	}
@@ -246,11 +247,11 @@ func TestHashCoversEveryField(t *testing.T) {
 		}
 	}
 	// Moving bytes from one field into the next changes the hash.
-	for name, f := range map[string]func(r *game.HandResult){
-		"game, queue":     func(r *game.HandResult) { r.Game, r.Queue = "tinys", "tandard" },
-		"names":           func(r *game.HandResult) { r.Names = []string{"onet", "wo"} },
-		"archive, last":   func(r *game.HandResult) { r.Archive, r.Last = append(r.Archive[:7:7], 0, 0, 0, 0, 0, 0, 0, 1), false },
-		"player, nothing": func(r *game.HandResult) { r.Players, r.Names, r.Scores = r.Players[:1], r.Names[:1], r.Scores[:1] },
+	for name, f := range map[string]func(r *store.HandResult){
+		"game, queue":     func(r *store.HandResult) { r.Game, r.Queue = "tinys", "tandard" },
+		"names":           func(r *store.HandResult) { r.Names = []string{"onet", "wo"} },
+		"archive, last":   func(r *store.HandResult) { r.Archive, r.Last = append(r.Archive[:7:7], 0, 0, 0, 0, 0, 0, 0, 1), false },
+		"player, nothing": func(r *store.HandResult) { r.Players, r.Names, r.Scores = r.Players[:1], r.Names[:1], r.Scores[:1] },
 	} {
 		other := base
 		if f(&other); table.Hash(other) == table.Hash(base) {

@@ -12,6 +12,7 @@ import (
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -275,7 +276,7 @@ func TestResumedTurnIsAnnouncedAgain(t *testing.T) {
 	paused, _ := p.table.Changes()
 	p.apply(&tablepb.Command{Body: &tablepb.Command_Pause{Pause: &tablepb.Pause{Over: true}}})
 	first.Deadline = first.Deadline.Add(5 * 24 * time.Hour)
-	if again := p.table.UnsavedTurns(paused, table.Moment{}); !slices.Equal(again, []game.Turn{first}) {
+	if again := p.table.UnsavedTurns(paused, table.Moment{}); !slices.Equal(again, []store.Turn{first}) {
 		t.Errorf("the turns after the pause are %+v, want %+v", again, first)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -279,7 +280,7 @@ func (r fixtureRound) wait() {
 }
 
 // finish waits for the end of the round and checks its replays. It returns the results of the hands, and what the players are sent.
-func (r fixtureRound) finish() (hands []game.HandResult, ended *wirepb.RoundEnded) {
+func (r fixtureRound) finish() (hands []store.HandResult, ended *wirepb.RoundEnded) {
 	for !r.table.Over() {
 		r.wait()
 	}

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -183,7 +184,7 @@ func TestHistoriesOfLevel14(t *testing.T) {
 	}
 }
 
-func (h *history) compareReplay(r game.HandResult, sent map[[2]uint64][]byte) {
+func (h *history) compareReplay(r store.HandResult, sent map[[2]uint64][]byte) {
 	streams, err := table.Replay(r.Archive, h.g, nil)
 	if err != nil {
 		h.Fatalf("hand %d of %v: %v", r.Key.Hand, h.create.Timing, err)

@@ -6,6 +6,7 @@ import (
 
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -61,14 +62,14 @@ func (t *Table) drawAwaits(i int) bool {
 func (t *Table) listing() *wirepb.Match {
 	m := &wirepb.Match{
 		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),
-		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.showsUnrated() && !t.voided && t.queue != game.LoadTestQueue,
+		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.showsUnrated() && !t.voided && t.queue != store.LoadTestQueue,
 	}
 	m.Totals = t.totals()
 	return m
 }
 
 // MatchResult returns the result of a correspondence match whose round has ended. It calls no code of the game.
-func (t *Table) MatchResult(ended time.Time) game.MatchResult {
+func (t *Table) MatchResult(ended time.Time) store.MatchResult {
 	m, v := t.listing(), t.Summary()
 	t.conclude(v)
 	m.State, m.Ending, m.Reason, m.EndedUnixMs = wirepb.Match_FINISHED, v.Ending, t.reason, ended.UnixMilli()
@@ -77,7 +78,7 @@ func (t *Table) MatchResult(ended time.Time) game.MatchResult {
 		m.Places = t.allPlaces()
 	}
 	v.Released, v.Places, v.Here, v.Ready = true, m.Places, nil, nil
-	r := game.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v), Settings: t.rematchSettings()}
+	r := store.MatchResult{Match: t.MatchID(), Ended: ended, Players: t.Players(), Summary: encode(m), View: encode(v), Settings: t.rematchSettings()}
 	for i := range t.seats {
 		r.Outs = append(r.Outs, t.out(i))
 	}

@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -97,8 +98,8 @@ type lounge struct {
 	guests  map[uint64]*guest
 
 	dealt    map[uint32][]game.PlayerID // each hand's players, as announced to the clients
-	results  []game.HandResult
-	stays    []game.StayEvent
+	results  []store.HandResult
+	stays    []store.StayEvent
 	compared int // number of replayed events that were compared
 }
 
@@ -390,13 +391,13 @@ func (l *lounge) wantNextHand(want ...game.PlayerID) {
 }
 
 // departure returns the last departure of a player that the database has.
-func (l *lounge) departure(player game.PlayerID) game.StayEvent {
+func (l *lounge) departure(player game.PlayerID) store.StayEvent {
 	for _, e := range slices.Backward(l.stays) {
-		if e.Player == player && e.Type == game.PlayerLeft {
+		if e.Player == player && e.Type == store.PlayerLeft {
 			return e
 		}
 	}
-	return game.StayEvent{}
+	return store.StayEvent{}
 }
 
 // won returns the sum of a player's settled scores.

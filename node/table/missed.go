@@ -8,6 +8,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -89,14 +90,14 @@ func (t *Table) out(i int) wirepb.Out {
 }
 
 // Exit describes how a player who has resigned or departed has left a correspondence match. It is nil at a live table.
-func (t *Table) Exit(player game.PlayerID) *game.MatchExit {
+func (t *Table) Exit(player game.PlayerID) *store.MatchExit {
 	i, s, err := t.seatOf(uint64(player))
 	if err != nil || !t.Correspondence() {
 		return nil
 	}
-	e := &game.MatchExit{Seat: i, Out: t.out(i), StayEvent: game.StayEvent{
-		Type: game.PlayerLeft, Table: t.MatchID(), Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: t.hand, Player: player,
-		Reason: game.LeftResigned, Stay: game.Stay{Number: uint64(i + 1), Score: s.total, Total: s.total},
+	e := &store.MatchExit{Seat: i, Out: t.out(i), StayEvent: store.StayEvent{
+		Type: store.PlayerLeft, Table: t.MatchID(), Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: t.hand, Player: player,
+		Reason: game.LeftResigned, Stay: store.Stay{Number: uint64(i + 1), Score: s.total, Total: s.total},
 	}}
 	switch {
 	case e.Out == wirepb.Out_OUT_TIMEOUT:

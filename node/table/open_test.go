@@ -14,6 +14,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -161,7 +162,7 @@ func TestArrivalHasTheTotalSoFar(t *testing.T) {
 	l.apply(leaveCommand(1, 1))
 	l.arrive(false, 1)
 	l.work()
-	if e := l.stays[len(l.stays)-1]; e.Type != game.PlayerArrived || !e.Stay.Heir || e.Stay.Total != before || before == 0 {
+	if e := l.stays[len(l.stays)-1]; e.Type != store.PlayerArrived || !e.Stay.Heir || e.Stay.Total != before || before == 0 {
 		t.Errorf("after winning %d, the player returns with %+v", before, e)
 	}
 	l.finishHand()
@@ -179,14 +180,14 @@ func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 			l.pass()
 		}
 	}
-	if stays, _ := l.table.Stays(); slices.ContainsFunc(stays, func(e game.StayEvent) bool { return e.Type == game.PlayerLeft }) {
+	if stays, _ := l.table.Stays(); slices.ContainsFunc(stays, func(e store.StayEvent) bool { return e.Type == store.PlayerLeft }) {
 		t.Fatal("a departure is reported before its hand is settled")
 	}
 	l.table.Dispute(1)
 	l.table.Apply(table.Entry{NowMS: l.now, Command: l.table.Voiding()})
 	l.work()
 	for player := range game.PlayerID(3) {
-		if left := l.departure(player + 1); left.Type != game.PlayerLeft || left.Stay.Score != 0 {
+		if left := l.departure(player + 1); left.Type != store.PlayerLeft || left.Stay.Score != 0 {
 			t.Errorf("player %d has left with %+v", player+1, left)
 		}
 	}
@@ -338,7 +339,7 @@ func (l *lounge) audit() {
 	reported, open := make(map[game.PlayerID]int64), make(map[uint64]int)
 	for _, e := range l.stays {
 		reported[e.Player] += e.Stay.Score
-		open[e.Stay.Number] += map[string]int{game.PlayerArrived: 1, game.PlayerLeft: 10}[e.Type]
+		open[e.Stay.Number] += map[string]int{store.PlayerArrived: 1, store.PlayerLeft: 10}[e.Type]
 	}
 	for stay, events := range open {
 		if events != 11 {

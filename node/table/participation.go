@@ -2,13 +2,13 @@ package table
 
 import (
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // participation is how a player has taken part in the round, for its result. It stays empty without policy.JudgesQuitters.
 type participation struct {
-	moves     game.MoveCount
+	moves     store.MoveCount
 	forfeited bool                 // the player has quit by forfeiting the last hand; see quitters.go
 	defeated  bool                 // the round has ended because a player of the seat's side has quit
 	rating    *wirepb.RatingChange // set once the last hand of a rated round is settled; never modified
@@ -17,7 +17,7 @@ type participation struct {
 
 func loadParticipation(m *tablepb.Seat) participation {
 	r := m.GetResult()
-	moves := game.MoveCount{Own: r.GetMoves(), Auto: r.GetAutoMoves()}
+	moves := store.MoveCount{Own: r.GetMoves(), Auto: r.GetAutoMoves()}
 	return participation{moves, r.GetForfeited(), m.GetDefeated(), r.GetRating(), loadConduct(m.GetConduct())}
 }
 
@@ -77,7 +77,7 @@ func (t *Table) seatResults() (all []*wirepb.SeatResult) {
 }
 
 // moveCounts returns the moves by seat, or nil if the table does not count them.
-func (t *Table) moveCounts() (all []game.MoveCount) {
+func (t *Table) moveCounts() (all []store.MoveCount) {
 	if !t.policy.JudgesQuitters {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -51,7 +52,7 @@ func SeatOf(archive []byte, player game.PlayerID) (int, error) {
 	}
 	seat := slices.Index(players, player)
 	if seat < 0 || player == 0 {
-		return 0, game.ErrNotFound
+		return 0, store.ErrNotFound
 	}
 	return seat, nil
 }

@@ -13,7 +13,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -140,7 +140,7 @@ func TestSeatResults(t *testing.T) {
 			if own.Forfeited {
 				got += ", forfeited"
 			}
-			if got != c.want || last.Moves[0] != (game.MoveCount{Own: own.Moves, Auto: own.AutoMoves}) || last.Pool != "blitz" || last.Mode != "fixture" {
+			if got != c.want || last.Moves[0] != (store.MoveCount{Own: own.Moves, Auto: own.AutoMoves}) || last.Pool != "blitz" || last.Mode != "fixture" {
 				t.Errorf("got %s and %+v in the pool %q of %q, want %s", got, last.Moves, last.Pool, last.Mode, c.want)
 			}
 			if !proto.Equal(own.Rating, ratings[0]) || !proto.Equal(ended.SeatResults[2], &wirepb.SeatResult{}) {

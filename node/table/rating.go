@@ -3,7 +3,7 @@ package table
 import (
 	"slices"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // The values of wirepb.RoundEnded.unrated_reason.
@@ -35,7 +35,7 @@ func (t *Table) unratedReason() string {
 
 // shownUnratedReason is the reason that the players are told. The settlement recognizes a load test by itself.
 func (t *Table) shownUnratedReason() string {
-	r := game.HandResult{Queue: t.queue}
+	r := store.HandResult{Queue: t.queue}
 	for _, s := range t.seats {
 		r.Players, r.Names = append(r.Players, s.player), append(r.Names, s.name)
 	}
@@ -64,7 +64,7 @@ func (t *Table) staysRated() bool {
 
 // addQuitters adds the quitters and the defeated sides to the result of a round's last hand, and the places by which the other seats
 // are rated.
-func (t *Table) addQuitters(r *game.HandResult) {
+func (t *Table) addQuitters(r *store.HandResult) {
 	if !t.policy.FairResults || !slices.ContainsFunc(t.seats, (*seat).quitter) {
 		return
 	}

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -27,8 +28,8 @@ var (
 // ratedRound is a generated round that has ended.
 type ratedRound struct {
 	fixture
-	hands    []game.HandResult
-	last     game.HandResult
+	hands    []store.HandResult
+	last     store.HandResult
 	ended    *wirepb.RoundEnded
 	moved    bool
 	resigned []uint32 // by seat, as in tablepb.Seat
@@ -301,7 +302,7 @@ type ledger struct {
 	store *gormstore.Store
 }
 
-func (l ledger) settle(id uint64, hands ...game.HandResult) {
+func (l ledger) settle(id uint64, hands ...store.HandResult) {
 	for _, h := range hands {
 		h.Key.Table, h.Hash = game.TableID(id), table.Hash(h)
 		if err := l.store.Settle(l.Context(), h); err != nil {
@@ -312,7 +313,7 @@ func (l ledger) settle(id uint64, hands ...game.HandResult) {
 
 // warmUp gives the players of a round different ratings, and returns those of all seats.
 func (l ledger) warmUp(id uint64, r ratedRound) []rating.Rating {
-	h := game.HandResult{Players: r.last.Players, Names: r.last.Names, Scores: make([]int64, len(r.scores)), Bots: r.strength, Last: true}
+	h := store.HandResult{Players: r.last.Players, Names: r.last.Names, Scores: make([]int64, len(r.scores)), Bots: r.strength, Last: true}
 	var before []rating.Rating
 	for seat, player := range h.Players {
 		h.Totals, before = append(h.Totals, int64(seat)), append(before, rating.Newcomer())

@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/game/typed/typedtest"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -39,7 +40,7 @@ type survivor struct {
 	restores uint64
 	pushed   []map[uint64][]byte // events by seat and number
 	views    []*wirepb.TableView // the latest snapshot of each seat
-	results  map[uint32]game.HandResult
+	results  map[uint32]store.HandResult
 	commits  map[uint32][]byte
 	ended    *wirepb.RoundEnded
 }
@@ -53,7 +54,7 @@ func restorable(t *testing.T) map[string]game.Game {
 }
 
 func emptySurvivor(t *testing.T, g game.Game) *survivor {
-	return &survivor{T: t, g: g, now: 40 * restoredTurn, results: make(map[uint32]game.HandResult), commits: make(map[uint32][]byte)}
+	return &survivor{T: t, g: g, now: 40 * restoredTurn, results: make(map[uint32]store.HandResult), commits: make(map[uint32][]byte)}
 }
 
 func newSurvivor(t *testing.T, g game.Game, seats int, hands uint32) *survivor {
@@ -116,7 +117,7 @@ func (s *survivor) apply(c *tablepb.Command) game.Code {
 	return out.Reply.Code
 }
 
-func (s *survivor) checkpoint() game.Checkpoint {
+func (s *survivor) checkpoint() store.Checkpoint {
 	s.Helper()
 	encode, ok := s.table.Checkpoint()
 	if !ok {

@@ -5,6 +5,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // A correspondence match counts its changes and keeps its new turns until a Saved command says that the database has them.
@@ -159,10 +160,10 @@ func (s saving) saved(changes uint64) {
 }
 
 // UnsavedTurns returns the turns that began after the change with the given number and are not saved, oldest first.
-func (t *Table) UnsavedTurns(after uint64, now Moment) (turns []game.Turn) {
+func (t *Table) UnsavedTurns(after uint64, now Moment) (turns []store.Turn) {
 	for _, turn := range t.saving.state.GetTurns() {
 		if turn.GetChanges() > after {
-			turns = append(turns, game.Turn{
+			turns = append(turns, store.Turn{
 				Match: t.MatchID(), Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: turn.GetHand(),
 				Seat: int(turn.GetSeat()), Player: t.seats[turn.GetSeat()].player, Prompt: turn.GetPrompt(), Deadline: t.matchMoment(now).at(turn.GetDueMs()),
 				OfferedBy: game.PlayerID(turn.GetOfferedBy()),

@@ -7,6 +7,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -32,13 +33,13 @@ func (t *Table) newPending(scores []int64, changes [][]byte) *tablepb.Pending {
 
 // Result returns the result of a pending hand. The caller fills in what the table does not know or
 // need: cluster id, hash (see Hash) and time.
-func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
+func (t *Table) Result(hand uint32) (r store.HandResult, ok bool) {
 	at := slices.IndexFunc(t.pending, func(p *tablepb.Pending) bool { return p.GetHand() == hand })
 	if at < 0 {
 		return r, false
 	}
-	r = game.HandResult{
-		Key:     game.HandKey{Table: t.MatchID(), Hand: hand},
+	r = store.HandResult{
+		Key:     store.HandKey{Table: t.MatchID(), Hand: hand},
 		Game:    t.game.Name(),
 		Queue:   t.queue,
 		Stake:   t.stake,
@@ -145,7 +146,7 @@ func (t *Table) releaseAll() {
 
 // Hash hashes a result, without its key, its time and the fields that the table determines. The length of every field of
 // variable size is hashed before the field, so that different results cannot give the same input.
-func Hash(r game.HandResult) [32]byte {
+func Hash(r store.HandResult) [32]byte {
 	h := sha256.New()
 	num := func(n uint64) { h.Write(binary.BigEndian.AppendUint64(nil, n)) }
 	text := func(b []byte) { num(uint64(len(b))); h.Write(b) }

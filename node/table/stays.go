@@ -8,6 +8,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // An open table keeps each arrival and departure until a Reported command says that the database has its webhook.
@@ -63,20 +64,20 @@ func (r *round) undo(stay uint64, score int64) {
 
 // Stays returns the oldest arrivals and departures that the database lacks, and the number for their Reported command. A departure
 // waits until the player's hands are settled.
-func (t *Table) Stays() (events []game.StayEvent, news uint64) {
+func (t *Table) Stays() (events []store.StayEvent, news uint64) {
 	if t.roster == nil {
 		return nil, 0
 	}
 	for _, n := range t.roster.state.News {
-		e := game.StayEvent{
-			Type: game.PlayerArrived, Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: n.Hand, Player: game.PlayerID(n.Player),
-			Stay: game.Stay{Number: n.Stay.Number, Chair: int(n.Stay.Chair), Key: n.Stay.Key, Total: n.Total, Heir: n.Stay.Heir && !n.Stay.Closed},
+		e := store.StayEvent{
+			Type: store.PlayerArrived, Table: t.id, Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: n.Hand, Player: game.PlayerID(n.Player),
+			Stay: store.Stay{Number: n.Stay.Number, Chair: int(n.Stay.Chair), Key: n.Stay.Key, Total: n.Total, Heir: n.Stay.Heir && !n.Stay.Closed},
 		}
 		if n.Stay.Closed {
 			if len(t.pending) > 0 && t.pending[0].GetHand() <= n.Hand {
 				break
 			}
-			e.Type, e.Reason, e.Stay.Score = game.PlayerLeft, n.Stay.Reason, n.Total-n.Stay.Brought
+			e.Type, e.Reason, e.Stay.Score = store.PlayerLeft, n.Stay.Reason, n.Total-n.Stay.Brought
 		}
 		events = append(events, e)
 	}
@@ -102,11 +103,11 @@ func (r *roster) reported(news uint64) {
 }
 
 // Closing returns the result of an open table that has closed normally, otherwise nil. It lists the players of the last hand.
-func (t *Table) Closing() *game.WebhookResult {
+func (t *Table) Closing() *store.WebhookResult {
 	if t.roster == nil || !t.Over() || t.voided {
 		return nil
 	}
-	return &game.WebhookResult{
+	return &store.WebhookResult{
 		Game: t.game.Name(), Mode: t.mode(), Queue: t.queue, Stake: t.stake, Hand: t.hand, Players: t.Players(), Scores: t.totals(),
 		BackendKey: t.key, Drawn: t.offers.drawn, Places: convert[int](t.fixedPlaces),
 		Pool: t.timing.GetRounds().GetRatingPool(), CountsForPoints: new(false), Moves: t.moveCounts(),

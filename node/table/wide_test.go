@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
 	"teahouse/pkg/game/typed/typedtest"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -28,7 +29,7 @@ type party struct {
 	numbers []uint64
 	events  [][]*wirepb.TableEvent // pushed events, by seat
 	stamps  [game.MaxSeats][]stamp // number and time of each pushed event, by seat
-	results []game.HandResult
+	results []store.HandResult
 }
 
 type stamp struct{ number, ms uint64 }

@@ -21,6 +21,7 @@ import (
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -217,7 +218,7 @@ func TestClientAndServer(t *testing.T) {
 		"rebuild": func(c Cluster) (any, error) { return nil, c.Rebuild(ctx) },
 		"buckets": func(c Cluster) (any, error) { return operator.Buckets{Ask: c.Objects}.List(ctx) },
 		"bucket": func(c Cluster) (any, error) {
-			return nil, operator.Buckets{Ask: c.Objects}.Set(ctx, game.Bucket{Name: "a//../b", Quota: 5})
+			return nil, operator.Buckets{Ask: c.Objects}.Set(ctx, store.Bucket{Name: "a//../b", Quota: 5})
 		},
 	}
 	for name, change := range map[string]*linkpb.Nodes{

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // forClips is the path prefix at which moderators read clips.
@@ -18,7 +18,7 @@ func (s *Server) clip(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r = r.Clone(r.Context())
-	r.URL.Path, r.URL.RawQuery = forObjects+"/objects/"+game.ClipsBucket+"/"+id, ""
+	r.URL.Path, r.URL.RawQuery = forObjects+"/objects/"+store.ClipsBucket+"/"+id, ""
 	w.Header().Set("Content-Security-Policy", "sandbox") // an S3 client may have stored HTML there
 	s.objects(w, r)
 }

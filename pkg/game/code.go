@@ -31,3 +31,6 @@ func CodeOf(err error, fallback Code) Code {
 	}
 	return fallback
 }
+
+// ErrOutcomeUnknown means that a change was sent to another server and the answer was lost, so it may have taken effect.
+var ErrOutcomeUnknown = errors.New("the outcome is unknown")

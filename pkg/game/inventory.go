@@ -2,7 +2,6 @@ package game
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -67,24 +66,6 @@ type InventoryChanger interface {
 	// ChangeInventory returns the inventory after a player's request, which is any JSON value. An *Error rejects the request, and
 	// errors.ErrUnsupported means that the game takes none. It may be called several times for one request.
 	ChangeInventory(inventory, request []byte) ([]byte, error)
-}
-
-// StoredInventory is a player's inventory in one game, as the database has it.
-type StoredInventory struct {
-	Player   PlayerID
-	Game     string
-	JSON     []byte   // nil = none is stored
-	Version  string   // changes with every write, every read by a table and every restore
-	Requests []uint64 // identifies the player's last accepted requests, oldest first
-	// Credit marks a write as a backend's. A guest with such an inventory never expires.
-	Credit bool
-}
-
-// Inventories is a store of Results that also applies HandResult.InventoryChanges.
-type Inventories interface {
-	// SeatInventories returns the players' inventories for a table. It stores initial for those who have none, and gives
-	// each a new version.
-	SeatInventories(ctx context.Context, game string, players []PlayerID, initial []byte) (map[PlayerID][]byte, error)
 }
 
 // CompactInventory returns an inventory as it is stored, or says why the text is not one. The error quotes no value.

@@ -1,7 +1,5 @@
 package game
 
-import "context"
-
 // UploadedOf reports whether t is the id of a hand that a player has uploaded. Such hands belong to no shard, and no table has such
 // an id.
 func UploadedOf(t TableID) bool { return t >= firstUploaded && t <= LastUploaded }
@@ -46,10 +44,5 @@ type Reader interface {
 	Read(record []byte) (Recorded, error)
 }
 
-// Uploads stores uploaded hands alongside the hands in Results.
-type Uploads interface {
-	// Upload stores r, unless it is already stored, as a hand that belongs to its single player and changes no points or ratings.
-	// often is the limit on a player's uploads per hour, beyond which it fails with ErrTooOften. most is how many of the player's
-	// uploads are kept: older ones are deleted, unless they have a share link.
-	Upload(ctx context.Context, r HandResult, often, most int) error
-}
+// ClipsPath is the URL path under which gateways and nodes serve the video clips of hands.
+const ClipsPath = "/clips/"

@@ -1,5 +1,7 @@
 package game
 
+import "time"
+
 // MaxRoundHands limits the hands in a round of a game with Policy.EndsRound, and of an open table. Other rounds have up to 16 hands.
 const MaxRoundHands = 10_000
 
@@ -15,3 +17,22 @@ type Lister interface {
 	// Lists reports whether the prompt with this payload allowed the move.
 	Lists(prompt, move []byte) bool
 }
+
+// Limits of correspondence matches.
+const (
+	MaxMatches                = 32 // open matches, tickets and accepted challenges of one player
+	MaxCorrespondenceTurn     = 14 * 24 * time.Hour
+	DefaultCorrespondenceTurn = 3 * 24 * time.Hour
+)
+
+// The reasons for which a player leaves an open table.
+const (
+	LeftByChoice = "left"
+	LeftFinished = "finished" // the rules have put the seat out of the round, as after a knockout; see Finisher
+	LeftAbsent   = "absent"   // the player was disconnected or sat out for too long
+	LeftTimeout  = "timeout"  // the table's rule for a missed deadline is to resign
+	LeftRemoved  = "removed"  // removed by a host, a backend or a ban
+	LeftMoved    = "moved"    // moved to another table of the queue, because this one had too few players
+	LeftResigned = "resigned" // resigned from a correspondence match that continues
+	LeftClosed   = "closed"   // the round has ended
+)

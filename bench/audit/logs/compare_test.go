@@ -44,11 +44,11 @@ func move(number uint64) Move {
 	return Move{Table: game.MakeTableID(1, 7), Player: 3, Number: number, Prompt: 10 + number, Hash: audit.HashMove(payload)}
 }
 
-func log(entries ...store.StoredEntry) server {
+func log(entries ...raftstore.StoredEntry) server {
 	return server{name: "node", entries: sequence(entries, nil)}
 }
 
-func compacted(snapshot uint64, entries ...store.StoredEntry) server {
+func compacted(snapshot uint64, entries ...raftstore.StoredEntry) server {
 	s := log(entries...)
 	s.snapshots = map[raftgroup.GroupID]uint64{1: snapshot}
 	return s

@@ -15,6 +15,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -63,15 +64,15 @@ type challenges struct {
 	keys    uint64                            // idempotency keys used so far
 	links   []string                          // challenge links shared so far
 	shown   map[uint64]wirepb.Challenge_State // by challenge: the outcome that a reply has shown
-	created map[uint64]game.ChallengeEvent
-	closed  map[uint64]game.ChallengeEvent
-	stored  map[game.TableID]game.MatchResult
+	created map[uint64]store.ChallengeEvent
+	closed  map[uint64]store.ChallengeEvent
+	stored  map[game.TableID]store.MatchResult
 }
 
 func newChallenges() challenges {
 	return challenges{
-		shown: map[uint64]wirepb.Challenge_State{}, created: map[uint64]game.ChallengeEvent{}, closed: map[uint64]game.ChallengeEvent{},
-		stored: map[game.TableID]game.MatchResult{},
+		shown: map[uint64]wirepb.Challenge_State{}, created: map[uint64]store.ChallengeEvent{}, closed: map[uint64]store.ChallengeEvent{},
+		stored: map[game.TableID]store.MatchResult{},
 	}
 }
 
@@ -218,11 +219,11 @@ func (db challengeDatabase) Parties(caller game.PlayerID, others []game.PlayerID
 	db.later(func() { done(parties, db.s.write(func() {})) })
 }
 
-func (db challengeDatabase) Finished(_ game.PlayerID, match game.TableID, done func(game.MatchResult, error)) {
+func (db challengeDatabase) Finished(_ game.PlayerID, match game.TableID, done func(store.MatchResult, error)) {
 	db.later(func() { done(db.s.stored[match], db.s.write(func() {})) })
 }
 
-func (db challengeDatabase) SaveEvents(events []game.ChallengeEvent, done func(error)) {
+func (db challengeDatabase) SaveEvents(events []store.ChallengeEvent, done func(error)) {
 	s := db.s
 	db.later(func() {
 		done(s.write(func() {

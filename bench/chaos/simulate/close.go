@@ -11,6 +11,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -56,7 +57,7 @@ func (b *book) close() (moves int) {
 			if hand != uint32(i+1) {
 				b.violate("table %v: hands %v are in the database", id, hands[id])
 			}
-			b.replay(t, record, b.w.db.hands[game.HandKey{Cluster: "cluster", Table: id, Hand: hand}])
+			b.replay(t, record, b.w.db.hands[store.HandKey{Cluster: "cluster", Table: id, Hand: hand}])
 		}
 		moves += b.compare(t, record)
 	}
@@ -109,7 +110,7 @@ func (b *book) compare(t *tableBook, record map[moveKey]recorded) (moves int) {
 
 // replay replays a hand. It adds the moves to the record, and checks that the events match those
 // received and that no seat timed out too early.
-func (b *book) replay(t *tableBook, record map[moveKey]recorded, hand game.HandResult) {
+func (b *book) replay(t *tableBook, record map[moveKey]recorded, hand store.HandResult) {
 	archive := &wirepb.HandArchive{}
 	if err := proto.Unmarshal(hand.Archive, archive); err != nil {
 		b.violate("table %v: archive of hand %d: %v", t.id, hand.Key.Hand, err)

@@ -6,18 +6,19 @@ import (
 	"errors"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // database stores what is settled. It may fail before or after writing.
 type database struct {
 	w     *world
-	hands map[game.HandKey]game.HandResult
+	hands map[store.HandKey]store.HandResult
 }
 
 var errDatabase = errors.New("the database does not answer")
 
 // Settle implements game.Results.
-func (d *database) Settle(_ context.Context, r game.HandResult) error {
+func (d *database) Settle(_ context.Context, r store.HandResult) error {
 	w := d.w
 	if g := w.groups[r.Key.Table.Shard()]; w.fault(w.plan.aim) && g.leader() != nil {
 		w.moment(g.leader())
@@ -29,7 +30,7 @@ func (d *database) Settle(_ context.Context, r game.HandResult) error {
 	if w.reach("a hand is settled that the database has", ok); ok {
 		if !bytes.Equal(old.Hash[:], r.Hash[:]) {
 			w.book.violate("table %v hand %d is settled with two results", r.Key.Table, r.Key.Hand)
-			return game.ErrResultConflict
+			return store.ErrResultConflict
 		}
 	} else {
 		sum := int64(0)
@@ -52,19 +53,19 @@ func (d *database) Settle(_ context.Context, r game.HandResult) error {
 func (d *database) Void(context.Context, string, game.TableID) error { return nil }
 
 // Archive implements game.Results.
-func (d *database) Archive(context.Context, game.HandKey, game.PlayerID) ([]byte, error) {
-	return nil, game.ErrNotFound
+func (d *database) Archive(context.Context, store.HandKey, game.PlayerID) ([]byte, error) {
+	return nil, store.ErrNotFound
 }
 
 // Hands implements game.Results.
-func (d *database) Hands(context.Context, game.PlayerID, uint64, int) ([]game.HandLine, error) {
+func (d *database) Hands(context.Context, game.PlayerID, uint64, int) ([]store.HandLine, error) {
 	return nil, nil
 }
 
 // Profile implements game.Results.
-func (d *database) Profile(context.Context, game.PlayerID) (game.Profile, error) {
-	return game.Profile{}, game.ErrNotFound
+func (d *database) Profile(context.Context, game.PlayerID) (store.Profile, error) {
+	return store.Profile{}, store.ErrNotFound
 }
 
 // Report implements game.Reports.
-func (d *database) Report(context.Context, game.Report) error { return nil }
+func (d *database) Report(context.Context, store.Report) error { return nil }

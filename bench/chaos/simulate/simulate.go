@@ -58,6 +58,7 @@ import (
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Result is the outcome of a run.
@@ -121,7 +122,7 @@ func emptyWorld(seed uint64, trace io.Writer) *world {
 	w.plan, w.giveUpAfter = w.draw(), giveUpAfter
 	w.tracef("seed %d: %+v", seed, w.plan)
 	w.book = newBook(w)
-	w.db = &database{w: w, hands: map[game.HandKey]game.HandResult{}}
+	w.db = &database{w: w, hands: map[store.HandKey]store.HandResult{}}
 	return w
 }
 

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -192,11 +193,11 @@ func (db townDatabase) Parties(caller game.PlayerID, others []game.PlayerID, _ [
 	db.later(func() { done(parties, nil) })
 }
 
-func (db townDatabase) Finished(_ game.PlayerID, match game.TableID, done func(game.MatchResult, error)) {
+func (db townDatabase) Finished(_ game.PlayerID, match game.TableID, done func(store.MatchResult, error)) {
 	db.later(func() { done(db.t.results[match], nil) })
 }
 
-func (db townDatabase) SaveEvents(events []game.ChallengeEvent, done func(error)) {
+func (db townDatabase) SaveEvents(events []store.ChallengeEvent, done func(error)) {
 	db.later(func() {
 		for _, e := range events {
 			if _, known := db.t.outcomes[e.ID]; e.Outcome != "" && !known {
@@ -207,7 +208,7 @@ func (db townDatabase) SaveEvents(events []game.ChallengeEvent, done func(error)
 	})
 }
 
-func (db townDatabase) SaveMatches(_ context.Context, _ string, _ []game.Checkpoint, turns []game.Turn) ([]game.TableID, error) {
+func (db townDatabase) SaveMatches(_ context.Context, _ string, _ []store.Checkpoint, turns []store.Turn) ([]game.TableID, error) {
 	for _, turn := range turns {
 		if o := db.t.offers[uint64(turn.Match)]; o != nil && turn.OfferedBy != 0 && turn.Player == o.to.id {
 			o.announced = true
@@ -216,15 +217,15 @@ func (db townDatabase) SaveMatches(_ context.Context, _ string, _ []game.Checkpo
 	return nil, nil
 }
 
-func (db townDatabase) FinishMatch(_ context.Context, _ string, r game.MatchResult) error {
+func (db townDatabase) FinishMatch(_ context.Context, _ string, r store.MatchResult) error {
 	db.t.results[r.Match] = r
 	return nil
 }
 
-func (townDatabase) OpenMatches(context.Context, string, game.TableID, int) ([]game.Checkpoint, error) {
+func (townDatabase) OpenMatches(context.Context, string, game.TableID, int) ([]store.Checkpoint, error) {
 	return nil, nil
 }
 
-func (townDatabase) Checkpoint(context.Context, string, game.TableID) (game.Checkpoint, error) {
-	return game.Checkpoint{}, game.ErrNotFound
+func (townDatabase) Checkpoint(context.Context, string, game.TableID) (store.Checkpoint, error) {
+	return store.Checkpoint{}, store.ErrNotFound
 }

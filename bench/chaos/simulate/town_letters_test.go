@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -30,7 +31,7 @@ type post struct {
 	letters    map[uint64]*letter
 	links      []*letter
 	outcomes   map[uint64]outcome // by challenge, as its webhook says
-	results    map[game.TableID]game.MatchResult
+	results    map[game.TableID]store.MatchResult
 	blocks     map[[2]uint64]time.Duration // since when the first player has blocked the second
 	offers     map[uint64]*drawOffer       // by match
 	aborts     map[uint64]bool             // aborted matches; true until their rematch is requested
@@ -39,7 +40,7 @@ type post struct {
 
 func newPost() post {
 	return post{
-		letters: map[uint64]*letter{}, outcomes: map[uint64]outcome{}, results: map[game.TableID]game.MatchResult{},
+		letters: map[uint64]*letter{}, outcomes: map[uint64]outcome{}, results: map[game.TableID]store.MatchResult{},
 		blocks: map[[2]uint64]time.Duration{}, offers: map[uint64]*drawOffer{}, aborts: map[uint64]bool{}, rated: map[[2]uint64][]uint64{},
 	}
 }
@@ -55,7 +56,7 @@ type letter struct {
 }
 
 type outcome struct {
-	game.ChallengeEvent
+	store.ChallengeEvent
 	at time.Duration
 }
 
@@ -359,7 +360,7 @@ func (t *town) checkLetter(l *letter, list *wirepb.MatchListReply, began time.Du
 }
 
 // closed handles the webhook that reports a challenge's outcome.
-func (t *town) closed(e game.ChallengeEvent) {
+func (t *town) closed(e store.ChallengeEvent) {
 	t.outcomes[e.ID] = outcome{e, t.now}
 	if e.Outcome == "expired" {
 		t.note(challengeExpired)

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -164,7 +165,7 @@ func (s *season) write(commit func()) error {
 	return nil
 }
 
-func (s *season) SaveMatches(_ context.Context, _ string, _ []game.Checkpoint, turns []game.Turn) ([]game.TableID, error) {
+func (s *season) SaveMatches(_ context.Context, _ string, _ []store.Checkpoint, turns []store.Turn) ([]game.TableID, error) {
 	return nil, s.write(func() {
 		for _, got := range turns {
 			t := s.turns[turnKey{got.Match, got.Seat, got.Prompt}]
@@ -185,7 +186,7 @@ func (s *season) SaveMatches(_ context.Context, _ string, _ []game.Checkpoint, t
 	})
 }
 
-func (s *season) FinishMatch(_ context.Context, _ string, r game.MatchResult) error {
+func (s *season) FinishMatch(_ context.Context, _ string, r store.MatchResult) error {
 	return s.write(func() {
 		for _, p := range r.Players {
 			if !s.finished[r.Match] {
@@ -196,12 +197,12 @@ func (s *season) FinishMatch(_ context.Context, _ string, r game.MatchResult) er
 	})
 }
 
-func (s *season) OpenMatches(context.Context, string, game.TableID, int) ([]game.Checkpoint, error) {
+func (s *season) OpenMatches(context.Context, string, game.TableID, int) ([]store.Checkpoint, error) {
 	return nil, nil // nothing is restored
 }
 
-func (s *season) Checkpoint(context.Context, string, game.TableID) (game.Checkpoint, error) {
-	return game.Checkpoint{}, game.ErrNotFound
+func (s *season) Checkpoint(context.Context, string, game.TableID) (store.Checkpoint, error) {
+	return store.Checkpoint{}, store.ErrNotFound
 }
 
 // conclude checks that everything has been announced, settled and released.

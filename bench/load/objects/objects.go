@@ -31,7 +31,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/base/durable"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore/blobstoretest"
 	"teahouse/pkg/store/blobstore/folder"
 )
@@ -219,7 +219,7 @@ func open(ctx context.Context, state cluster.State) (*minio.Client, error) {
 		return nil, err
 	}
 	admin := operator.Buckets{Ask: links.Objects}
-	if err := admin.Set(ctx, game.Bucket{Name: bucket, Owner: "bench"}); err != nil {
+	if err := admin.Set(ctx, store.Bucket{Name: bucket, Owner: "bench"}); err != nil {
 		return nil, err
 	}
 	key, err := admin.MakeKey(ctx, "bench", false)

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"teahouse/node/storage/retention"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestDatabaseSize(t *testing.T) {
@@ -29,7 +29,7 @@ func TestDatabaseSize(t *testing.T) {
 
 func TestDatabaseSizeAssumesTheDefaultRetention(t *testing.T) {
 	days := retention.Defaults().Days
-	if hands, records := days[game.OldHands], days[game.OldArchives]; hands != handDays || records != recordDays {
+	if hands, records := days[store.OldHands], days[store.OldArchives]; hands != handDays || records != recordDays {
 		t.Errorf("nodes keep hands for %d days and records for %d", hands, records)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -169,7 +170,7 @@ func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uin
 		}
 	}
 	for number, hand := range hands {
-		key := game.HandKey{Cluster: l.cluster, Table: table, Hand: number}
+		key := store.HandKey{Cluster: l.cluster, Table: table, Hand: number}
 		var err error
 		hand.Archive, err = l.storedRecord(ctx, key, hand.Players)
 		if errors.Is(err, errPacked) {
@@ -185,7 +186,7 @@ func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uin
 }
 
 // storedRecord returns the record of a settled hand from the shelf or the database, or nil if the cluster has none.
-func (l *ledger) storedRecord(ctx context.Context, key game.HandKey, players []game.PlayerID) ([]byte, error) {
+func (l *ledger) storedRecord(ctx context.Context, key store.HandKey, players []game.PlayerID) ([]byte, error) {
 	if record, _ := l.shelf.get(key); record != nil {
 		return record, nil
 	}
@@ -200,7 +201,7 @@ func (l *ledger) storedRecord(ctx context.Context, key game.HandKey, players []g
 var errTableRuns = errors.New("the record is in the archive store, and its table is still open; raise the nodes' --archive-after")
 
 // downloadRecord reads a record from the archive store, through the connection of any of the hand's players.
-func (l *ledger) downloadRecord(ctx context.Context, key game.HandKey, players []game.PlayerID) ([]byte, error) {
+func (l *ledger) downloadRecord(ctx context.Context, key store.HandKey, players []game.PlayerID) ([]byte, error) {
 	failure := errNotOurs
 	for _, player := range players {
 		record, err := l.download(ctx, player, key.Table, key.Hand)

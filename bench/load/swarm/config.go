@@ -18,6 +18,7 @@ import (
 	"teahouse/bench/harness/target"
 	"teahouse/bench/report"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Config configures a swarm. Only State or Addr must be set.
@@ -137,10 +138,10 @@ func (c Config) withDefaults() (Config, error) {
 		return c, errors.New("swarm: --rate needs all players from the start; with --arrival-rate, use --pace")
 	}
 	if c.Queue == "" && c.Mix == nil {
-		c.Queue = game.LoadTestQueue
+		c.Queue = store.LoadTestQueue
 	}
-	unranked := func(s Share) bool { return strings.HasPrefix(s.Queue+"/", game.LoadTestQueue+"/") }
-	if c.Ranked && (c.Queue == game.LoadTestQueue || slices.ContainsFunc(c.Mix, unranked)) {
+	unranked := func(s Share) bool { return strings.HasPrefix(s.Queue+"/", store.LoadTestQueue+"/") }
+	if c.Ranked && (c.Queue == store.LoadTestQueue || slices.ContainsFunc(c.Mix, unranked)) {
 		return c, errors.New("swarm: rounds in the queue bench reach no leaderboard; with --ranked, choose another with --queue")
 	}
 	setDefault(&c.Players, 200)

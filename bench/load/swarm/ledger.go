@@ -9,6 +9,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/harness/target"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -41,7 +42,7 @@ func openLedger(ctx context.Context, t target.Target, dsn string, download downl
 func openStore(ctx context.Context, dsn string) (*gormstore.Store, error) {
 	return gormstore.Open(ctx, gormstore.Config{
 		DSN: dsn, Existing: true, Pool: gormstore.Pool{Timeout: askTimeout},
-		Packed: func(context.Context, game.Pack, game.InPack) ([]byte, error) { return nil, errPacked },
+		Packed: func(context.Context, store.Pack, store.InPack) ([]byte, error) { return nil, errPacked },
 	})
 }
 

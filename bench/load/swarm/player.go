@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -155,7 +156,7 @@ func (p *player) consume(at int, push *wirepb.Push) bool {
 
 // connect gives the player a new client. Without a token it logs in as a new guest.
 func (p *player) connect(ctx context.Context, token string) error {
-	name := game.LoadTestName(p.s.run, p.index+1)
+	name := store.LoadTestName(p.s.run, p.index+1)
 	if p.s.cfg.Ranked {
 		name = ""
 	}

@@ -11,6 +11,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/report"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -111,7 +112,7 @@ func (a asked) take(ctx context.Context, table game.TableID, player game.PlayerI
 // absent reports whether err means that an archive is missing or that its round is still running. The audit judges both cases.
 func absent(err error) bool {
 	code := game.CodeOf(err, wirepb.Code_OK)
-	return code == wirepb.Code_NOT_FOUND || code == wirepb.Code_NOT_OVER || errors.Is(err, game.ErrNotFound) || errors.Is(err, game.ErrNotOver)
+	return code == wirepb.Code_NOT_FOUND || code == wirepb.Code_NOT_OVER || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrNotOver)
 }
 
 // errNotOurs means that a download needs the connection of a bot, or of another swarm's player.

@@ -10,6 +10,7 @@ import (
 
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -61,7 +62,7 @@ func (s *shelf) hold(table game.TableID, first uint32) (release func()) {
 }
 
 // get returns a hand's record, or nil if the shelf lacks it, and whether a pending audit needs that record.
-func (s *shelf) get(key game.HandKey) (record []byte, needed bool) {
+func (s *shelf) get(key store.HandKey) (record []byte, needed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t := s.tables[key.Table]
@@ -71,7 +72,7 @@ func (s *shelf) get(key game.HandKey) (record []byte, needed bool) {
 	return t.records[key.Hand], key.Hand >= slices.Min(t.firstHands)
 }
 
-func (s *shelf) put(key game.HandKey, record []byte) {
+func (s *shelf) put(key store.HandKey, record []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if t := s.tables[key.Table]; t != nil {

@@ -10,26 +10,27 @@ import (
 
 	"teahouse/bench/audit"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
-		store, err := openStore(ctx, emptyDatabase(t))
+		db, err := openStore(ctx, emptyDatabase(t))
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer store.Close()
+		defer db.Close()
 		var following sync.WaitGroup
 		defer following.Wait()
 		defer stop()
-		if err := store.Migrate(ctx); err != nil {
+		if err := db.Migrate(ctx); err != nil {
 			t.Fatal(err)
 		}
 		settle := func(hand uint32) {
-			err := store.Settle(ctx, game.HandResult{
-				Key: game.HandKey{Cluster: "c", Table: 1, Hand: hand}, Hash: [32]byte{byte(hand)}, Game: "gomoku",
+			err := db.Settle(ctx, store.HandResult{
+				Key: store.HandKey{Cluster: "c", Table: 1, Hand: hand}, Hash: [32]byte{byte(hand)}, Game: "gomoku",
 				Players: []game.PlayerID{11, 12, 13}, Names: []string{"a", "b", "c"}, Scores: []int64{1, -1, 0}, Archive: []byte{byte(hand)}, Finished: time.Now(),
 			})
 			if err != nil {
@@ -37,7 +38,7 @@ func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 			}
 		}
 		refusal := error(game.Errorf(wirepb.Code_NOT_OVER, "the round still runs"))
-		l := &ledger{store: store, cluster: "c", download: func(_ context.Context, p game.PlayerID, _ game.TableID, hand uint32) ([]byte, error) {
+		l := &ledger{store: db, cluster: "c", download: func(_ context.Context, p game.PlayerID, _ game.TableID, hand uint32) ([]byte, error) {
 			if p != 12 {
 				return nil, errNotOurs
 			}
@@ -61,8 +62,8 @@ func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 		leaveSecond := l.shelf.hold(1, 3)
 		time.Sleep(2 * shelveEvery)
 		expect(1, nil)
-		all := []game.InPack{{ID: 1, Length: 1}, {ID: 2, Start: 1, Length: 1}, {ID: 3, Start: 2, Length: 1}}
-		if err := store.Packed(ctx, 1, game.Pack{Object: [32]byte{1}, Size: 3, Place: "folder", Made: time.Now()}, all); err != nil {
+		all := []store.InPack{{ID: 1, Length: 1}, {ID: 2, Start: 1, Length: 1}, {ID: 3, Start: 2, Length: 1}}
+		if err := db.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 3, Place: "folder", Made: time.Now()}, all); err != nil {
 			t.Fatal(err)
 		}
 		expect(1, errTableRuns)

@@ -16,6 +16,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -130,18 +131,18 @@ func TestTheAuditCreatesNoDatabase(t *testing.T) {
 
 func TestLedger(t *testing.T) {
 	ctx := t.Context()
-	store, err := openStore(ctx, emptyDatabase(t))
+	db, err := openStore(ctx, emptyDatabase(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer store.Close()
-	if err := store.Migrate(ctx); err != nil {
+	defer db.Close()
+	if err := db.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	settle := func(table game.TableID, hand uint32, last bool) {
 		t.Helper()
-		err := store.Settle(ctx, game.HandResult{
-			Key: game.HandKey{Cluster: "c", Table: table, Hand: hand}, Hash: [32]byte{byte(hand)}, Game: "mahjong",
+		err := db.Settle(ctx, store.HandResult{
+			Key: store.HandKey{Cluster: "c", Table: table, Hand: hand}, Hash: [32]byte{byte(hand)}, Game: "mahjong",
 			Players: []game.PlayerID{11, 12, 13, 14}, Names: []string{"a", "b", "c", "d"}, Scores: []int64{3, -1, -1, -1},
 			Archive: []byte{byte(table), byte(hand)}, Last: last, Finished: time.Unix(1, 0),
 		})
@@ -150,14 +151,14 @@ func TestLedger(t *testing.T) {
 		}
 	}
 	downloads := 0
-	l := &ledger{store: store, cluster: "c", download: func(_ context.Context, _ game.PlayerID, table game.TableID, hand uint32) ([]byte, error) {
+	l := &ledger{store: db, cluster: "c", download: func(_ context.Context, _ game.PlayerID, table game.TableID, hand uint32) ([]byte, error) {
 		downloads++
 		return []byte{byte(table), byte(hand)}, nil
 	}}
 	settle(1, 1, false)
 	settle(2, 1, false)
 	// The first record moves to the archive store.
-	if err := store.Packed(ctx, 1, game.Pack{Object: [32]byte{1}, Size: 2, Place: "folder", Made: time.Unix(2, 0)}, []game.InPack{{ID: 1, Length: 2}}); err != nil {
+	if err := db.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 2, Place: "folder", Made: time.Unix(2, 0)}, []store.InPack{{ID: 1, Length: 2}}); err != nil {
 		t.Fatal(err)
 	}
 	settle(1, 2, true)

@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -435,7 +436,7 @@ func TestRatedChallenges(t *testing.T) {
 	w = newMatchWorld(t, allowRated(1))
 	p = w.guests(3)
 	w.call(w.sending(p[0], p[1]).with(w.rating).relating(guestParty), wirepb.Code_NO_ACCOUNT)
-	w.call(w.sending(p[0], p[1]).with(w.rating).relating(func(p *coordpb.ChallengeParty) { p.Name = game.BotName + "x" }), wirepb.Code_RULES_INVALID)
+	w.call(w.sending(p[0], p[1]).with(w.rating).relating(func(p *coordpb.ChallengeParty) { p.Name = store.BotName + "x" }), wirepb.Code_RULES_INVALID)
 	w.call(w.sending(p[0], p[1]).with(w.rating).with(func(a *coordpb.ChallengeAct) { a.Send.Play.Rules = []byte(`{"size":9}`) }), wirepb.Code_RULES_INVALID)
 	for _, timers := range []*linkpb.Timers{{TurnMs: 3600_000}, {ReserveMs: new(uint32(3600_000))}, {IncrementMs: new(uint32(3600_000))}} {
 		timers.Correspondence = true

@@ -9,12 +9,13 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // planApart pairs the guests of load tests and the other players of a queue separately. Any client can be such a guest, and a round
 // with one counts for no real player.
 func (s *State) planApart(key queueconfig.Key, waiting []*tickets.Ticket, plan func([]*tickets.Ticket) match.Plan) match.Plan {
-	separates := s.env.Allows(versions.LoadTestsApart) && key.Queue != game.LoadTestQueue && key.Queue != queueconfig.Private
+	separates := s.env.Allows(versions.LoadTestsApart) && key.Queue != store.LoadTestQueue && key.Queue != queueconfig.Private
 	if !separates || !slices.ContainsFunc(waiting, s.ofLoadTest) {
 		return plan(waiting)
 	}
@@ -32,5 +33,5 @@ func (s *State) planApart(key queueconfig.Key, waiting []*tickets.Ticket, plan f
 
 // ofLoadTest reports whether one of a ticket's players is the guest of a load test.
 func (s *State) ofLoadTest(t *tickets.Ticket) bool {
-	return slices.ContainsFunc(t.Players, func(id game.PlayerID) bool { return game.IsLoadTest(s.players.Get(id).Name) })
+	return slices.ContainsFunc(t.Players, func(id game.PlayerID) bool { return store.IsLoadTest(s.players.Get(id).Name) })
 }

@@ -12,7 +12,7 @@ import (
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -254,7 +254,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(), OpenSeats: mode.GetOpen(), OpenEnded: queueconfig.OpenEnded(mode),
 				RatingMode: mode.GetRatingPool(),
 			})
-			if !q.GetUntimed() && !q.GetUnrated() && !mode.GetOpen() && q.GetName() != game.LoadTestQueue {
+			if !q.GetUntimed() && !q.GetUnrated() && !mode.GetOpen() && q.GetName() != store.LoadTestQueue {
 				info.Rated = true
 			}
 			info.StartAfterMs = max(info.StartAfterMs, queueconfig.StartAfter(q, mode))

@@ -12,6 +12,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -200,7 +201,7 @@ func TestTicketsAndChallengesHaveSeparateKeys(t *testing.T) {
 	if again := w.expect(matchJoin(all[0], 7), ok).Results[0].Ticket; again != ticket {
 		t.Errorf("a repeated join gets ticket %d, want %d", again, ticket)
 	}
-	w.refuses(t, "a bot account", matchJoin(w.one(guest(game.BotName+"x")), 1), wirepb.Code_QUEUE_UNKNOWN)
+	w.refuses(t, "a bot account", matchJoin(w.one(guest(store.BotName+"x")), 1), wirepb.Code_QUEUE_UNKNOWN)
 }
 
 func TestChallengeAgainstBotsStartsAtOnce(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -59,7 +59,7 @@ func TestLoadTestsPlayApart(t *testing.T) {
 	for level, want := range map[uint32]string{versions.LoadTestsApart.Level() - 1: "[2 2]", newest: "[0 4]"} {
 		w := newWorldAt(t, level, nil)
 		for i := range 4 {
-			for _, name := range []string{fmt.Sprint("player", i), game.LoadTestName(1, i)} {
+			for _, name := range []string{fmt.Sprint("player", i), store.LoadTestName(1, i)} {
 				if r := w.one(join(w.one(guest(name)), 1, "standard")); r.Code != wirepb.Code_OK {
 					t.Fatal(r.Code)
 				}
@@ -69,7 +69,7 @@ func TestLoadTestsPlayApart(t *testing.T) {
 		guests := make([]int, len(w.unconfirmed()))
 		for i, item := range w.unconfirmed() {
 			for _, seat := range item.Create.Seats {
-				if game.IsLoadTest(seat.Name) {
+				if store.IsLoadTest(seat.Name) {
 					guests[i]++
 				}
 			}

@@ -24,13 +24,14 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Results is the part of game.Results that this package reads.
 type Results interface {
-	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]game.HandLine, error)
-	Profile(ctx context.Context, player game.PlayerID) (game.Profile, error)
+	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
+	Profile(ctx context.Context, player game.PlayerID) (store.Profile, error)
 	Points(ctx context.Context, player game.PlayerID, least int64, now time.Time) (int64, error)
 }
 
@@ -45,7 +46,7 @@ type Config struct {
 	Pool    home.Pool // required
 	// Profiles reads the current profiles of several players at once, omitting players who have not played. Default: Lookup asks
 	// Results for each.
-	Profiles func(context.Context, []game.PlayerID) (map[game.PlayerID]game.Profile, error)
+	Profiles func(context.Context, []game.PlayerID) (map[game.PlayerID]store.Profile, error)
 	// Ratings reads the displayed ratings of several players, by mode. Default: LookupIn finds the rating over all modes.
 	Ratings func(context.Context, []game.PlayerID) (map[game.PlayerID]map[string]int64, error)
 	// Derive is token.Signer.Derive: a secret for a purpose, the same on all nodes. Required.
@@ -88,8 +89,8 @@ func New(cfg Config) (*Service, error) {
 func (s *Service) Profile(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	s.calls.Answer(req, &wirepb.ProfileRequest{}, reply, func(ctx context.Context) (proto.Message, error) {
 		p, err := s.cfg.Results.Profile(ctx, game.PlayerID(req.Player))
-		if errors.Is(err, game.ErrNotFound) {
-			p, err = game.Profile{Player: game.PlayerID(req.Player), Rating: rating.Newcomer().Shown(), Points: game.StartPoints}, nil
+		if errors.Is(err, store.ErrNotFound) {
+			p, err = store.Profile{Player: game.PlayerID(req.Player), Rating: rating.Newcomer().Shown(), Points: game.StartPoints}, nil
 		}
 		if player := game.PlayerID(req.Player); p.Name == "" {
 			p.Name = cmp.Or(s.cfg.Remembered(ctx, player)[player], req.Family.GetName())

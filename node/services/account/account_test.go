@@ -16,6 +16,7 @@ import (
 	"teahouse/node/services/account"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -30,15 +31,15 @@ type results struct {
 	limit  int
 }
 
-func (r *results) Profile(ctx context.Context, p game.PlayerID) (game.Profile, error) {
+func (r *results) Profile(ctx context.Context, p game.PlayerID) (store.Profile, error) {
 	if r.panics {
 		panic("secret")
 	}
 	if r.hang {
 		<-ctx.Done()
-		return game.Profile{}, ctx.Err()
+		return store.Profile{}, ctx.Err()
 	}
-	return game.Profile{Player: p, Name: "Ping", Rating: 1600, Score: -5, Hands: 3, Points: r.old}, r.err
+	return store.Profile{Player: p, Name: "Ping", Rating: 1600, Score: -5, Hands: 3, Points: r.old}, r.err
 }
 
 func (r *results) Points(ctx context.Context, _ game.PlayerID, least int64, _ time.Time) (int64, error) {
@@ -52,12 +53,12 @@ func (r *results) Points(ctx context.Context, _ game.PlayerID, least int64, _ ti
 	return least + 1, r.err
 }
 
-func (r *results) Hands(_ context.Context, _ game.PlayerID, before uint64, limit int) ([]game.HandLine, error) {
+func (r *results) Hands(_ context.Context, _ game.PlayerID, before uint64, limit int) ([]store.HandLine, error) {
 	if r.panics {
 		panic("secret")
 	}
 	r.before, r.limit = before, limit
-	return []game.HandLine{{ID: 9, Table: 8, Hand: 7, Seat: 3, Score: -2, Queue: "practice", Finished: time.UnixMilli(5)}}, r.err
+	return []store.HandLine{{ID: 9, Table: 8, Hand: 7, Seat: 3, Score: -2, Queue: "practice", Finished: time.UnixMilli(5)}}, r.err
 }
 
 // pool runs tasks at once, or refuses them all.
@@ -122,7 +123,7 @@ func TestRefusals(t *testing.T) {
 		"hands, broken store":    {handler: hands, player: 7, results: results{err: errors.New("secret")}, want: wirepb.Code_UNAVAILABLE},
 		"profile, panic":         {handler: profile, player: 7, results: results{panics: true}, want: wirepb.Code_INTERNAL},
 		"hands, panic":           {handler: hands, player: 7, results: results{panics: true}, want: wirepb.Code_INTERNAL},
-		"hands, not found store": {handler: hands, player: 7, results: results{err: game.ErrNotFound}, want: wirepb.Code_UNAVAILABLE},
+		"hands, not found store": {handler: hands, player: 7, results: results{err: store.ErrNotFound}, want: wirepb.Code_UNAVAILABLE},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := call(t, &c.results, c.pool, c.handler, c.player, c.payload)
@@ -139,7 +140,7 @@ func TestProfile(t *testing.T) {
 		want *wirepb.ProfileReply
 	}{
 		"settled hands": {nil, &wirepb.ProfileReply{Player: 7, Name: "Ping", Rating: 1600, Score: -5, Hands: 3}},
-		"none yet":      {game.ErrNotFound, &wirepb.ProfileReply{Player: 7, Name: "Ann", Rating: 1000, Points: game.StartPoints}},
+		"none yet":      {store.ErrNotFound, &wirepb.ProfileReply{Player: 7, Name: "Ann", Rating: 1000, Points: game.StartPoints}},
 	} {
 		got := call(t, &results{err: c.err}, pool{}, profile, 7, nil)
 		var reply wirepb.ProfileReply

@@ -8,6 +8,7 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -58,7 +59,7 @@ func (s *Service) lookUpBatch(batch []lookup) {
 	for i, l := range batch {
 		players[i] = l.player
 	}
-	var profiles map[game.PlayerID]game.Profile
+	var profiles map[game.PlayerID]store.Profile
 	var ratings map[game.PlayerID]map[string]int64
 	err := s.query(time.Now(), func(ctx context.Context) (err error) {
 		if profiles, err = s.cfg.Profiles(ctx, players); err == nil && len(profiles) > 0 && s.cfg.Ratings != nil {
@@ -94,11 +95,11 @@ func (s *Service) lookUpBatch(batch []lookup) {
 func (s *Service) lookUpOne(l lookup) {
 	asked := time.Now()
 	err := s.cfg.Pool.Submit(func() {
-		var p game.Profile
+		var p store.Profile
 		err := s.query(asked, func(ctx context.Context) (err error) {
 			p, err = s.cfg.Results.Profile(ctx, l.player)
-			if errors.Is(err, game.ErrNotFound) {
-				p, err = game.Profile{Rating: rating.Newcomer().Shown()}, nil
+			if errors.Is(err, store.ErrNotFound) {
+				p, err = store.Profile{Rating: rating.Newcomer().Shown()}, nil
 			}
 			if err == nil { // read the points again: a cached profile may be a minute old, and they decide which stakes are allowed
 				p.Points, err = s.cfg.Results.Points(ctx, l.player, l.least, time.Now())

@@ -11,6 +11,7 @@ import (
 
 	"teahouse/node/services/account"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,14 +28,14 @@ func TestBurstOfLookups(t *testing.T) {
 		const players, poor, newcomer = 2000, 7, 8
 		queries := 0
 		s, err := account.New(account.Config{Results: &results{}, Pool: concurrent{}, Derive: derive,
-			Profiles: func(_ context.Context, ids []game.PlayerID) (map[game.PlayerID]game.Profile, error) {
+			Profiles: func(_ context.Context, ids []game.PlayerID) (map[game.PlayerID]store.Profile, error) {
 				queries++
 				time.Sleep(10 * time.Millisecond)
-				all := make(map[game.PlayerID]game.Profile)
+				all := make(map[game.PlayerID]store.Profile)
 				for _, id := range ids {
-					all[id] = game.Profile{Points: 100 + int64(id), Rating: int64(id)}
+					all[id] = store.Profile{Points: 100 + int64(id), Rating: int64(id)}
 				}
-				all[poor] = game.Profile{Points: 49}
+				all[poor] = store.Profile{Points: 49}
 				delete(all, newcomer)
 				return all, nil
 			}})
@@ -67,7 +68,7 @@ func TestBusyOrDown(t *testing.T) {
 		slow, refused := context.DeadlineExceeded, errors.New("connection refused")
 		var next error
 		s, err := account.New(account.Config{Results: &results{}, Pool: pool{full: true}, Derive: derive,
-			Profiles: func(ctx context.Context, _ []game.PlayerID) (map[game.PlayerID]game.Profile, error) {
+			Profiles: func(ctx context.Context, _ []game.PlayerID) (map[game.PlayerID]store.Profile, error) {
 				if next == slow {
 					<-ctx.Done()
 				}

@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/bundle"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -44,7 +45,7 @@ type Config struct {
 	EndLogins       func(*linkpb.Request, service.Reply)       // passes cluster.ban to the coordinator
 	RevokeIDTokens  func(context.Context, game.PlayerID) error // optional
 	DeleteAccount   func(context.Context, game.PlayerID) error
-	Announce        func(context.Context, game.Announcement) (game.Announcement, error)
+	Announce        func(context.Context, store.Announcement) (store.Announcement, error)
 	RebuildBoards   func() // nil = there are no leaderboards
 	Queues          Queues
 	CompleteMode    func(*state.Mode) error // fills in a mode from its game

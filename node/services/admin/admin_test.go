@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -32,12 +33,12 @@ type fake struct {
 
 func (f *fake) Close(context.Context, game.PlayerID, bool) error { return f.closing }
 
-func (*fake) Ban(context.Context, game.Ban) error                          { return nil }
-func (*fake) Owned(context.Context, game.PlayerID) ([]game.Account, error) { return nil, nil }
-func (*fake) WithdrawMessages(context.Context, game.PlayerID) error        { return nil }
-func (*fake) CleanUp(context.Context, game.PlayerID) (int, bool, error)    { return 0, false, nil }
+func (*fake) Ban(context.Context, store.Ban) error                          { return nil }
+func (*fake) Owned(context.Context, game.PlayerID) ([]store.Account, error) { return nil, nil }
+func (*fake) WithdrawMessages(context.Context, game.PlayerID) error         { return nil }
+func (*fake) CleanUp(context.Context, game.PlayerID) (int, bool, error)     { return 0, false, nil }
 
-func (f *fake) Note(_ context.Context, deeds ...game.Deed) error {
+func (f *fake) Note(_ context.Context, deeds ...store.Deed) error {
 	for _, d := range deeds {
 		f.entries = append(f.entries, strings.TrimSpace(d.What+": "+d.Outcome+" "+d.Detail))
 	}
@@ -72,7 +73,7 @@ func TestBan(t *testing.T) {
 		audited string
 	}{
 		"account":       {fake{leads: true}, wirepb.Code_OK, 1, "[ban 7: OK]"},
-		"guest":         {fake{leads: true, closing: game.ErrNotFound}, wirepb.Code_OK, 1, "[ban 7: OK]"},
+		"guest":         {fake{leads: true, closing: store.ErrNotFound}, wirepb.Code_OK, 1, "[ban 7: OK]"},
 		"database down": {fake{leads: true, closing: errors.New("secret")}, wirepb.Code_UNAVAILABLE, 0, "[ban 7: UNAVAILABLE the database is unavailable]"},
 		"follower":      {fake{}, wirepb.Code_NOT_LEADER, 0, "[]"},
 	} {
@@ -111,7 +112,7 @@ type slowLog struct {
 	commit  chan struct{}
 }
 
-func (l slowLog) Note(_ context.Context, deeds ...game.Deed) error {
+func (l slowLog) Note(_ context.Context, deeds ...store.Deed) error {
 	l.batches <- len(deeds)
 	<-l.commit
 	return nil

@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -34,15 +35,15 @@ const (
 
 // AuditLog stores operator actions.
 type AuditLog interface {
-	Note(ctx context.Context, deeds ...game.Deed) error
-	Noted(ctx context.Context, cluster string, before uint64, limit int) ([]game.Deed, error)
+	Note(ctx context.Context, deeds ...store.Deed) error
+	Noted(ctx context.Context, cluster string, before uint64, limit int) ([]store.Deed, error)
 }
 
 // Audited is a service.Auditor: it records the outcome of a call before the operator receives it. NOT_LEADER is not recorded,
 // because the operator repeats the call at another node.
 func (s *Service) Audited(m link.Method, handle service.Handler) service.Handler {
 	return func(from string, req *linkpb.Request, reply service.Reply) {
-		d := game.Deed{Who: from, From: req.Asker, What: m.Action(req.Payload)}
+		d := store.Deed{Who: from, From: req.Asker, What: m.Action(req.Payload)}
 		if d.What == "" {
 			handle(from, req, reply)
 			return
@@ -76,7 +77,7 @@ func (s *Service) AuditedHTTP(next http.Handler) http.Handler {
 			return
 		}
 		who := passage.From(r.Context())
-		d := &game.Deed{Who: who.Name, From: cmp.Or(r.Header.Get(passage.Asker), who.Addr), What: "objects " + r.Method + " " + r.URL.EscapedPath()}
+		d := &store.Deed{Who: who.Name, From: cmp.Or(r.Header.Get(passage.Asker), who.Addr), What: "objects " + r.Method + " " + r.URL.EscapedPath()}
 		out := &auditedWriter{ResponseWriter: w, record: func(status int) {
 			d.Outcome = wirepb.Code_OK.String()
 			if status >= http.StatusBadRequest {
@@ -94,7 +95,7 @@ type entryKey struct{}
 
 // Describe sets the text and the error of the entry that AuditedHTTP records for a request. It must precede the response.
 func Describe(r *http.Request, what string, failed error) {
-	if d, ok := r.Context().Value(entryKey{}).(*game.Deed); ok {
+	if d, ok := r.Context().Value(entryKey{}).(*store.Deed); ok {
 		if d.What = what; failed != nil {
 			d.Detail = failed.Error()
 		}
@@ -124,7 +125,7 @@ func (w *auditedWriter) Write(p []byte) (int, error) {
 func (w *auditedWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // begin fills in an audit entry's cluster, time and nonce, and writes it to the process's log.
-func (s *Service) begin(d *game.Deed) {
+func (s *Service) begin(d *store.Deed) {
 	d.Cluster, d.At, d.Nonce = s.cfg.Cluster, time.Now(), 1+rand.Int64N(math.MaxInt64)
 	s.cfg.Logger.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
 }
@@ -135,12 +136,12 @@ func (s *Service) frequentLog() string { return fmt.Sprintf("%.64s", "frequent/"
 
 // pendingEntry is an audit entry of a link.Method.Frequent method that waits to be stored in a batch.
 type pendingEntry struct {
-	game.Deed
+	store.Deed
 	done func()
 }
 
 // submit stores an entry in the background and then calls done, unless it returns an error.
-func (s *Service) submit(d game.Deed, done func()) error {
+func (s *Service) submit(d store.Deed, done func()) error {
 	if d.Cluster == s.frequentLog() {
 		return s.frequent.Add(pendingEntry{d, done})
 	}
@@ -152,7 +153,7 @@ func (s *Service) submit(d game.Deed, done func()) error {
 
 // storeBatch commits the entries that have arrived during the previous commit.
 func (s *Service) storeBatch(batch []pendingEntry) {
-	deeds := make([]game.Deed, len(batch))
+	deeds := make([]store.Deed, len(batch))
 	for i, e := range batch {
 		defer e.done()
 		deeds[i] = e.Deed
@@ -161,7 +162,7 @@ func (s *Service) storeBatch(batch []pendingEntry) {
 }
 
 // store writes entries to the database, or else to the spool.
-func (s *Service) store(timeout time.Duration, deeds ...game.Deed) {
+func (s *Service) store(timeout time.Duration, deeds ...store.Deed) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	if err := s.cfg.Log.Note(ctx, deeds...); err != nil {
@@ -170,7 +171,7 @@ func (s *Service) store(timeout time.Duration, deeds ...game.Deed) {
 }
 
 // postpone leaves entries of one log to runSpool.
-func (s *Service) postpone(why error, deeds ...game.Deed) {
+func (s *Service) postpone(why error, deeds ...store.Deed) {
 	limit := maxSpoolFiles
 	if deeds[0].Cluster == s.frequentLog() {
 		limit -= operatorsFiles
@@ -202,7 +203,7 @@ func (s *Service) audit(c service.Call[linkpb.Audit]) {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d entries per request", maxEntries)
 		}
 		limit := int(cmp.Or(c.Body.Limit, defaultEntries))
-		var deeds []game.Deed
+		var deeds []store.Deed
 		for _, log := range []string{s.cfg.Cluster, s.frequentLog()} {
 			some, err := s.cfg.Log.Noted(ctx, log, c.Body.Before, limit)
 			if err != nil {
@@ -210,7 +211,7 @@ func (s *Service) audit(c service.Call[linkpb.Audit]) {
 			}
 			deeds = append(deeds, some...)
 		}
-		slices.SortFunc(deeds, func(a, b game.Deed) int { return cmp.Compare(b.ID, a.ID) })
+		slices.SortFunc(deeds, func(a, b store.Deed) int { return cmp.Compare(b.ID, a.ID) })
 		out := new(linkpb.AuditReply)
 		for _, d := range deeds[:min(len(deeds), limit)] {
 			out.Entries = append(out.Entries, &linkpb.AuditEntry{

@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -47,7 +48,7 @@ func (s *Service) closeAccount(ctx context.Context, player game.PlayerID, until 
 }
 
 // matchSeats lists the players' seats in correspondence matches. It is empty while a restore is searching for the matches.
-func (s *Service) matchSeats(ctx context.Context, players []game.Account) (seats []matchSeat) {
+func (s *Service) matchSeats(ctx context.Context, players []store.Account) (seats []matchSeat) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout/4) // leaves most of the call's time for the ban itself
 	defer cancel()
 	for _, a := range players {

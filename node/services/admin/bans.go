@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -25,21 +26,21 @@ type Enforcement struct {
 
 // EnforcementStore is the part of the database that bans and content takedowns use.
 type EnforcementStore interface {
-	Ban(context.Context, game.Ban) error
+	Ban(context.Context, store.Ban) error
 	Unban(context.Context, game.PlayerID) error
 	ExpiredBans(ctx context.Context, now time.Time, limit int) ([]game.PlayerID, error)
-	Owned(ctx context.Context, owner game.PlayerID) ([]game.Account, error)
-	Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]game.Line, uint64, error)
-	Said(ctx context.Context, player game.PlayerID, from uint64, limit int) ([]game.Line, uint64, error)
+	Owned(ctx context.Context, owner game.PlayerID) ([]store.Account, error)
+	Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]store.Line, uint64, error)
+	Said(ctx context.Context, player game.PlayerID, from uint64, limit int) ([]store.Line, uint64, error)
 	RemoveMessage(ctx context.Context, number uint64) error
 	WithdrawMessages(context.Context, game.PlayerID) error
 	WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error
 	Cleanups(ctx context.Context, limit int) ([]game.PlayerID, error)
 	CleanUp(context.Context, game.PlayerID) (deleted int, more bool, err error)
-	News(ctx context.Context, now time.Time, limit int) ([]game.Announcement, error)
+	News(ctx context.Context, now time.Time, limit int) ([]store.Announcement, error)
 	RemoveAnnouncement(ctx context.Context, id uint64) error
-	ChatLimit(context.Context, ...game.PlayerID) (game.ChatLimit, []game.PlayerID, error)
-	SetChatLimit(context.Context, game.ChatLimit) error
+	ChatLimit(context.Context, ...game.PlayerID) (store.ChatLimit, []game.PlayerID, error)
+	SetChatLimit(context.Context, store.ChatLimit) error
 }
 
 // expireEvery is how often the coordinator's leader looks for expired bans.
@@ -53,7 +54,7 @@ func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.T
 	if err != nil {
 		return nil, err
 	}
-	banned := append(bots, game.Account{Player: player})
+	banned := append(bots, store.Account{Player: player})
 	seats := s.matchSeats(ctx, banned)
 	if err := s.lockOut(ctx, player, until); err != nil {
 		return nil, err
@@ -73,9 +74,9 @@ func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.T
 
 // lockOut records a ban and revokes the player's logins. The caller holds s.bans.
 func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.Time) error {
-	store := s.cfg.Enforcement.Store
+	db := s.cfg.Enforcement.Store
 	err := s.closeAccount(ctx, player, until)
-	guest := errors.Is(err, game.ErrNotFound)
+	guest := errors.Is(err, store.ErrNotFound)
 	if err != nil && !guest {
 		return err
 	}
@@ -88,7 +89,7 @@ func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.
 	if err != nil {
 		return err
 	}
-	if err := store.Ban(ctx, game.Ban{Player: player, Name: match.Name, Guest: guest, Until: until}); err != nil {
+	if err := db.Ban(ctx, store.Ban{Player: player, Name: match.Name, Guest: guest, Until: until}); err != nil {
 		return err
 	}
 	ban := token.Ban{EndsUnixMs: token.Indefinite, Restorable: guest}
@@ -97,7 +98,7 @@ func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.
 	}
 	err = s.revoke(ctx, player, ban)
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_FOUND {
-		return errors.Join(unknownPlayer(player), store.Unban(ctx, player)) // undo the ban: a future player may get this ID
+		return errors.Join(unknownPlayer(player), db.Unban(ctx, player)) // undo the ban: a future player may get this ID
 	}
 	return err
 }
@@ -118,7 +119,7 @@ func (s *Service) unban(ctx context.Context, player game.PlayerID) error {
 
 // liftLocked lifts a ban. It deletes the ban's record last, so that Run retries after a failure. The caller holds s.bans.
 func (s *Service) liftLocked(ctx context.Context, player game.PlayerID) error {
-	if err := s.cfg.Accounts.Close(ctx, player, false); err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err := s.cfg.Accounts.Close(ctx, player, false); err != nil && !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
 	if err := s.revoke(ctx, player, token.Ban{Lift: true}); err != nil && game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_NOT_FOUND {

@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -58,8 +59,8 @@ func (*histories) ExpiredBans(context.Context, time.Time, int) ([]game.PlayerID,
 	return nil, nil
 }
 
-func (*histories) Owned(context.Context, game.PlayerID) ([]game.Account, error) { return nil, nil }
-func (*histories) Ban(context.Context, game.Ban) error                          { return nil }
+func (*histories) Owned(context.Context, game.PlayerID) ([]store.Account, error) { return nil, nil }
+func (*histories) Ban(context.Context, store.Ban) error                          { return nil }
 
 // Commands succeed although a history takes longer than they may, and the leader finishes it.
 func TestLongHistoriesAreFinishedInTheBackground(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -26,25 +27,25 @@ func (s *Service) clipsBucket(ctx context.Context) (uint64, error) {
 		return 0, err
 	}
 	for _, b := range all {
-		if b.Name == game.ClipsBucket {
+		if b.Name == store.ClipsBucket {
 			return b.ID, nil
 		}
 	}
-	return 0, game.ErrNotFound
+	return 0, store.ErrNotFound
 }
 
 func (s *Service) listClips(c service.Call[linkpb.ListClips]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
 		out, prefix := new(linkpb.ListClipsReply), ""
 		bucket, err := s.clipsBucket(ctx)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return out, nil
 		}
 		if err != nil {
 			return nil, err
 		}
 		if c.Body.Player != 0 {
-			prefix = game.ClipsOf(game.PlayerID(c.Body.Player))
+			prefix = store.ClipsOf(game.PlayerID(c.Body.Player))
 		}
 		objects, err := s.cfg.Moderation.Store.Objects(ctx, bucket, prefix, c.Body.From, pageSize+1)
 		if err != nil {
@@ -76,7 +77,7 @@ func (s *Service) listClips(c service.Call[linkpb.ListClips]) {
 
 func (s *Service) removeClip(c service.Call[linkpb.RemoveClip]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		var clip game.Object
+		var clip store.Object
 		bucket, err := s.clipsBucket(ctx)
 		if err == nil {
 			clip, err = s.cfg.Moderation.Store.Object(ctx, bucket, c.Body.Id)
@@ -84,7 +85,7 @@ func (s *Service) removeClip(c service.Call[linkpb.RemoveClip]) {
 		if err == nil {
 			err = s.cfg.Moderation.Store.Remove(ctx, clip, time.Now())
 		}
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no clip has this ID")
 		}
 		return new(linkpb.RemoveClipReply), err

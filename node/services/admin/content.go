@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -43,7 +44,7 @@ func (s *Service) removeMessages(c service.Call[linkpb.RemoveMessages]) {
 			return s.clearMessages(ctx, player)
 		}
 		err := s.cfg.Enforcement.Store.RemoveMessage(ctx, number)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "the lobby has no message %d; it may have been removed already", number)
 		}
 		if err == nil {
@@ -116,7 +117,7 @@ func (s *Service) listAnnouncements(c service.Call[linkpb.ListAnnouncements]) {
 func (s *Service) removeAnnouncement(c service.Call[linkpb.RemoveAnnouncement]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
 		err := s.cfg.Enforcement.Store.RemoveAnnouncement(ctx, c.Body.Id)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no announcement has the ID %d", c.Body.Id)
 		}
 		if err == nil {
@@ -128,9 +129,9 @@ func (s *Service) removeAnnouncement(c service.Call[linkpb.RemoveAnnouncement]) 
 
 func (s *Service) publicChat(c service.Call[linkpb.PublicChat]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		store, allow := s.cfg.Enforcement.Store, c.Body.Allow
-		limit, known := map[string]game.ChatLimit{
-			"everyone": game.ChatForEveryone, "accounts": game.ChatForAccounts, "established": game.ChatLimit(cmp.Or(c.Body.Hands, establishedHands)),
+		db, allow := s.cfg.Enforcement.Store, c.Body.Allow
+		limit, known := map[string]store.ChatLimit{
+			"everyone": store.ChatForEveryone, "accounts": store.ChatForAccounts, "established": store.ChatLimit(cmp.Or(c.Body.Hands, establishedHands)),
 		}[allow]
 		var err error
 		switch {
@@ -139,22 +140,22 @@ func (s *Service) publicChat(c service.Call[linkpb.PublicChat]) {
 		case c.Body.Hands != 0 && limit <= 0:
 			err = game.Errorf(wirepb.Code_BAD_REQUEST, `a number of hands applies only to "established"`)
 		case allow == "established" && c.Body.Hands == 0: // keep the number of hands, if one is set
-			var before game.ChatLimit
-			before, _, err = store.ChatLimit(ctx)
+			var before store.ChatLimit
+			before, _, err = db.ChatLimit(ctx)
 			if before > 0 {
 				limit = before
 			} else if err == nil {
-				err = store.SetChatLimit(ctx, limit)
+				err = db.SetChatLimit(ctx, limit)
 			}
 		case known:
-			err = store.SetChatLimit(ctx, limit)
+			err = db.SetChatLimit(ctx, limit)
 		default:
-			limit, _, err = store.ChatLimit(ctx)
+			limit, _, err = db.ChatLimit(ctx)
 		}
 		switch limit {
-		case game.ChatForEveryone:
+		case store.ChatForEveryone:
 			return &linkpb.PublicChat{Allow: "everyone"}, err
-		case game.ChatForAccounts:
+		case store.ChatForAccounts:
 			return &linkpb.PublicChat{Allow: "accounts"}, err
 		}
 		return &linkpb.PublicChat{Allow: "established", Hands: uint32(limit)}, err

@@ -11,16 +11,17 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Besides the guest 7, the cluster has these IDs.
 const onlyMessages, onlyMuted, unreadable, nobody = 8, 9, 10, 11
 
-func (*fake) Said(_ context.Context, player game.PlayerID, _ uint64, _ int) ([]game.Line, uint64, error) {
+func (*fake) Said(_ context.Context, player game.PlayerID, _ uint64, _ int) ([]store.Line, uint64, error) {
 	switch player {
 	case onlyMessages:
-		return []game.Line{{Name: "Bob"}}, 0, nil
+		return []store.Line{{Name: "Bob"}}, 0, nil
 	case unreadable:
 		return nil, 0, errors.New("database down")
 	}

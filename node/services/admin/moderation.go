@@ -15,6 +15,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -30,21 +31,21 @@ type Moderation struct {
 
 // ModerationStore is the part of the database that the moderation handlers use.
 type ModerationStore interface {
-	SearchPlayers(ctx context.Context, key, prefix string, limit int) ([]game.Listing, error)
-	TableResults(ctx context.Context, cluster string, table game.TableID) ([]game.SeatResult, error)
-	Account(context.Context, game.PlayerID) (game.Account, error)
-	Profile(context.Context, game.PlayerID) (game.Profile, error)
-	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]game.HandLine, error)
+	SearchPlayers(ctx context.Context, key, prefix string, limit int) ([]store.Listing, error)
+	TableResults(ctx context.Context, cluster string, table game.TableID) ([]store.SeatResult, error)
+	Account(context.Context, game.PlayerID) (store.Account, error)
+	Profile(context.Context, game.PlayerID) (store.Profile, error)
+	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
 	InventoriesOf(context.Context, game.PlayerID) (map[string]string, error)
-	BanOf(context.Context, game.PlayerID) (game.Ban, error)
+	BanOf(context.Context, game.PlayerID) (store.Ban, error)
 	MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
-	Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) ([]game.Deed, error)
-	Cases(context.Context, game.CaseQuery) ([]game.Case, time.Time, error)
+	Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) ([]store.Deed, error)
+	Cases(context.Context, store.CaseQuery) ([]store.Case, time.Time, error)
 	Resolve(ctx context.Context, id, note string, at time.Time) error
-	Buckets(context.Context) ([]game.Bucket, error)
-	Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]game.Object, error)
-	Object(ctx context.Context, bucket uint64, name string) (game.Object, error)
-	Remove(ctx context.Context, o game.Object, gone time.Time) error
+	Buckets(context.Context) ([]store.Bucket, error)
+	Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]store.Object, error)
+	Object(ctx context.Context, bucket uint64, name string) (store.Object, error)
+	Remove(ctx context.Context, o store.Object, gone time.Time) error
 }
 
 const (
@@ -76,14 +77,14 @@ func (s *Service) search(c service.Call[linkpb.Search]) {
 		}
 		active := m.Named(query)
 		for _, id := range active[:min(len(active), pageSize+1)] {
-			if slices.ContainsFunc(named, func(p game.Listing) bool { return p.Player == id }) {
+			if slices.ContainsFunc(named, func(p store.Listing) bool { return p.Player == id }) {
 				continue
 			}
 			p, _, err := s.identify(ctx, id)
 			if err != nil {
 				return nil, err
 			}
-			named = slices.Insert(named, 0, game.Listing{Player: id, Name: p.Name, Account: p.Account, Banned: p.Banned})
+			named = slices.Insert(named, 0, store.Listing{Player: id, Name: p.Name, Account: p.Account, Banned: p.Banned})
 		}
 		out.More = len(named) > pageSize
 		for _, p := range named[:min(len(named), pageSize)] {
@@ -129,7 +130,7 @@ func (s *Service) table(ctx context.Context, id game.TableID) (*linkpb.TableMatc
 // identify looks a player up. The name is empty if the player is unknown.
 func (s *Service) identify(ctx context.Context, id game.PlayerID) (match *linkpb.PlayerMatch, registered time.Time, err error) {
 	a, err := s.cfg.Moderation.Store.Account(ctx, id)
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		ban, err := s.cfg.Moderation.Store.BanOf(ctx, id)
 		return &linkpb.PlayerMatch{Player: uint64(id), Name: cmp.Or(s.cfg.Moderation.Names(ctx, id)[id], ban.Name), Banned: ban.Guest}, registered, err
 	}
@@ -138,7 +139,7 @@ func (s *Service) identify(ctx context.Context, id game.PlayerID) (match *linkpb
 
 func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		id, store, now := game.PlayerID(c.Body.Player), s.cfg.Moderation.Store, time.Now()
+		id, db, now := game.PlayerID(c.Body.Player), s.cfg.Moderation.Store, time.Now()
 		if id == 0 { // 0 is not a player: the scores of all bots are stored under it
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want a player ID")
 		}
@@ -146,15 +147,15 @@ func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 		if err != nil {
 			return nil, err
 		}
-		profile, err := store.Profile(ctx, id)
-		if errors.Is(err, game.ErrNotFound) {
+		profile, err := db.Profile(ctx, id)
+		if errors.Is(err, store.ErrNotFound) {
 			err = nil
 		}
-		ban, banErr := store.BanOf(ctx, id)
-		muted, muteErr := store.MutedUntil(ctx, id, now)
-		hands, handsErr := store.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
-		sanctions, sanctionsErr := store.Sanctions(ctx, s.cfg.Cluster, id, maxSanctions)
-		inventories, inventoriesErr := store.InventoriesOf(ctx, id)
+		ban, banErr := db.BanOf(ctx, id)
+		muted, muteErr := db.MutedUntil(ctx, id, now)
+		hands, handsErr := db.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
+		sanctions, sanctionsErr := db.Sanctions(ctx, s.cfg.Cluster, id, maxSanctions)
+		inventories, inventoriesErr := db.InventoriesOf(ctx, id)
 		if err := cmp.Or(err, banErr, muteErr, handsErr, sanctionsErr, inventoriesErr); err != nil {
 			return nil, err
 		}

@@ -12,6 +12,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -21,41 +22,41 @@ type moderated struct {
 	removed []string
 }
 
-func (*moderated) Account(context.Context, game.PlayerID) (game.Account, error) {
-	return game.Account{}, game.ErrNotFound
+func (*moderated) Account(context.Context, game.PlayerID) (store.Account, error) {
+	return store.Account{}, store.ErrNotFound
 }
 
-func (*moderated) BanOf(context.Context, game.PlayerID) (game.Ban, error) { return game.Ban{}, nil }
+func (*moderated) BanOf(context.Context, game.PlayerID) (store.Ban, error) { return store.Ban{}, nil }
 
-func (*moderated) SearchPlayers(context.Context, string, string, int) ([]game.Listing, error) {
+func (*moderated) SearchPlayers(context.Context, string, string, int) ([]store.Listing, error) {
 	return nil, nil
 }
 
-func (*moderated) TableResults(context.Context, string, game.TableID) ([]game.SeatResult, error) {
+func (*moderated) TableResults(context.Context, string, game.TableID) ([]store.SeatResult, error) {
 	return nil, nil
 }
 
-func (*moderated) Buckets(context.Context) ([]game.Bucket, error) {
-	return []game.Bucket{{ID: 1, Name: "other"}, {ID: 2, Name: game.ClipsBucket}}, nil
+func (*moderated) Buckets(context.Context) ([]store.Bucket, error) {
+	return []store.Bucket{{ID: 1, Name: "other"}, {ID: 2, Name: store.ClipsBucket}}, nil
 }
 
-func (*moderated) Objects(_ context.Context, bucket uint64, prefix, from string, limit int) (all []game.Object, err error) {
+func (*moderated) Objects(_ context.Context, bucket uint64, prefix, from string, limit int) (all []store.Object, err error) {
 	for i := range pageSize + 1 {
 		if name := fmt.Sprintf("7-%02d", i); bucket == 2 && strings.HasPrefix(name, prefix) && name >= from && len(all) < limit {
-			all = append(all, game.Object{Name: name, Headers: map[string]string{clipTitle: "a%20b"}})
+			all = append(all, store.Object{Name: name, Headers: map[string]string{clipTitle: "a%20b"}})
 		}
 	}
 	return all, nil
 }
 
-func (m *moderated) Object(ctx context.Context, bucket uint64, name string) (game.Object, error) {
+func (m *moderated) Object(ctx context.Context, bucket uint64, name string) (store.Object, error) {
 	if all, _ := m.Objects(ctx, bucket, name, "", 1); len(all) > 0 {
 		return all[0], nil
 	}
-	return game.Object{}, game.ErrNotFound
+	return store.Object{}, store.ErrNotFound
 }
 
-func (m *moderated) Remove(_ context.Context, o game.Object, _ time.Time) error {
+func (m *moderated) Remove(_ context.Context, o store.Object, _ time.Time) error {
 	m.removed = append(m.removed, o.Name)
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -49,7 +50,7 @@ func (s *Service) ban(c service.Call[linkpb.Ban]) {
 		default:
 			err = game.Errorf(wirepb.Code_BAD_REQUEST, "unknown sanction")
 		}
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			err = game.Errorf(wirepb.Code_NOT_FOUND, "the player has no account")
 		}
 		reply(s.response(out, err))
@@ -71,7 +72,7 @@ func sanctionEnd(m *linkpb.Ban) time.Time {
 // announce stores an announcement and sends it to all players.
 func (s *Service) announce(c service.Call[linkpb.Announcement]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		a := game.Announcement{En: c.Body.En, Zh: c.Body.Zh, AtLogin: c.Body.AtLogin}
+		a := store.Announcement{En: c.Body.En, Zh: c.Body.Zh, AtLogin: c.Body.AtLogin}
 		if c.Body.UntilUnixMs != 0 {
 			a.Until = time.UnixMilli(c.Body.UntilUnixMs)
 		}

@@ -7,25 +7,26 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 type chatLimit struct {
 	EnforcementStore
-	limit game.ChatLimit
+	limit store.ChatLimit
 }
 
-func (c *chatLimit) SetChatLimit(_ context.Context, limit game.ChatLimit) error {
+func (c *chatLimit) SetChatLimit(_ context.Context, limit store.ChatLimit) error {
 	c.limit = limit
 	return nil
 }
 
-func (c *chatLimit) ChatLimit(context.Context, ...game.PlayerID) (game.ChatLimit, []game.PlayerID, error) {
+func (c *chatLimit) ChatLimit(context.Context, ...game.PlayerID) (store.ChatLimit, []game.PlayerID, error) {
 	return c.limit, nil, nil
 }
 
 func TestPublicChatKeepsItsHands(t *testing.T) {
 	s := (&fake{leads: true}).service(t)
-	for before, want := range map[game.ChatLimit]game.ChatLimit{game.ChatForEveryone: establishedHands, game.ChatForAccounts: establishedHands, 20: 20} {
+	for before, want := range map[store.ChatLimit]store.ChatLimit{store.ChatForEveryone: establishedHands, store.ChatForAccounts: establishedHands, 20: 20} {
 		store, answered := &chatLimit{limit: before}, make(chan *linkpb.Response, 1)
 		s.cfg.Enforcement.Store = store
 		s.publicChat(service.Call[linkpb.PublicChat]{Body: &linkpb.PublicChat{Allow: "established"}, Reply: func(r *linkpb.Response) { answered <- r }})

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -22,7 +23,7 @@ const maxResolution = 500
 
 func (s *Service) listReports(c service.Call[linkpb.ListReports]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		q := game.CaseQuery{About: game.PlayerID(c.Body.About), Resolved: c.Body.Resolved, Limit: pageSize}
+		q := store.CaseQuery{About: game.PlayerID(c.Body.About), Resolved: c.Body.Resolved, Limit: pageSize}
 		if c.Body.BeforeUnixMs != 0 {
 			q.Before = time.UnixMilli(c.Body.BeforeUnixMs)
 		}
@@ -47,7 +48,7 @@ func (s *Service) listReports(c service.Call[linkpb.ListReports]) {
 	})
 }
 
-func reportOf(c game.Case, names map[game.PlayerID]string) *linkpb.PlayerReport {
+func reportOf(c store.Case, names map[game.PlayerID]string) *linkpb.PlayerReport {
 	r := &linkpb.PlayerReport{
 		Id: c.ID, Kind: string(c.Kind), AtUnixMs: unixMs(c.At), By: uint64(c.By), ByName: names[c.By], About: uint64(c.About), AboutName: names[c.About],
 		Reason: c.Text, Table: uint64(c.Table), Hand: c.Hand, Room: c.Room, ResolvedUnixMs: unixMs(c.Resolved), Resolution: c.Resolution,
@@ -63,7 +64,7 @@ func reportOf(c game.Case, names map[game.PlayerID]string) *linkpb.PlayerReport 
 	return r
 }
 
-func lineOf(l game.Line) *linkpb.ReportedLine {
+func lineOf(l store.Line) *linkpb.ReportedLine {
 	line := &linkpb.ReportedLine{Number: l.Number, Player: uint64(l.Player), Name: l.Name, Text: l.Text, AtUnixMs: unixMs(l.At)}
 	if l.Emote != 0 {
 		line.Emote = strings.ToLower(wirepb.ChatLine_Emote(l.Emote).String())
@@ -77,7 +78,7 @@ func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
 	s.work(queryTimeout, c.Reply, func(ctx context.Context, reply service.Reply) {
 		m, table := s.cfg.Moderation, game.TableID(c.Body.Table)
 		seats, err := m.Store.TableResults(ctx, s.cfg.Cluster, table)
-		i := slices.IndexFunc(seats, func(r game.SeatResult) bool { return r.Hand == c.Body.Hand && r.Player != 0 })
+		i := slices.IndexFunc(seats, func(r store.SeatResult) bool { return r.Hand == c.Body.Hand && r.Player != 0 })
 		switch {
 		case err != nil:
 			reply(s.response(nil, err))
@@ -111,7 +112,7 @@ func (s *Service) resolveReport(c service.Call[linkpb.ResolveReport]) {
 			at = time.Now()
 		}
 		err := s.cfg.Moderation.Store.Resolve(ctx, c.Body.Id, c.Body.Note, at)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no report has this ID")
 		}
 		return new(linkpb.ResolveReportReply), err

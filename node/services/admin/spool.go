@@ -14,7 +14,7 @@ import (
 	"sync"
 
 	"teahouse/pkg/base/durable"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // The spool holds at most 100,000 entries. Backends cannot fill the operators' share.
@@ -50,7 +50,7 @@ func (s *spool) numbers() (all []int, err error) {
 	return all, err
 }
 
-func (s *spool) readLocked(number int) (deeds []game.Deed, err error) {
+func (s *spool) readLocked(number int) (deeds []store.Deed, err error) {
 	text, err := os.ReadFile(s.path(number))
 	if err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (s *spool) readLocked(number int) (deeds []game.Deed, err error) {
 }
 
 // add stores entries durably, and begins no file beyond the limit.
-func (s *spool) add(deeds []game.Deed, limit int) error {
+func (s *spool) add(deeds []store.Deed, limit int) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {

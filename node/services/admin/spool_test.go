@@ -16,7 +16,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -26,7 +26,7 @@ type brokenLog struct {
 	commits bool
 }
 
-func (l brokenLog) Note(ctx context.Context, deeds ...game.Deed) error {
+func (l brokenLog) Note(ctx context.Context, deeds ...store.Deed) error {
 	if l.commits {
 		return errors.Join(l.AuditLog.Note(ctx, deeds...), context.DeadlineExceeded)
 	}
@@ -96,16 +96,16 @@ func TestMissedEntriesAreStoredOnceAfterARestart(t *testing.T) {
 // noteFunc is an AuditLog that only stores.
 type noteFunc struct {
 	AuditLog
-	note func([]game.Deed)
+	note func([]store.Deed)
 }
 
-func (n noteFunc) Note(_ context.Context, deeds ...game.Deed) error { n.note(deeds); return nil }
+func (n noteFunc) Note(_ context.Context, deeds ...store.Deed) error { n.note(deeds); return nil }
 
 func TestSpoolLosesNothingBelowItsLimit(t *testing.T) {
 	s := spool{dir: t.TempDir()}
 	next := int64(0)
 	add := func(n, limit int) error {
-		deeds := make([]game.Deed, n)
+		deeds := make([]store.Deed, n)
 		for i := range deeds {
 			next++
 			deeds[i].Nonce = next
@@ -121,7 +121,7 @@ func TestSpoolLosesNothingBelowItsLimit(t *testing.T) {
 	must(t, add(1, 4))
 
 	stored := make(map[int64]bool)
-	log := noteFunc{note: func(deeds []game.Deed) {
+	log := noteFunc{note: func(deeds []store.Deed) {
 		for _, d := range deeds {
 			stored[d.Nonce] = true
 		}

@@ -12,6 +12,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -72,7 +73,7 @@ func (s *Service) again(ctx context.Context, want *wirepb.AgainRequest, told *ta
 		}
 	}
 	if line.Hand == nil {
-		record, err := s.record(ctx, game.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand}, player)
+		record, err := s.record(ctx, store.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand}, player)
 		if err != nil {
 			return nil, err
 		}

@@ -13,6 +13,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -62,7 +63,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 		if !can {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this game has no bot that can analyse a hand")
 		}
-		of := analysis{reading{game.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand}, player}, seat}
+		of := analysis{reading{store.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand}, player}, seat}
 		if known, there := s.analysed.GetIfPresent(of); there {
 			return known, nil
 		}

@@ -38,13 +38,14 @@ import (
 	"teahouse/node/runtime/memo"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Results is the part of game.Results that this package reads.
 type Results interface {
-	Archive(ctx context.Context, key game.HandKey, player game.PlayerID) ([]byte, error)
-	game.Uploads
+	Archive(ctx context.Context, key store.HandKey, player game.PlayerID) ([]byte, error)
+	store.Uploads
 }
 
 // Daily has the records of daily hands, which are not played on a shard. Record returns ErrNotOver until the day's hand is public.
@@ -55,7 +56,7 @@ type Daily interface {
 type Config struct {
 	Cluster  string               // cluster id; required
 	Results  Results              // required
-	Links    game.Links           // required
+	Links    store.Links          // required
 	Daily    Daily                // nil = there are no daily hands
 	Games    map[string]game.Game // by name; required
 	Pool     home.Pool            // required
@@ -68,7 +69,7 @@ type Config struct {
 type Service struct {
 	cluster string
 	results Results
-	links   game.Links
+	links   store.Links
 	daily   Daily
 	games   func(string) (game.Game, bool)
 	names   []string // the games' names, sorted

@@ -15,6 +15,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -31,7 +32,7 @@ type results struct {
 	record []byte // the archive to return; nil = uploaded
 }
 
-func (r results) Archive(ctx context.Context, key game.HandKey, p game.PlayerID) ([]byte, error) {
+func (r results) Archive(ctx context.Context, key store.HandKey, p game.PlayerID) ([]byte, error) {
 	if r.panics {
 		panic("secret")
 	}
@@ -39,8 +40,8 @@ func (r results) Archive(ctx context.Context, key game.HandKey, p game.PlayerID)
 		<-ctx.Done()
 		return nil, ctx.Err()
 	}
-	if (key != game.HandKey{Cluster: "c", Table: 5, Hand: 2}) || p != 7 {
-		return nil, game.ErrNotFound
+	if (key != store.HandKey{Cluster: "c", Table: 5, Hand: 2}) || p != 7 {
+		return nil, store.ErrNotFound
 	}
 	if r.record != nil {
 		return r.record, r.err
@@ -48,7 +49,7 @@ func (r results) Archive(ctx context.Context, key game.HandKey, p game.PlayerID)
 	return uploaded, r.err
 }
 
-func (r results) Upload(context.Context, game.HandResult, int, int) error { return r.err }
+func (r results) Upload(context.Context, store.HandResult, int, int) error { return r.err }
 
 // pool runs tasks at once, or refuses them all.
 type pool struct{ full bool }
@@ -101,7 +102,7 @@ func TestHand(t *testing.T) {
 		"no hand":          {player: 7, payload: request(5, 0), want: wirepb.Code_BAD_REQUEST},
 		"another's":        {player: 8, payload: request(5, 2), want: wirepb.Code_NOT_FOUND},
 		"another hand":     {player: 7, payload: request(5, 3), want: wirepb.Code_NOT_FOUND},
-		"round runs":       {results: results{err: game.ErrNotOver}, player: 7, payload: request(5, 2), want: wirepb.Code_NOT_OVER},
+		"round runs":       {results: results{err: store.ErrNotOver}, player: 7, payload: request(5, 2), want: wirepb.Code_NOT_OVER},
 		"broken store":     {results: results{err: errors.New("secret")}, player: 7, payload: request(5, 2), want: wirepb.Code_UNAVAILABLE},
 		"full pool":        {pool: pool{full: true}, player: 7, payload: request(5, 2), want: wirepb.Code_BUSY},
 		"store panics":     {results: results{panics: true}, player: 7, payload: request(5, 2), want: wirepb.Code_INTERNAL},

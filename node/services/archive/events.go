@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -31,7 +32,7 @@ const (
 
 // reading identifies a hand and the player who reads it.
 type reading struct {
-	key    game.HandKey
+	key    store.HandKey
 	reader game.PlayerID
 }
 
@@ -75,7 +76,7 @@ func (s *Service) events(req *linkpb.Request, reply func(*linkpb.Response), scop
 		if answer.Hand == nil {
 			return answer, nil
 		}
-		names, err := s.links.Called(ctx, game.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand})
+		names, err := s.links.Called(ctx, store.HandKey{Cluster: s.cluster, Table: game.TableID(want.Table), Hand: want.Hand})
 		answer.Hand.Opened = proto.CloneOf(answer.Hand.Opened)
 		for _, seat := range answer.Hand.Opened.GetSeats() {
 			seat.Name = cmp.Or(names[game.PlayerID(seat.Player)], seat.Name)
@@ -159,24 +160,24 @@ func page(t *table.Told, total int, from uint32, seat int) *wirepb.EventsReply {
 }
 
 // key returns the key of a hand. It rejects a table or hand number of 0.
-func (s *Service) key(id uint64, hand uint32) (game.HandKey, error) {
+func (s *Service) key(id uint64, hand uint32) (store.HandKey, error) {
 	if id == 0 || hand == 0 {
-		return game.HandKey{}, game.Errorf(wirepb.Code_BAD_REQUEST, "table and hand numbers start at 1")
+		return store.HandKey{}, game.Errorf(wirepb.Code_BAD_REQUEST, "table and hand numbers start at 1")
 	}
-	return game.HandKey{Cluster: s.cluster, Table: game.TableID(id), Hand: hand}, nil
+	return store.HandKey{Cluster: s.cluster, Table: game.TableID(id), Hand: hand}, nil
 }
 
 // record reads the archive of a hand that a player sat at.
-func (s *Service) record(ctx context.Context, key game.HandKey, player game.PlayerID) ([]byte, error) {
-	if day, is := game.DailyOf(key.Table); is && s.daily != nil {
+func (s *Service) record(ctx context.Context, key store.HandKey, player game.PlayerID) ([]byte, error) {
+	if day, is := store.DailyOf(key.Table); is && s.daily != nil {
 		if key.Hand != 1 {
-			return nil, refused(game.ErrNotFound)
+			return nil, refused(store.ErrNotFound)
 		}
 		data, err := s.daily.Record(ctx, day, player)
 		return data, refused(err)
 	}
 	data, err := s.results.Archive(ctx, key, player)
-	if history, ok := s.results.(interface{ Restores() game.Restores }); ok && errors.Is(err, game.ErrNotFound) {
+	if history, ok := s.results.(interface{ Restores() store.Restores }); ok && errors.Is(err, store.ErrNotFound) {
 		if r, older := history.Restores().After(key.Table); older {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "You have no such hand. %v Later hands are lost.", r)
 		}

@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/gomoku/gomokupb"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -81,26 +82,26 @@ type shelf struct {
 	err    error
 	reads  int
 
-	uploaded game.HandResult
+	uploaded store.HandResult
 }
 
-func (s *shelf) Archive(_ context.Context, key game.HandKey, p game.PlayerID) ([]byte, error) {
+func (s *shelf) Archive(_ context.Context, key store.HandKey, p game.PlayerID) ([]byte, error) {
 	s.reads++
 	if key.Table != 5 || p != 7 && p != 8 {
-		return nil, game.ErrNotFound
+		return nil, store.ErrNotFound
 	}
 	return s.record, s.err
 }
 
-func (s *shelf) Upload(_ context.Context, r game.HandResult, _, _ int) error {
+func (s *shelf) Upload(_ context.Context, r store.HandResult, _, _ int) error {
 	s.uploaded = r
 	return s.err
 }
 
 func TestEvents(t *testing.T) {
 	const stones = 90
-	store := &shelf{record: played(t, stones)}
-	s, err := archive.New(archive.Config{Cluster: "c", Results: store, Links: &links{}, Games: games, Pool: pool{}})
+	db := &shelf{record: played(t, stones)}
+	s, err := archive.New(archive.Config{Cluster: "c", Results: db, Links: &links{}, Games: games, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -134,8 +135,8 @@ func TestEvents(t *testing.T) {
 	if beyond, code := ask(8, &wirepb.EventsRequest{Table: 5, Hand: 1, From: 1 << 31}); code != wirepb.Code_OK || len(beyond.Events) != 0 {
 		t.Errorf("beyond the end: %v, %d events", code, len(beyond.Events))
 	}
-	if store.reads != 1 || s.Stats().Retold != 1 {
-		t.Errorf("one reader costs %d reads", store.reads)
+	if db.reads != 1 || s.Stats().Retold != 1 {
+		t.Errorf("one reader costs %d reads", db.reads)
 	}
 	for name, c := range map[string]struct {
 		player, table uint64
@@ -144,16 +145,16 @@ func TestEvents(t *testing.T) {
 	}{
 		"a stranger, although the hand is known": {9, 5, nil, wirepb.Code_NOT_FOUND},
 		"no table":                               {7, 0, nil, wirepb.Code_BAD_REQUEST},
-		"the round runs":                         {7, 5, game.ErrNotOver, wirepb.Code_NOT_OVER},
+		"the round runs":                         {7, 5, store.ErrNotOver, wirepb.Code_NOT_OVER},
 		"the store is away":                      {7, 5, context.DeadlineExceeded, wirepb.Code_UNAVAILABLE},
 		"nobody":                                 {0, 5, nil, wirepb.Code_NOT_LOGGED_IN},
 	} {
-		store.err = c.err
+		db.err = c.err
 		if _, code := ask(c.player, &wirepb.EventsRequest{Table: c.table, Hand: 1}); code != c.want {
 			t.Errorf("%s: %v, want %v", name, code, c.want)
 		}
 	}
-	if store.err, store.record = nil, store.record[:len(store.record)-3]; true {
+	if db.err, db.record = nil, db.record[:len(db.record)-3]; true {
 		if _, code := ask(7, &wirepb.EventsRequest{Table: 5, Hand: 1}); code != wirepb.Code_INTERNAL {
 			t.Errorf("a damaged record: %v", code)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -30,7 +31,7 @@ func (s *Service) Share(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 			return nil, err
 		}
 		player := game.PlayerID(req.Player)
-		link, had, err := s.links.Share(ctx, game.Link{Token: rand.Text(), Key: key, Player: player, Made: time.Now()}, maxLinks)
+		link, had, err := s.links.Share(ctx, store.Link{Token: rand.Text(), Key: key, Player: player, Made: time.Now()}, maxLinks)
 		if err != nil {
 			return nil, refused(err)
 		}
@@ -112,9 +113,9 @@ func (s *Service) Shared(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 // refused converts a store's error into the error for the player.
 func refused(err error) error {
 	switch {
-	case errors.Is(err, game.ErrNotFound):
+	case errors.Is(err, store.ErrNotFound):
 		return game.Errorf(wirepb.Code_NOT_FOUND, "no such hand, or no such link")
-	case errors.Is(err, game.ErrNotOver):
+	case errors.Is(err, store.ErrNotOver):
 		return game.Errorf(wirepb.Code_NOT_OVER, "hand not available until its round ends (for a daily hand, until the day ends)")
 	}
 	return err

@@ -13,38 +13,39 @@ import (
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
 
 // links is a fake game.Links that stores one share link. Player 8 has a hidden name.
 type links struct {
-	link  game.Link
+	link  store.Link
 	had   int
 	names map[game.PlayerID]string
 	err   error
 }
 
-func (l *links) Share(_ context.Context, link game.Link, _ int) (game.Link, int, error) {
+func (l *links) Share(_ context.Context, link store.Link, _ int) (store.Link, int, error) {
 	if l.err == nil {
 		l.link = link
 	}
 	return l.link, l.had, l.err
 }
 
-func (l *links) Links(context.Context, game.PlayerID) ([]game.Link, error) {
-	return []game.Link{l.link}, l.err
+func (l *links) Links(context.Context, game.PlayerID) ([]store.Link, error) {
+	return []store.Link{l.link}, l.err
 }
 
-func (l *links) Linked(_ context.Context, token string) (game.Link, error) {
+func (l *links) Linked(_ context.Context, token string) (store.Link, error) {
 	if l.err == nil && token != l.link.Token {
-		return game.Link{}, game.ErrNotFound
+		return store.Link{}, store.ErrNotFound
 	}
 	return l.link, l.err
 }
 
 func (l *links) Unshare(context.Context, game.PlayerID, string) error {
-	l.link = game.Link{}
+	l.link = store.Link{}
 	return l.err
 }
 func (l *links) Hide(context.Context, game.PlayerID, bool) error { return l.err }
@@ -52,7 +53,7 @@ func (l *links) Hidden(context.Context, []game.PlayerID) ([]game.PlayerID, error
 	return []game.PlayerID{8}, l.err
 }
 
-func (l *links) Called(context.Context, game.HandKey) (map[game.PlayerID]string, error) {
+func (l *links) Called(context.Context, store.HandKey) (map[game.PlayerID]string, error) {
 	return l.names, l.err
 }
 
@@ -145,7 +146,7 @@ func TestLinks(t *testing.T) {
 	for _, c := range []struct {
 		err  error
 		want wirepb.Code
-	}{{game.ErrNotOver, wirepb.Code_NOT_OVER}, {errors.New("away"), wirepb.Code_UNAVAILABLE}} {
+	}{{store.ErrNotOver, wirepb.Code_NOT_OVER}, {errors.New("away"), wirepb.Code_UNAVAILABLE}} {
 		shared.err = c.err
 		if code := ask("archive.share", 7, &wirepb.ShareRequest{Table: 5, Hand: 1}, nothing); code != c.want {
 			t.Errorf("%v: %v, want %v", c.err, code, c.want)

@@ -6,12 +6,13 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // seatArchives is a Results that returns a record and its reader's seat while the round runs.
 type seatArchives interface {
-	SeatArchive(ctx context.Context, key game.HandKey, player game.PlayerID) (data []byte, seat int, err error)
+	SeatArchive(ctx context.Context, key store.HandKey, player game.PlayerID) (data []byte, seat int, err error)
 }
 
 // scope says which seats a reader asks for.
@@ -26,7 +27,7 @@ const (
 // scopeOf returns the scope of a player's request. A daily hand has no round, and is shown whole or not at all.
 func (s *Service) scopeOf(want *wirepb.EventsRequest) scope {
 	_, can := s.results.(seatArchives)
-	_, daily := game.DailyOf(game.TableID(want.GetTable()))
+	_, daily := store.DailyOf(game.TableID(want.GetTable()))
 	daily = daily && s.daily != nil
 	if want.GetOwnSeat() && can && !daily {
 		return ownSeat

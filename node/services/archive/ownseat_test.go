@@ -14,15 +14,16 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // seatShelf also returns its record while the round runs.
 type seatShelf struct{ shelf }
 
-func (s *seatShelf) SeatArchive(_ context.Context, _ game.HandKey, p game.PlayerID) ([]byte, int, error) {
+func (s *seatShelf) SeatArchive(_ context.Context, _ store.HandKey, p game.PlayerID) ([]byte, int, error) {
 	if p != 7 && p != 8 {
-		return nil, 0, game.ErrNotFound
+		return nil, 0, store.ErrNotFound
 	}
 	return s.record, int(p - 7), nil
 }
@@ -61,7 +62,7 @@ func secretly(t *testing.T) (game.Game, []byte) {
 
 func TestOwnSeatWhileTheRoundRuns(t *testing.T) {
 	g, record := secretly(t)
-	store := &seatShelf{shelf{record: record, err: game.ErrNotOver}}
+	store := &seatShelf{shelf{record: record, err: store.ErrNotOver}}
 	s, err := archive.New(archive.Config{Cluster: "c", Results: store, Links: &links{}, Games: map[string]game.Game{g.Name(): g}, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/typed"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -81,7 +82,7 @@ func answerOf(h handler, player uint64, want proto.Message) (got *linkpb.Respons
 
 // diaries serves a record, and a link to it that player 7 has made.
 func diaries(t *testing.T, record []byte, g game.Game) *archive.Service {
-	shared := &links{link: game.Link{Token: "old", Key: game.HandKey{Cluster: "c", Table: 5, Hand: 1}, Player: 7}}
+	shared := &links{link: store.Link{Token: "old", Key: store.HandKey{Cluster: "c", Table: 5, Hand: 1}, Player: 7}}
 	s, err := archive.New(archive.Config{Cluster: "c", Results: &shelf{record: record}, Links: shared, Games: map[string]game.Game{"diary": g}, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)

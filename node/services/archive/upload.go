@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -44,7 +45,7 @@ func (s *Service) Upload(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 			return nil, err
 		}
 		switch err := s.results.Upload(ctx, hand, maxAnHour, maxUploads); {
-		case errors.Is(err, game.ErrTooOften):
+		case errors.Is(err, store.ErrTooOften):
 			return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit: %d uploaded hands per hour", maxAnHour)
 		case err != nil:
 			return nil, err
@@ -54,7 +55,7 @@ func (s *Service) Upload(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 }
 
 // replayed replays the hand of a file by the rules. The result has only the deal and the moves, and none of the file's names.
-func (s *Service) replayed(file []byte, player game.PlayerID) (hand game.HandResult, err error) {
+func (s *Service) replayed(file []byte, player game.PlayerID) (hand store.HandResult, err error) {
 	err = panics.Try(func() error {
 		g, recorded, err := s.read(file)
 		if err != nil {
@@ -70,8 +71,8 @@ func (s *Service) replayed(file []byte, player game.PlayerID) (hand game.HandRes
 			return err
 		}
 		hash := sha256.Sum256(binary.BigEndian.AppendUint64(content, uint64(player)))
-		hand = game.HandResult{
-			Key:  game.HandKey{Cluster: s.cluster, Table: game.UploadedTable(binary.BigEndian.Uint64(hash[:])), Hand: 1},
+		hand = store.HandResult{
+			Key:  store.HandKey{Cluster: s.cluster, Table: game.UploadedTable(binary.BigEndian.Uint64(hash[:])), Hand: 1},
 			Hash: hash, Game: g.Name(), Queue: "uploaded", Stake: max(recorded.Stake, 1), Last: true, Practice: true, Finished: time.Now(),
 			Players: []game.PlayerID{player}, Names: []string{""}, Scores: []int64{0},
 		}

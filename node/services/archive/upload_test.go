@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -51,7 +52,7 @@ func (d *desk) upload(player uint64, file []byte) (*wirepb.UploadReply, *linkpb.
 		d.t.Fatal(err)
 	}
 	var got *linkpb.Response
-	d.store.uploaded = game.HandResult{}
+	d.store.uploaded = store.HandResult{}
 	d.s.Upload("gateway", &linkpb.Request{Player: player, Payload: payload}, func(r *linkpb.Response) { got = r })
 	reply := new(wirepb.UploadReply)
 	if err := proto.Unmarshal(got.Payload, reply); err != nil {
@@ -209,7 +210,7 @@ func TestUploadRefused(t *testing.T) {
 	}
 }
 
-var errOften = game.ErrTooOften
+var errOften = store.ErrTooOften
 
 // FuzzUpload checks that every accepted upload can be replayed, and that no file causes a panic or takes long.
 func FuzzUpload(f *testing.F) {

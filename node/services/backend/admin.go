@@ -13,6 +13,7 @@ import (
 	"teahouse/node/services/login"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -81,7 +82,7 @@ func (s *Service) playerOf(ctx context.Context, text string) (uint64, error) {
 	if subject, ok := strings.CutPrefix(text, "sub:"); ok {
 		user := s.userOf(subject)
 		player, err := s.playerOfUser(ctx, user)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			err = game.Errorf(wirepb.Code_NOT_FOUND, "subject %.80q has not logged in yet through the issuer %q", user.Subject, user.Issuer)
 		}
 		return uint64(player), err
@@ -93,7 +94,7 @@ func (s *Service) playerOf(ctx context.Context, text string) (uint64, error) {
 	return id, nil
 }
 
-var states = map[string]game.WebhookState{"pending": game.WebhookPending, "delivered": game.WebhookDelivered, "dropped": game.WebhookDropped}
+var states = map[string]store.WebhookState{"pending": store.WebhookPending, "delivered": store.WebhookDelivered, "dropped": store.WebhookDropped}
 
 func (s *Service) webhooks(ctx context.Context, m *linkpb.Webhooks) (*linkpb.WebhooksReply, error) {
 	state, ok := states[cmp.Or(m.State, "pending")]
@@ -123,7 +124,7 @@ func (s *Service) webhooks(ctx context.Context, m *linkpb.Webhooks) (*linkpb.Web
 }
 
 func (s *Service) redeliver(ctx context.Context, m *linkpb.Redeliver) (*linkpb.RedeliverReply, error) {
-	filter := game.WebhookFilter{ID: m.Id, Table: game.TableID(m.Table), State: states[m.State]}
+	filter := store.WebhookFilter{ID: m.Id, Table: game.TableID(m.Table), State: states[m.State]}
 	if m.SinceUnixMs != 0 {
 		filter.Since = time.UnixMilli(m.SinceUnixMs)
 	}

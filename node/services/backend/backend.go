@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -30,8 +31,8 @@ const maxIdle = time.Second
 
 // Store is the database.
 type Store interface {
-	game.ExternalLogins
-	game.Webhooks
+	store.ExternalLogins
+	store.Webhooks
 }
 
 // Node is what the service needs from its node. RPCs is optional, and so are Owns and CallShard, without which no table can be read.

@@ -6,6 +6,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -37,6 +38,6 @@ func (s *Service) ownerOf(ctx context.Context, m *linkpb.Inventory) (game.Player
 	return game.PlayerID(player), err
 }
 
-func inventoryReply(v game.StoredInventory, err error) (*linkpb.Inventory, error) {
+func inventoryReply(v store.StoredInventory, err error) (*linkpb.Inventory, error) {
 	return &linkpb.Inventory{Player: strconv.FormatUint(uint64(v.Player), 10), Game: v.Game, Json: v.JSON, Version: v.Version}, err
 }

@@ -17,6 +17,7 @@ import (
 	"teahouse/node/services/webhook"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -104,7 +105,7 @@ func (s *Service) Ways() login.Ways {
 	w := login.Ways{NoGuests: s.cfg.NoGuests, NoPasswords: s.cfg.NoPasswords, Users: s.node.Store}
 	if len(s.providers) > 0 {
 		w.Verify, w.Label, w.LoginURL = s.verify, s.providers[0].label, s.providers[0].loginURL
-		w.Times = func(idToken string) game.TokenTimes { return s.providerOf(idToken).Times(idToken) }
+		w.Times = func(idToken string) store.TokenTimes { return s.providerOf(idToken).Times(idToken) }
 		w.Traits = func(idToken string) idp.Traits { return s.providerOf(idToken).Traits(idToken) }
 	}
 	for _, p := range s.providers {
@@ -116,13 +117,13 @@ func (s *Service) Ways() login.Ways {
 }
 
 // verify checks a token against the keys and audiences of the issuer that it names, and no others.
-func (s *Service) verify(ctx context.Context, idToken string) (game.ExternalLogin, string, error) {
+func (s *Service) verify(ctx context.Context, idToken string) (store.ExternalLogin, string, error) {
 	p := s.providerOf(idToken)
 	if p == nil {
-		return game.ExternalLogin{}, "", idp.UnknownIssuer(idToken)
+		return store.ExternalLogin{}, "", idp.UnknownIssuer(idToken)
 	}
 	user, err := p.Verify(ctx, idToken)
-	return game.ExternalLogin{Issuer: p.stored, Subject: user.Subject}, user.Name, err
+	return store.ExternalLogin{Issuer: p.stored, Subject: user.Subject}, user.Name, err
 }
 
 // providerOf returns the provider that a token names, or nil.
@@ -183,24 +184,24 @@ func (s *Service) subjects(ctx context.Context, players []game.PlayerID) (map[ga
 }
 
 // playerOfUser returns the player for an OIDC subject. It tries accounts by subject, then accounts by Microsoft Entra oid, then guests.
-func (s *Service) playerOfUser(ctx context.Context, user game.ExternalLogin) (game.PlayerID, error) {
+func (s *Service) playerOfUser(ctx context.Context, user store.ExternalLogin) (game.PlayerID, error) {
 	a, err := s.node.Store.External(ctx, user)
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		a, err = s.node.Store.External(ctx, idp.Alias(user.Issuer, user.Subject))
 	}
-	if guests, ok := s.node.Store.(idp.Guests); ok && errors.Is(err, game.ErrNotFound) {
+	if guests, ok := s.node.Store.(idp.Guests); ok && errors.Is(err, store.ErrNotFound) {
 		a, err = guests.ExternalGuest(ctx, user)
 	}
 	return a.Player, err
 }
 
 // userOf reads ISSUER#SUBJECT, or a subject of the first issuer.
-func (s *Service) userOf(text string) game.ExternalLogin {
-	user := game.ExternalLogin{Subject: text}
+func (s *Service) userOf(text string) store.ExternalLogin {
+	user := store.ExternalLogin{Subject: text}
 	name, subject, qualified := strings.Cut(text, "#")
 	for _, p := range slices.Backward(s.providers) {
 		if qualified && (name == p.Issuer || name == p.stored) {
-			return game.ExternalLogin{Issuer: p.stored, Subject: subject}
+			return store.ExternalLogin{Issuer: p.stored, Subject: subject}
 		}
 		user.Issuer = p.stored
 	}

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/services/idp"
 	"teahouse/node/services/webhook"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 var urls = strings.NewReplacer("$A", "https://a.example", "$B", "https://b.example", "$C", "https://c.example")
@@ -81,7 +82,7 @@ func TestChangedIssuer(t *testing.T) {
 func TestSubjectsOfSeveralIssuers(t *testing.T) {
 	s := newService(t, configOf(t, "issuer=$A issuer=$B former-issuer=$B=$C audience=x"), nil)
 	for text, want := range map[string][2]string{"ann": {"$A", "ann"}, "ann#1": {"$A", "ann#1"}, "$B#ann#1": {"$C", "ann#1"}, "$C#ann": {"$C", "ann"}} {
-		if got := s.userOf(urls.Replace(text)); got != (game.ExternalLogin{Issuer: urls.Replace(want[0]), Subject: want[1]}) {
+		if got := s.userOf(urls.Replace(text)); got != (store.ExternalLogin{Issuer: urls.Replace(want[0]), Subject: want[1]}) {
 			t.Errorf("%s is %+v, want %v", text, got, want)
 		}
 	}
@@ -91,21 +92,21 @@ func TestSubjectsOfSeveralIssuers(t *testing.T) {
 type logins struct {
 	Store
 	idp.Guests
-	accounts, guests map[game.ExternalLogin]game.PlayerID
+	accounts, guests map[store.ExternalLogin]game.PlayerID
 }
 
-func found(player game.PlayerID) (game.Account, error) {
+func found(player game.PlayerID) (store.Account, error) {
 	if player == 0 {
-		return game.Account{}, game.ErrNotFound
+		return store.Account{}, store.ErrNotFound
 	}
-	return game.Account{Player: player}, nil
+	return store.Account{Player: player}, nil
 }
 
-func (l logins) External(_ context.Context, user game.ExternalLogin) (game.Account, error) {
+func (l logins) External(_ context.Context, user store.ExternalLogin) (store.Account, error) {
 	return found(l.accounts[user])
 }
 
-func (l logins) ExternalGuest(_ context.Context, user game.ExternalLogin) (game.Account, error) {
+func (l logins) ExternalGuest(_ context.Context, user store.ExternalLogin) (store.Account, error) {
 	return found(l.guests[user])
 }
 
@@ -123,15 +124,15 @@ func TestUsersAndTheirPlayers(t *testing.T) {
 	a, b := urls.Replace("$A"), urls.Replace("$B")
 	s := newService(t, configOf(t, "issuer=$A issuer=$B audience=x"), nil)
 	s.node.Store = logins{
-		accounts: map[game.ExternalLogin]game.PlayerID{
+		accounts: map[store.ExternalLogin]game.PlayerID{
 			{Issuer: a, Subject: "ann"}: 1, {Issuer: b, Subject: "anna"}: 1, idp.Alias(a, "oid"): 1,
 			{Issuer: b, Subject: "bo"}: 2, idp.Alias(a, "ann"): 2,
 		},
-		guests: map[game.ExternalLogin]game.PlayerID{{Issuer: a, Subject: "cy"}: 3, {Issuer: a, Subject: "ann"}: 4},
+		guests: map[store.ExternalLogin]game.PlayerID{{Issuer: a, Subject: "cy"}: 3, {Issuer: a, Subject: "ann"}: 4},
 	}
 	for text, want := range map[string]game.PlayerID{"ann": 1, "oid": 1, "$B#bo": 2, "cy": 3, "bo": 0, "$B#oid": 0} {
 		got, err := s.playerOfUser(t.Context(), s.userOf(urls.Replace(text)))
-		if got != want || errors.Is(err, game.ErrNotFound) != (want == 0) {
+		if got != want || errors.Is(err, store.ErrNotFound) != (want == 0) {
 			t.Errorf("%s is player %d, %v; want %d", text, got, err, want)
 		}
 	}

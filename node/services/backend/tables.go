@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -42,7 +43,7 @@ type runningSeat struct {
 // readTable answers with a running table's summary from its shard, or with the last event of its round from the outbox.
 func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.ReadTableReply, error) {
 	id := game.TableID(m.Table)
-	rounds, stored := s.node.Store.(game.Rounds)
+	rounds, stored := s.node.Store.(store.Rounds)
 	if stored && m.Event != "" {
 		return s.readEvent(ctx, rounds, id, m.Event)
 	}
@@ -71,9 +72,9 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 	}
 	e, err := rounds.RoundEvent(ctx, id)
 	switch {
-	case errors.Is(err, game.ErrNotFound) && live != nil:
+	case errors.Is(err, store.ErrNotFound) && live != nil:
 		return replyWith(live, nil)
-	case errors.Is(err, game.ErrNotFound):
+	case errors.Is(err, store.ErrNotFound):
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the result of table %d is not stored yet; retry shortly", m.Table)
 	case err != nil:
 		return nil, err
@@ -83,9 +84,9 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 
 // readEvent answers with the last webhook event of a table's round, for a table of any owner. The caller must name the event's id,
 // which it knows from the webhook.
-func (s *Service) readEvent(ctx context.Context, rounds game.Rounds, table game.TableID, id string) (*linkpb.ReadTableReply, error) {
+func (s *Service) readEvent(ctx context.Context, rounds store.Rounds, table game.TableID, id string) (*linkpb.ReadTableReply, error) {
 	e, err := rounds.RoundEvent(ctx, table)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return nil, err
 	}
 	if e.ID != id {
@@ -95,16 +96,16 @@ func (s *Service) readEvent(ctx context.Context, rounds game.Rounds, table game.
 }
 
 // readForgotten answers for a table that has not continued after a restore. The cluster no longer knows which backend has created it.
-func (s *Service) readForgotten(ctx context.Context, m *linkpb.OwnTable, r game.Restore) (*linkpb.ReadTableReply, error) {
+func (s *Service) readForgotten(ctx context.Context, m *linkpb.OwnTable, r store.Restore) (*linkpb.ReadTableReply, error) {
 	id := game.TableID(m.Table)
-	e, err := s.node.Store.(game.Rounds).RoundEvent(ctx, id)
+	e, err := s.node.Store.(store.Rounds).RoundEvent(ctx, id)
 	if err == nil && m.Owner == "" && e.Result.BackendKey != "" {
 		return s.ended(ctx, e)
 	}
 	unreadable := err == nil && e.Result.Reason != r.Loss()
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		_, err = s.node.Store.(restore.History).Lost(ctx, id)
-		unreadable = errors.Is(err, game.ErrNotFound)
+		unreadable = errors.Is(err, store.ErrNotFound)
 	}
 	if unreadable {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "table %d has ended, and a restore has lost the record of its backend", m.Table)
@@ -120,7 +121,7 @@ type lostTable struct {
 }
 
 // ended answers with the last event of a round.
-func (s *Service) ended(ctx context.Context, e game.Webhook) (*linkpb.ReadTableReply, error) {
+func (s *Service) ended(ctx context.Context, e store.Webhook) (*linkpb.ReadTableReply, error) {
 	users, err := s.subjects(ctx, e.Result.Players)
 	return replyWith(struct {
 		State string `json:"state"`

@@ -13,32 +13,33 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // restoredStore is a database that has been restored once, and has the last event of at most one table.
 type restoredStore struct {
 	logins
-	game.Rounds
-	event   *game.Webhook
+	store.Rounds
+	event   *store.Webhook
 	lost    bool // the table began after the dump
 	failure error
 }
 
-var lastRestore = game.Restore{Generation: 100}
+var lastRestore = store.Restore{Generation: 100}
 
-func (restoredStore) Restores() game.Restores { return game.Restores{lastRestore} }
+func (restoredStore) Restores() store.Restores { return store.Restores{lastRestore} }
 
-func (s restoredStore) Lost(context.Context, game.TableID) (game.Restore, error) {
+func (s restoredStore) Lost(context.Context, game.TableID) (store.Restore, error) {
 	if !s.lost {
-		return game.Restore{}, game.ErrNotFound
+		return store.Restore{}, store.ErrNotFound
 	}
 	return lastRestore, nil
 }
 
-func (s restoredStore) RoundEvent(context.Context, game.TableID) (game.Webhook, error) {
+func (s restoredStore) RoundEvent(context.Context, game.TableID) (store.Webhook, error) {
 	if s.event == nil {
-		return game.Webhook{}, cmp.Or(s.failure, game.ErrNotFound)
+		return store.Webhook{}, cmp.Or(s.failure, store.ErrNotFound)
 	}
 	return *s.event, nil
 }
@@ -53,9 +54,9 @@ func (s *Service) read(t *testing.T, m *linkpb.OwnTable) string {
 
 func TestReadingATableThatTheCoordinatorHasForgotten(t *testing.T) {
 	const before, after = 99, 100 // ids of tables created before and after the restore
-	ordered := &game.Webhook{ID: "e1", Type: game.RoundVoided, Result: game.WebhookResult{BackendKey: "key"}}
-	fromQueue := &game.Webhook{Type: game.RoundVoided}
-	voided := &game.Webhook{Type: game.RoundVoided, Result: game.WebhookResult{Reason: lastRestore.Loss()}}
+	ordered := &store.Webhook{ID: "e1", Type: store.RoundVoided, Result: store.WebhookResult{BackendKey: "key"}}
+	fromQueue := &store.Webhook{Type: store.RoundVoided}
+	voided := &store.Webhook{Type: store.RoundVoided, Result: store.WebhookResult{Reason: lastRestore.Loss()}}
 	for name, c := range map[string]struct {
 		number       uint64
 		owner, event string

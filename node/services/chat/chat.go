@@ -29,6 +29,7 @@ import (
 	"teahouse/node/runtime/memo"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -58,18 +59,18 @@ type Blocks interface {
 }
 
 type Config struct {
-	Talks  game.Talks // required
-	Blocks Blocks     // required
-	Pool   home.Pool  // required; runs the database calls
-	Names  home.Names // required
+	Talks  store.Talks // required
+	Blocks Blocks      // required
+	Pool   home.Pool   // required; runs the database calls
+	Names  home.Names  // required
 	// Restrictions is optional. Without it, public chat has no limit and refusals do not say when a mute ends.
 	Restrictions Restrictions
 	// ComplainNearby stores reports of messages at tables and in rooms. Default: they are refused.
-	ComplainNearby func(context.Context, game.NearbyComplaint) error
+	ComplainNearby func(context.Context, store.NearbyComplaint) error
 	// Enforce applies a stored block to pending challenges. After an error the player is asked to retry. Optional.
 	Enforce func(ctx context.Context, player, other game.PlayerID) error
 	// BlockChanged and MuteChanged are told of each block or mute that is stored or lifted. They must not block. Optional.
-	BlockChanged func(b game.Block, on bool)
+	BlockChanged func(b store.Block, on bool)
 	MuteChanged  func(player game.PlayerID, on bool)
 	// LastBlocked lists the players that a player blocks, for when Blocks fails. Optional.
 	LastBlocked func(game.PlayerID) (others []game.PlayerID, known bool)
@@ -220,7 +221,7 @@ func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response
 			return nil, err
 		}
 		said, heard, err := s.cfg.Talks.Whisper(ctx, line)
-		if errors.Is(err, game.ErrMuted) {
+		if errors.Is(err, store.ErrMuted) {
 			return nil, s.mutedUntil(ctx, player)
 		}
 		if err != nil {
@@ -249,12 +250,12 @@ func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
 }
 
 // clean validates a player's message and applies the blocklist.
-func (s *Service) clean(player game.PlayerID, want *wirepb.SayRequest, name string) (game.Line, error) {
+func (s *Service) clean(player game.PlayerID, want *wirepb.SayRequest, name string) (store.Line, error) {
 	clean, err := s.cfg.Words().Line(want.Text, want.Emote)
 	if err != nil {
-		return game.Line{}, err
+		return store.Line{}, err
 	}
-	return game.Line{
+	return store.Line{
 		To: game.PlayerID(want.To), Player: player, Name: name, Text: clean.Text, Emote: int32(clean.Emote), Key: want.Key,
 		At: s.cfg.Now().Truncate(time.Millisecond),
 	}, nil
@@ -269,13 +270,13 @@ func refuse(reply func(*linkpb.Response), err error) {
 }
 
 // shown converts a message to the form that clients get.
-func shown(l game.Line) *wirepb.ChatLine {
+func shown(l store.Line) *wirepb.ChatLine {
 	return &wirepb.ChatLine{
 		Number: l.Number, Player: uint64(l.Player), Name: l.Name, Text: l.Text, Emote: wirepb.ChatLine_Emote(l.Emote), TimeMs: l.At.UnixMilli(), Key: l.Key,
 	}
 }
 
-func allShown(lines []game.Line) []*wirepb.ChatLine {
+func allShown(lines []store.Line) []*wirepb.ChatLine {
 	all := make([]*wirepb.ChatLine, len(lines))
 	for i, l := range lines {
 		all[i] = shown(l)
@@ -335,7 +336,7 @@ func (s *Service) own(ctx context.Context, player game.PlayerID, want *wirepb.Sa
 
 // matchTalks is a game.Talks that also has the chat of correspondence matches.
 type matchTalks interface {
-	SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []game.MatchLine, next uint64, err error)
+	SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.MatchLine, next uint64, err error)
 }
 
 func (s *Service) ownInMatches(ctx context.Context, player game.PlayerID, from uint64) (*wirepb.SaidReply, error) {
@@ -352,7 +353,7 @@ func (s *Service) ownInMatches(ctx context.Context, player game.PlayerID, from u
 }
 
 func (s *Service) talks(ctx context.Context, player game.PlayerID, want *wirepb.TalksRequest) (*wirepb.TalksReply, error) {
-	talks, err := s.cfg.Talks.Talks(ctx, player, game.Talk{With: game.PlayerID(want.With), At: time.UnixMilli(want.TimeMs)}, maxTalks)
+	talks, err := s.cfg.Talks.Talks(ctx, player, store.Talk{With: game.PlayerID(want.With), At: time.UnixMilli(want.TimeMs)}, maxTalks)
 	if err != nil {
 		return nil, err
 	}
@@ -380,11 +381,11 @@ func (s *Service) block(ctx context.Context, player game.PlayerID, want *wirepb.
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want another player")
 	}
 	err := s.cfg.Blocks.Block(ctx, player, game.PlayerID(want.Player), !want.Undo, maxBlocked, s.cfg.Now())
-	if errors.Is(err, game.ErrFull) {
+	if errors.Is(err, store.ErrFull) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most %d players can be blocked", maxBlocked)
 	}
 	if err == nil && s.cfg.BlockChanged != nil {
-		s.cfg.BlockChanged(game.Block{Player: player, Other: game.PlayerID(want.Player)}, !want.Undo)
+		s.cfg.BlockChanged(store.Block{Player: player, Other: game.PlayerID(want.Player)}, !want.Undo)
 	}
 	if err == nil && !want.Undo && s.cfg.Enforce != nil {
 		err = s.cfg.Enforce(ctx, player, game.PlayerID(want.Player))
@@ -419,10 +420,10 @@ func (s *Service) report(ctx context.Context, player game.PlayerID, want *wirepb
 	if err := s.checkRate(s.speakers, player, linesEvery, freeLines); err != nil {
 		return nil, err
 	}
-	err := s.cfg.Talks.Complain(ctx, game.Complaint{
+	err := s.cfg.Talks.Complain(ctx, store.Complaint{
 		By: player, With: game.PlayerID(want.With), Number: want.Number, Text: want.Text, At: s.cfg.Now(),
 	})
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only another player's message can be reported, and only while it is retained")
 	}
 	return new(wirepb.ReportLineReply), err

@@ -18,6 +18,7 @@ import (
 	"teahouse/node/runtime/home"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
@@ -70,21 +71,21 @@ func (p *paused) wait(ctx context.Context) error {
 	return ctx.Err()
 }
 
-func (p *paused) Say(ctx context.Context, lines []game.Line) ([]game.Line, error) {
+func (p *paused) Say(ctx context.Context, lines []store.Line) ([]store.Line, error) {
 	if err := p.wait(ctx); err != nil {
 		return nil, err
 	}
 	return p.Store.Say(ctx, lines)
 }
 
-func (p *paused) Whisper(ctx context.Context, l game.Line) (game.Line, bool, error) {
+func (p *paused) Whisper(ctx context.Context, l store.Line) (store.Line, bool, error) {
 	if err := p.wait(ctx); err != nil {
 		return l, false, err
 	}
 	return p.Store.Whisper(ctx, l)
 }
 
-func (p *paused) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]game.Line, uint64, error) {
+func (p *paused) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]store.Line, uint64, error) {
 	if err := p.wait(ctx); err != nil {
 		return nil, 0, err
 	}
@@ -440,12 +441,12 @@ func TestDatabasePaused(t *testing.T) {
 // refusing is a database that is down.
 type refusing struct{ talks }
 
-type talks = game.Talks
+type talks = store.Talks
 
-func (refusing) Say(context.Context, []game.Line) ([]game.Line, error) {
+func (refusing) Say(context.Context, []store.Line) ([]store.Line, error) {
 	return nil, errors.New("gone")
 }
-func (refusing) Lines(context.Context, game.PlayerID, game.PlayerID, uint64, uint64, int) ([]game.Line, uint64, error) {
+func (refusing) Lines(context.Context, game.PlayerID, game.PlayerID, uint64, uint64, int) ([]store.Line, uint64, error) {
 	return nil, 0, errors.New("gone")
 }
 
@@ -495,7 +496,7 @@ func testRefusalsOfModeration(t *testing.T) {
 		}
 	}
 	end, account := time.Now().Add(time.Hour).UTC(), &linkpb.Family{EndsUnix: 1}
-	if err := errors.Join(r.store.SetChatLimit(t.Context(), game.ChatForAccounts), r.Mute(t.Context(), 3, end)); err != nil {
+	if err := errors.Join(r.store.SetChatLimit(t.Context(), store.ChatForAccounts), r.Mute(t.Context(), 3, end)); err != nil {
 		t.Fatal(err)
 	}
 	post(1, nil, 0, "public chat is limited to accounts")

@@ -9,12 +9,13 @@ import (
 
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // lastKnown is the content of Config.File: the restrictions that apply if the node starts while the database is down.
 type lastKnown struct {
 	Muted []game.PlayerID `json:"muted"`
-	Limit game.ChatLimit  `json:"limit"`
+	Limit store.ChatLimit `json:"limit"`
 }
 
 // load reads the file. It is a cache, so a missing or damaged one is ignored.
@@ -37,7 +38,7 @@ func (l *lobby) save() error {
 		return nil
 	}
 	l.mu.Lock()
-	last := lastKnown{Muted: slices.Collect(maps.Keys(l.muted)), Limit: game.ChatLimit(l.s.limit.Load())}
+	last := lastKnown{Muted: slices.Collect(maps.Keys(l.muted)), Limit: store.ChatLimit(l.s.limit.Load())}
 	l.mu.Unlock()
 	slices.Sort(last.Muted)
 	text, err := json.Marshal(last)

@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -45,7 +46,7 @@ type lobby struct {
 	mu     sync.Mutex
 	newest *wirepb.EnterChatReply // cached briefly, because all clients of a failed gateway enter at once
 	looked time.Time              // when newest was read from the database
-	recent []game.Line            // the last messages that this node published; the history while the database is unreachable
+	recent []store.Line           // the last messages that this node published; the history while the database is unreachable
 	muted  map[game.PlayerID]bool // muted players, as last read from the database
 }
 
@@ -98,7 +99,7 @@ func (l *lobby) run(ctx context.Context) error {
 
 // publish checks a batch, stores it if the database answers, and sends it to the lobby.
 func (l *lobby) publish(ctx context.Context, batch []queuedMessage) {
-	var lines []game.Line
+	var lines []store.Line
 	var from []queuedMessage
 	var speakers []game.PlayerID
 	for _, b := range batch {
@@ -111,7 +112,7 @@ func (l *lobby) publish(ctx context.Context, batch []queuedMessage) {
 			refuse(b.reply, err)
 			continue
 		}
-		var line game.Line
+		var line store.Line
 		err := panics.Try(func() (err error) {
 			line, err = l.s.clean(b.player, b.want, cmp.Or(names[b.player], b.known))
 			return err
@@ -138,7 +139,7 @@ func (l *lobby) publish(ctx context.Context, batch []queuedMessage) {
 }
 
 // keep stores messages if it can, and returns them ready to publish. A muted player's message is returned as a zero Line.
-func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
+func (l *lobby) keep(ctx context.Context, lines []store.Line) []store.Line {
 	if len(lines) == 0 {
 		return nil
 	}
@@ -151,7 +152,7 @@ func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 			defer l.mu.Unlock()
 			for i, line := range kept {
 				if line.Number == 0 {
-					kept[i], l.muted[line.Player] = game.Line{}, true
+					kept[i], l.muted[line.Player] = store.Line{}, true
 				} else {
 					l.rememberLocked(line)
 				}
@@ -164,9 +165,9 @@ func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 	defer l.mu.Unlock()
 	said := slices.Clone(lines)
 	for i, line := range said {
-		same := func(r game.Line) bool { return r.Player == line.Player && r.Key == line.Key }
+		same := func(r store.Line) bool { return r.Player == line.Player && r.Key == line.Key }
 		if l.muted[line.Player] {
-			said[i] = game.Line{}
+			said[i] = store.Line{}
 		} else if j := slices.IndexFunc(l.recent, same); j >= 0 { // a resend
 			said[i] = l.recent[j]
 		} else {
@@ -176,7 +177,7 @@ func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 	return said
 }
 
-func (l *lobby) rememberLocked(line game.Line) {
+func (l *lobby) rememberLocked(line store.Line) {
 	if len(l.recent) >= maxLines {
 		l.recent = slices.Delete(l.recent, 0, 1)
 	}
@@ -277,7 +278,7 @@ func (s *Service) Line(player game.PlayerID, text string, emote wirepb.ChatLine_
 }
 
 // read returns the newest lobby messages from the database.
-func (l *lobby) read(ctx context.Context, limit int) ([]game.Line, uint64, error) {
+func (l *lobby) read(ctx context.Context, limit int) ([]store.Line, uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
 	return l.s.cfg.Talks.Lines(ctx, 0, 0, 0, newest, limit)

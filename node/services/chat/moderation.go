@@ -8,13 +8,14 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Restrictions reads what moderators have decided about chat.
 type Restrictions interface {
 	// ChatLimit returns the requirement for posting to public chat, such as a number of finished hands, and the players who meet it.
-	ChatLimit(ctx context.Context, players ...game.PlayerID) (game.ChatLimit, []game.PlayerID, error)
+	ChatLimit(ctx context.Context, players ...game.PlayerID) (store.ChatLimit, []game.PlayerID, error)
 	// MutedUntil returns the zero time for a player who is not muted.
 	MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
 }
@@ -87,7 +88,7 @@ func (s *Service) mutedUntil(ctx context.Context, player game.PlayerID) error {
 // admission returns a function that refuses those of the players who may not post to public chat. While the database is down,
 // the last known requirement (game.ChatLimit) applies, and no player can be shown to meet it.
 func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(game.PlayerID) error {
-	limit, checked := game.ChatLimit(s.limit.Load()), false
+	limit, checked := store.ChatLimit(s.limit.Load()), false
 	var admitted []game.PlayerID
 	if s.cfg.Restrictions != nil && !s.lobby.databaseDown.Load() {
 		ctx, cancel := context.WithTimeout(ctx, keepWithin)
@@ -101,11 +102,11 @@ func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(
 	}
 	return func(player game.PlayerID) error {
 		switch {
-		case limit == game.ChatForEveryone || slices.Contains(admitted, player):
+		case limit == store.ChatForEveryone || slices.Contains(admitted, player):
 			return nil
 		case !checked:
 			return game.Errorf(wirepb.Code_UNAVAILABLE, "public chat is limited, and the database is unavailable")
-		case limit == game.ChatForAccounts:
+		case limit == store.ChatForAccounts:
 			return game.Errorf(wirepb.Code_NO_ACCOUNT, "public chat is limited to accounts")
 		}
 		return game.Errorf(wirepb.Code_NO_ACCOUNT, "public chat is limited to accounts and established guests; hands required: %d", limit)
@@ -114,7 +115,7 @@ func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(
 
 // MayPost calls the callback once, with nil if the player may post to public chat. It does not block.
 func (s *Service) MayPost(player game.PlayerID, then func(error)) {
-	if game.ChatLimit(s.limit.Load()) == game.ChatForEveryone {
+	if store.ChatLimit(s.limit.Load()) == store.ChatForEveryone {
 		then(nil)
 		return
 	}
@@ -130,7 +131,7 @@ func (s *Service) Forget(r *wirepb.Removed) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.newest = nil
-	l.recent = slices.DeleteFunc(l.recent, func(line game.Line) bool {
+	l.recent = slices.DeleteFunc(l.recent, func(line store.Line) bool {
 		return uint64(line.Player) == r.Player || r.Lobby != 0 && line.Number == r.Lobby
 	})
 }

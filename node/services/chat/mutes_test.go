@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -51,7 +52,7 @@ func TestLastKnownMutesOutlastARestart(t *testing.T) {
 	if err := errors.Join(s.Mute(t.Context(), 1, later), s.Mute(t.Context(), 2, later), s.Mute(t.Context(), 2, time.Time{})); err != nil {
 		t.Fatal(err)
 	}
-	s.limit.Store(int64(game.ChatForAccounts))
+	s.limit.Store(int64(store.ChatForAccounts))
 	for _, when := range []string{"before", "after"} {
 		synctest.Test(t, func(t *testing.T) {
 			s.cfg.Talks = refusing{} // the database fails before the mutes are read
@@ -89,7 +90,7 @@ func TestAFailedFirstPollCostsNoHistory(t *testing.T) {
 }
 
 func TestEveryMuteIsEnforcedAtTables(t *testing.T) {
-	for _, store := range []game.Talks{manyMuted{}, mutedInPages{}} {
+	for _, store := range []store.Talks{manyMuted{}, mutedInPages{}} {
 		s := &Service{cfg: Config{Talks: store, Now: time.Now}}
 		s.lobby = newLobby(s)
 		muted, err := s.lobby.mutes(t.Context())

@@ -10,6 +10,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,14 +28,14 @@ func (s *Service) ReportNearby(req *linkpb.Request, table game.TableID, room uin
 		if err := s.checkRate(s.speakers, player, linesEvery, freeLines); err != nil {
 			return nil, err
 		}
-		c := game.NearbyComplaint{By: player, Table: table, Room: room, Number: want.Report, Text: want.Reason, At: s.cfg.Now()}
+		c := store.NearbyComplaint{By: player, Table: table, Room: room, Number: want.Report, Text: want.Reason, At: s.cfg.Now()}
 		for _, l := range lines {
-			c.Lines = append(c.Lines, game.Line{
+			c.Lines = append(c.Lines, store.Line{
 				Number: l.Number, Player: game.PlayerID(l.Player), Name: l.Name, Text: l.Text, Emote: int32(l.Emote), At: time.UnixMilli(l.TimeMs),
 			})
 		}
 		err := s.cfg.ComplainNearby(ctx, c)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only a recent message of another player can be reported")
 		}
 		return &wirepb.TalkReply{Reported: true}, err

@@ -29,6 +29,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/fair"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -42,7 +43,7 @@ const beat = 50 * time.Millisecond
 const recentDays = 30
 
 type Config struct {
-	Dailies  game.Dailies         // required
+	Dailies  store.Dailies        // required
 	Games    map[string]game.Game // by name; required
 	Game     string               // the game of the daily hand; default mahjong
 	Pool     home.Pool            // required
@@ -83,7 +84,7 @@ const dayLength = 24 * time.Hour
 // today returns the current day's number, and when it ends.
 func (s *Service) today() (day int32, ends time.Time) {
 	now := s.cfg.Now()
-	clock := game.DayClock(now, s.cfg.TimeZone)
+	clock := store.DayClock(now, s.cfg.TimeZone)
 	day = int32(clock.Unix() / int64(dayLength/time.Second))
 	return day, s.ends(day)
 }
@@ -122,25 +123,25 @@ func (s *Service) Run(ctx context.Context) error {
 }
 
 // deal returns the deal of a day. The first call for a day creates it.
-func (s *Service) deal(ctx context.Context, day int32) (game.Daily, error) {
+func (s *Service) deal(ctx context.Context, day int32) (store.Daily, error) {
 	g, ok := s.cfg.Games[s.cfg.Game]
 	if !ok {
-		return game.Daily{}, game.Errorf(wirepb.Code_NOT_FOUND, "no daily hand")
+		return store.Daily{}, game.Errorf(wirepb.Code_NOT_FOUND, "no daily hand")
 	}
 	rules, err := g.Rules(nil)
 	if err != nil {
-		return game.Daily{}, err
+		return store.Daily{}, err
 	}
 	secret := make([]byte, fair.SeedLen)
 	_, _ = rand.Read(secret) // never fails
-	return s.cfg.Dailies.Daily(ctx, game.Daily{Day: day, Secret: secret, Game: s.cfg.Game, Version: g.Version(), Rules: rules})
+	return s.cfg.Dailies.Daily(ctx, store.Daily{Day: day, Secret: secret, Game: s.cfg.Game, Version: g.Version(), Rules: rules})
 }
 
 // seed returns the seed that a day's commitment covers.
-func seed(d game.Daily) [fair.SeedLen]byte { return table.HandSeed(d.Secret, 1) }
+func seed(d store.Daily) [fair.SeedLen]byte { return table.HandSeed(d.Secret, 1) }
 
-func commitment(d game.Daily) []byte {
-	hash := fair.Commitment(seed(d), uint64(game.DailyTable(d.Day)), 1)
+func commitment(d store.Daily) []byte {
+	hash := fair.Commitment(seed(d), uint64(store.DailyTable(d.Day)), 1)
 	return hash[:]
 }
 
@@ -161,7 +162,7 @@ func (s *Service) get(ctx context.Context, wanted uint32, player game.PlayerID) 
 		}
 		day = int32(wanted)
 	}
-	var d game.Daily
+	var d store.Daily
 	var err error
 	if day == today {
 		d, err = s.deal(ctx, day)
@@ -197,7 +198,7 @@ func (s *Service) get(ctx context.Context, wanted uint32, player game.PlayerID) 
 		switch a, err := s.cfg.Dailies.Attempt(ctx, day, player); {
 		case err == nil:
 			r.Mine = result(a)
-		case !errors.Is(err, game.ErrNotFound):
+		case !errors.Is(err, store.ErrNotFound):
 			return nil, err
 		}
 	}
@@ -216,12 +217,12 @@ func (s *Service) get(ctx context.Context, wanted uint32, player game.PlayerID) 
 	return r, nil
 }
 
-func result(a game.Attempt) *wirepb.DailyResult {
+func result(a store.Attempt) *wirepb.DailyResult {
 	return &wirepb.DailyResult{Day: uint32(a.Day), Done: a.Done, Points: a.Points, Streak: uint32(a.Streak)}
 }
 
 // field compares a result with all others on the same deal. Without a finished result it gives only the overall figures.
-func field(scores []game.Scored, mine *wirepb.DailyResult) *wirepb.DailyField {
+func field(scores []store.Scored, mine *wirepb.DailyResult) *wirepb.DailyField {
 	f := new(wirepb.DailyField)
 	sum := int64(0)
 	for _, s := range scores { // scores are sorted, lowest first
@@ -265,7 +266,7 @@ func (s *Service) play(ctx context.Context, want *wirepb.DailyPlayRequest, playe
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "that day is over or has not started yet")
 	}
 	a, err := s.cfg.Dailies.Attempt(ctx, day, player)
-	if errors.Is(err, game.ErrNotFound) && day == today && want.Number == 0 {
+	if errors.Is(err, store.ErrNotFound) && day == today && want.Number == 0 {
 		a, err = s.begin(ctx, day, player)
 	}
 	if err != nil {
@@ -286,26 +287,26 @@ func (s *Service) play(ctx context.Context, want *wirepb.DailyPlayRequest, playe
 	return &wirepb.DailyPlayReply{Events: at.events(want.Last), NextNumber: uint64(a.Answers) + 1}, nil
 }
 
-func (s *Service) begin(ctx context.Context, day int32, player game.PlayerID) (game.Attempt, error) {
+func (s *Service) begin(ctx context.Context, day int32, player game.PlayerID) (store.Attempt, error) {
 	d, err := s.deal(ctx, day)
 	if err != nil {
-		return game.Attempt{}, err
+		return store.Attempt{}, err
 	}
 	at, err := sit(s.cfg.Games[d.Game], d, player, s.cfg.Names.Of(ctx, player)[player])
 	if err != nil {
-		return game.Attempt{}, err
+		return store.Attempt{}, err
 	}
 	if err := at.goOn(ctx); err != nil {
-		return game.Attempt{}, err
+		return store.Attempt{}, err
 	}
-	a := game.Attempt{Day: day, Player: player, AtMs: s.cfg.Now().UnixMilli()}
+	a := store.Attempt{Day: day, Player: player, AtMs: s.cfg.Now().UnixMilli()}
 	if a.State, err = at.state(); err != nil {
-		return game.Attempt{}, err
+		return store.Attempt{}, err
 	}
 	return s.cfg.Dailies.Begin(ctx, a)
 }
 
-func (s *Service) back(a game.Attempt) (*solo, error) {
+func (s *Service) back(a store.Attempt) (*solo, error) {
 	at, err := back(a.State, func(name string) (game.Game, bool) {
 		g, ok := s.cfg.Games[name]
 		return g, ok
@@ -318,7 +319,7 @@ func (s *Service) back(a game.Attempt) (*solo, error) {
 }
 
 // answer applies the player's move and the bots' replies, and stores the result. A resend changes nothing and succeeds.
-func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *game.Attempt, at *solo) error {
+func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *store.Attempt, at *solo) error {
 	if want.Prompt == 0 { // a daily hand takes no unprompted command, such as turning on auto-play or sending a nonce for the deal
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "only answers to prompts are accepted")
 	}
@@ -338,7 +339,7 @@ func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *
 		return err
 	}
 	stored, err := s.cfg.Dailies.Answer(ctx, next)
-	if errors.Is(err, game.ErrReplaced) {
+	if errors.Is(err, store.ErrReplaced) {
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "the prompt was answered from another session")
 	}
 	if err == nil {
@@ -354,7 +355,7 @@ func (s *Service) Record(ctx context.Context, day int32, player game.PlayerID) (
 	case err != nil:
 		return nil, err
 	case !a.Done || !s.Open(day):
-		return nil, game.ErrNotOver
+		return nil, store.ErrNotOver
 	}
 	at, err := s.back(a)
 	if err != nil {
@@ -365,7 +366,7 @@ func (s *Service) Record(ctx context.Context, day int32, player game.PlayerID) (
 }
 
 func refused(err error) error {
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return game.Errorf(wirepb.Code_NOT_FOUND, "there is no hand for that day")
 	}
 	return err

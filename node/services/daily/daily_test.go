@@ -21,6 +21,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/fair"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -31,27 +32,27 @@ func (pool) Submit(task func()) error { task(); return nil }
 
 // shelf is an in-memory store.
 type shelf struct {
-	deals    map[int32]game.Daily
-	attempts map[game.PlayerID]map[int32]game.Attempt
+	deals    map[int32]store.Daily
+	attempts map[game.PlayerID]map[int32]store.Attempt
 }
 
-func (s *shelf) Daily(_ context.Context, d game.Daily) (game.Daily, error) {
+func (s *shelf) Daily(_ context.Context, d store.Daily) (store.Daily, error) {
 	if _, ok := s.deals[d.Day]; !ok {
 		s.deals[d.Day] = d
 	}
 	return s.deals[d.Day], nil
 }
 
-func (s *shelf) Dealt(_ context.Context, day int32) (game.Daily, error) {
+func (s *shelf) Dealt(_ context.Context, day int32) (store.Daily, error) {
 	if d, ok := s.deals[day]; ok {
 		return d, nil
 	}
-	return game.Daily{}, game.ErrNotFound
+	return store.Daily{}, store.ErrNotFound
 }
 
-func (s *shelf) Begin(ctx context.Context, a game.Attempt) (game.Attempt, error) {
+func (s *shelf) Begin(ctx context.Context, a store.Attempt) (store.Attempt, error) {
 	if s.attempts[a.Player] == nil {
-		s.attempts[a.Player] = map[int32]game.Attempt{}
+		s.attempts[a.Player] = map[int32]store.Attempt{}
 	}
 	if _, ok := s.attempts[a.Player][a.Day]; !ok {
 		s.attempts[a.Player][a.Day] = a
@@ -59,22 +60,22 @@ func (s *shelf) Begin(ctx context.Context, a game.Attempt) (game.Attempt, error)
 	return s.Attempt(ctx, a.Day, a.Player)
 }
 
-func (s *shelf) Attempt(_ context.Context, day int32, player game.PlayerID) (game.Attempt, error) {
+func (s *shelf) Attempt(_ context.Context, day int32, player game.PlayerID) (store.Attempt, error) {
 	if a, ok := s.attempts[player][day]; ok {
 		return a, nil
 	}
-	return game.Attempt{}, game.ErrNotFound
+	return store.Attempt{}, store.ErrNotFound
 }
 
-func (s *shelf) Answer(_ context.Context, a game.Attempt) (game.Attempt, error) {
+func (s *shelf) Answer(_ context.Context, a store.Attempt) (store.Attempt, error) {
 	if old := s.attempts[a.Player][a.Day]; old.Done || old.Answers != a.Answers-1 {
-		return a, game.ErrReplaced
+		return a, store.ErrReplaced
 	}
 	s.attempts[a.Player][a.Day] = a
 	return a, nil
 }
 
-func (s *shelf) Scores(_ context.Context, day int32) (all []game.Scored, _ error) {
+func (s *shelf) Scores(_ context.Context, day int32) (all []store.Scored, _ error) {
 	players := map[int64]int64{}
 	for _, days := range s.attempts {
 		if a := days[day]; a.Done {
@@ -82,12 +83,12 @@ func (s *shelf) Scores(_ context.Context, day int32) (all []game.Scored, _ error
 		}
 	}
 	for _, points := range slices.Sorted(maps.Keys(players)) {
-		all = append(all, game.Scored{Points: points, Players: players[points]})
+		all = append(all, store.Scored{Points: points, Players: players[points]})
 	}
 	return all, nil
 }
 
-func (s *shelf) Attempts(_ context.Context, player game.PlayerID, _ int) ([]game.Attempt, error) {
+func (s *shelf) Attempts(_ context.Context, player game.PlayerID, _ int) ([]store.Attempt, error) {
 	return slices.Collect(maps.Values(s.attempts[player])), nil
 }
 
@@ -107,7 +108,7 @@ func newHouse(t *testing.T) *house {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := &house{t: t, shelf: &shelf{map[int32]game.Daily{}, map[game.PlayerID]map[int32]game.Attempt{}}, now: time.Date(2026, 12, 23, 9, 0, 0, 0, time.UTC), game: g}
+	h := &house{t: t, shelf: &shelf{map[int32]store.Daily{}, map[game.PlayerID]map[int32]store.Attempt{}}, now: time.Date(2026, 12, 23, 9, 0, 0, 0, time.UTC), game: g}
 	h.s, err = daily.New(daily.Config{
 		Dailies: h.shelf, Games: map[string]game.Game{g.Name(): g}, Pool: pool{}, Now: func() time.Time { return h.now },
 		Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "Li Wei" }), Logger: slog.New(slog.DiscardHandler)}, Timeout: time.Minute,
@@ -276,7 +277,7 @@ func testDay(t *testing.T) {
 	}
 
 	day := int32(today.Day)
-	if _, err := h.s.Record(t.Context(), day, 1); !errors.Is(err, game.ErrNotOver) {
+	if _, err := h.s.Record(t.Context(), day, 1); !errors.Is(err, store.ErrNotOver) {
 		t.Errorf("a record on the same day: %v", err)
 	}
 	h.now = time.Date(2026, 12, 24, 0, 29, 59, 0, time.UTC)
@@ -353,7 +354,7 @@ type diary struct {
 	mu sync.Mutex
 }
 
-func (d *diary) Daily(ctx context.Context, one game.Daily) (game.Daily, error) {
+func (d *diary) Daily(ctx context.Context, one store.Daily) (store.Daily, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.shelf.Daily(ctx, one)
@@ -366,7 +367,7 @@ func TestMadeTheDayBefore(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		store := &diary{shelf: shelf{deals: map[int32]game.Daily{}}}
+		store := &diary{shelf: shelf{deals: map[int32]store.Daily{}}}
 		s, err := daily.New(daily.Config{Dailies: store, Games: map[string]game.Game{mahjong.Name(): mahjong}, Pool: pool{}, Now: time.Now})
 		if err != nil {
 			t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -28,9 +29,9 @@ type solo struct {
 }
 
 // sit deals the hand of a day to a player.
-func sit(g game.Game, d game.Daily, player game.PlayerID, name string) (*solo, error) {
+func sit(g game.Game, d store.Daily, player game.PlayerID, name string) (*solo, error) {
 	spec := &linkpb.CreateTable{
-		Table: uint64(game.DailyTable(d.Day)), Secret: d.Secret, Game: d.Game, GameVersion: d.Version, Rules: d.Rules, Hands: 1, Stake: 1,
+		Table: uint64(store.DailyTable(d.Day)), Secret: d.Secret, Game: d.Game, GameVersion: d.Version, Rules: d.Rules, Hands: 1, Stake: 1,
 		Queue: "daily", Dealer: uint32(int(d.Day) % g.Seats()),
 		Seats: []*linkpb.Seat{{Player: uint64(player), Name: name}},
 	}
@@ -127,7 +128,7 @@ func (s *solo) asked() bool {
 }
 
 // result returns the hand's result once it is over.
-func (s *solo) result() (r game.HandResult, over bool) { return s.table.Result(1) }
+func (s *solo) result() (r store.HandResult, over bool) { return s.table.Result(1) }
 
 // events returns the player's events after the given number.
 func (s *solo) events(after uint64) (all []*wirepb.DailyEvent) {

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/runtime/duty"
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -30,7 +31,7 @@ const (
 // BlockStore lists all blocks.
 type BlockStore interface {
 	// BlocksAfter returns up to limit blocks that follow after, in order of player and other.
-	BlocksAfter(ctx context.Context, after game.Block, limit int) ([]game.Block, error)
+	BlocksAfter(ctx context.Context, after store.Block, limit int) ([]store.Block, error)
 }
 
 // KnownBlocks is a node's copy of all blocks between players, which applies when a lookup in the database fails. Every node keeps
@@ -44,9 +45,9 @@ type KnownBlocks struct {
 
 	mu      sync.Mutex
 	known   bool
-	all     []game.Block          // sorted; replaced, never changed
-	changes map[game.Block]change // override all
-	noted   int                   // the number of the last change
+	all     []store.Block          // sorted; replaced, never changed
+	changes map[store.Block]change // override all
+	noted   int                    // the number of the last change
 	unsaved bool
 }
 
@@ -57,27 +58,27 @@ type change struct {
 }
 
 // NewKnownBlocks returns the copy that the file holds, if there is one.
-func NewKnownBlocks(store BlockStore, file string) *KnownBlocks {
-	k := &KnownBlocks{store: store, file: file, wake: make(chan struct{}, 1), changes: make(map[game.Block]change)}
+func NewKnownBlocks(db BlockStore, file string) *KnownBlocks {
+	k := &KnownBlocks{store: db, file: file, wake: make(chan struct{}, 1), changes: make(map[store.Block]change)}
 	k.wake <- struct{}{}
 	data, err := os.ReadFile(file)
 	if err != nil || len(data)%blockSize != 0 {
 		return k // the blocks are unknown until the database answers
 	}
 	for b := range slices.Chunk(data, blockSize) {
-		k.all = append(k.all, game.Block{Player: game.PlayerID(binary.BigEndian.Uint64(b)), Other: game.PlayerID(binary.BigEndian.Uint64(b[8:]))})
+		k.all = append(k.all, store.Block{Player: game.PlayerID(binary.BigEndian.Uint64(b)), Other: game.PlayerID(binary.BigEndian.Uint64(b[8:]))})
 	}
 	k.known = slices.IsSortedFunc(k.all, compareBlocks)
 	return k
 }
 
 // compareBlocks orders ids as the database does, which stores them as signed numbers.
-func compareBlocks(a, b game.Block) int {
+func compareBlocks(a, b store.Block) int {
 	return cmp.Or(cmp.Compare(int64(a.Player), int64(b.Player)), cmp.Compare(int64(a.Other), int64(b.Other)))
 }
 
 // Has reports whether a block was last known to be set. known is false if this node has no copy.
-func (k *KnownBlocks) Has(b game.Block) (has, known bool) {
+func (k *KnownBlocks) Has(b store.Block) (has, known bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if c, changed := k.changes[b]; changed {
@@ -91,7 +92,7 @@ func (k *KnownBlocks) Has(b game.Block) (has, known bool) {
 func (k *KnownBlocks) By(player game.PlayerID) (others []game.PlayerID, known bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	first, _ := slices.BinarySearchFunc(k.all, game.Block{Player: player, Other: game.FirstBlock.Player}, compareBlocks)
+	first, _ := slices.BinarySearchFunc(k.all, store.Block{Player: player, Other: store.FirstBlock.Player}, compareBlocks)
 	for _, b := range k.all[first:] {
 		if b.Player != player {
 			break
@@ -110,7 +111,7 @@ func (k *KnownBlocks) By(player game.PlayerID) (others []game.PlayerID, known bo
 }
 
 // Note records a change that the database has stored. A node that is not told learns of it at its next read.
-func (k *KnownBlocks) Note(b game.Block, on bool) {
+func (k *KnownBlocks) Note(b store.Block, on bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if _, changed := k.changes[b]; !changed && len(k.changes) >= maxChanges {
@@ -146,8 +147,8 @@ func (k *KnownBlocks) read(ctx context.Context) error {
 	if time.Since(k.readAt) < rereadAfter+time.Duration(count)*rereadPerBlock {
 		return nil
 	}
-	all := make([]game.Block, 0, count)
-	for after := game.FirstBlock; len(all) <= maxBlocks; after = all[len(all)-1] {
+	all := make([]store.Block, 0, count)
+	for after := store.FirstBlock; len(all) <= maxBlocks; after = all[len(all)-1] {
 		page, err := k.store.BlocksAfter(ctx, after, blocksPage)
 		if err != nil {
 			return err
@@ -163,7 +164,7 @@ func (k *KnownBlocks) read(ctx context.Context) error {
 	defer k.mu.Unlock()
 	k.unsaved = k.unsaved || !k.known || len(k.changes) > 0 || !slices.Equal(all, k.all)
 	k.all, k.known = all, len(all) <= maxBlocks
-	maps.DeleteFunc(k.changes, func(_ game.Block, c change) bool { return c.number <= noted })
+	maps.DeleteFunc(k.changes, func(_ store.Block, c change) bool { return c.number <= noted })
 	if !k.known {
 		os.Remove(k.file) // it would pass for complete after a restart
 		return fmt.Errorf("there are more than %d blocks", maxBlocks)
@@ -182,7 +183,7 @@ func (k *KnownBlocks) save() error {
 	k.unsaved = false
 	k.mu.Unlock()
 
-	all := slices.DeleteFunc(slices.Clone(stored), func(b game.Block) bool { return changes[b].number != 0 })
+	all := slices.DeleteFunc(slices.Clone(stored), func(b store.Block) bool { return changes[b].number != 0 })
 	for b, c := range changes {
 		if c.on {
 			all = append(all, b)

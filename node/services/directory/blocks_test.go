@@ -13,12 +13,13 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // blockTable is the database's blocks.
 type blockTable struct {
 	mu     sync.Mutex
-	rows   []game.Block
+	rows   []store.Block
 	down   bool
 	during func() // runs once, after a page has been read
 }
@@ -29,13 +30,13 @@ func (b *blockTable) edit(f func()) {
 	f()
 }
 
-func (b *blockTable) BlocksAfter(_ context.Context, after game.Block, limit int) ([]game.Block, error) {
+func (b *blockTable) BlocksAfter(_ context.Context, after store.Block, limit int) ([]store.Block, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.down {
 		return nil, errors.New("down")
 	}
-	page := slices.DeleteFunc(slices.Clone(b.rows), func(row game.Block) bool { return compareBlocks(row, after) <= 0 })
+	page := slices.DeleteFunc(slices.Clone(b.rows), func(row store.Block) bool { return compareBlocks(row, after) <= 0 })
 	if b.during != nil {
 		b.during()
 		b.during = nil
@@ -69,7 +70,7 @@ func TestLastKnownBlocks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, file := &blockTable{down: true}, filepath.Join(t.TempDir(), "blocks.bin")
 		for player := range game.PlayerID(2 * blocksPage) {
-			db.rows = append(db.rows, game.Block{Player: 10 + player, Other: 1})
+			db.rows = append(db.rows, store.Block{Player: 10 + player, Other: 1})
 		}
 		k := NewKnownBlocks(db, file)
 		go k.Run(t.Context())
@@ -93,19 +94,19 @@ func TestLastKnownBlocks(t *testing.T) {
 
 		db.edit(func() {
 			db.down = false
-			db.during = func() { k.Note(game.Block{Player: 2, Other: 3}, true) }
+			db.during = func() { k.Note(store.Block{Player: 2, Other: 3}, true) }
 		})
 		want("after it", 1, 9+2*blocksPage, "is blocked")
 		want("after it", 1, 2, "")
 		want("with a block that the read has missed", 2, 3, "blocks")
 
 		db.edit(func() { db.down = true })
-		k.Note(game.Block{Player: 10, Other: 1}, false)
+		k.Note(store.Block{Player: 10, Other: 1}, false)
 		time.Sleep(time.Hour)
 		want("after an unblock", 10, 1, "")
 		want("in a long outage", 11, 1, "blocks")
 
-		db.edit(func() { db.down, db.rows = false, []game.Block{{Player: 10, Other: 1}} })
+		db.edit(func() { db.down, db.rows = false, []store.Block{{Player: 10, Other: 1}} })
 		want("after changes that the node was not told", 10, 1, "blocks")
 		want("after changes that the node was not told", 11, 1, "")
 

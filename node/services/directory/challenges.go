@@ -12,6 +12,7 @@ import (
 	"teahouse/node/runtime/workers"
 	"teahouse/node/services/login"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -21,12 +22,12 @@ const saveWithin = 10 * time.Second
 // Challenges implements coordinator.Config.Challenges. It is safe for concurrent use. All fields are required.
 type Challenges struct {
 	Store interface {
-		Account(context.Context, game.PlayerID) (game.Account, error)
+		Account(context.Context, game.PlayerID) (store.Account, error)
 		Identities(context.Context, []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error)
 		Blocked(context.Context, game.PlayerID) ([]game.PlayerID, error)
 		FriendsOf(context.Context, []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
-		FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (game.MatchResult, error)
-		SaveChallengeEvents(ctx context.Context, cluster string, events []game.ChallengeEvent) error
+		FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (store.MatchResult, error)
+		SaveChallengeEvents(ctx context.Context, cluster string, events []store.ChallengeEvent) error
 	}
 	Known      *KnownBlocks
 	Cluster    string
@@ -42,7 +43,7 @@ func (d Challenges) Parties(caller game.PlayerID, others []game.PlayerID, names 
 		players := append([]game.PlayerID{caller}, others...)
 		for _, name := range names {
 			id, err := d.Find(ctx, name)
-			if errors.Is(err, game.ErrNotFound) {
+			if errors.Is(err, store.ErrNotFound) {
 				return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no account is named %q", name)
 			} else if err != nil {
 				return nil, err
@@ -61,8 +62,8 @@ func (d Challenges) Parties(caller game.PlayerID, others []game.PlayerID, names 
 // lastKnown describes the caller and the others by their last known blocks alone. It returns nil if this node knows none.
 func (d Challenges) lastKnown(caller game.PlayerID, others []game.PlayerID) (parties []*coordpb.ChallengeParty) {
 	for _, id := range append([]game.PlayerID{caller}, others...) {
-		blocks, _ := d.Known.Has(game.Block{Player: id, Other: caller})
-		blocked, known := d.Known.Has(game.Block{Player: caller, Other: id})
+		blocks, _ := d.Known.Has(store.Block{Player: id, Other: caller})
+		blocked, known := d.Known.Has(store.Block{Player: caller, Other: id})
 		if !known {
 			return nil
 		}
@@ -88,7 +89,7 @@ func (d Challenges) describe(ctx context.Context, players []game.PlayerID) (part
 			return nil, err
 		}
 		_, err := d.Store.Account(ctx, id)
-		if err != nil && !errors.Is(err, game.ErrNotFound) {
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return nil, err
 		}
 		name := cmp.Or(d.Remembered(id), stored[id])
@@ -101,14 +102,14 @@ func (d Challenges) describe(ctx context.Context, players []game.PlayerID) (part
 }
 
 // Finished returns a finished match of a player with its settings, or game.ErrNotFound.
-func (d Challenges) Finished(player game.PlayerID, match game.TableID, done func(game.MatchResult, error)) {
-	workers.Within(d.Pool, identifyWithin, func(ctx context.Context) (game.MatchResult, error) {
+func (d Challenges) Finished(player game.PlayerID, match game.TableID, done func(store.MatchResult, error)) {
+	workers.Within(d.Pool, identifyWithin, func(ctx context.Context) (store.MatchResult, error) {
 		return d.Store.FinishedMatch(ctx, d.Cluster, player, match)
 	}, done)
 }
 
 // SaveEvents puts webhooks into the database's outbox.
-func (d Challenges) SaveEvents(events []game.ChallengeEvent, done func(error)) {
+func (d Challenges) SaveEvents(events []store.ChallengeEvent, done func(error)) {
 	workers.Within(d.Pool, saveWithin, func(ctx context.Context) (struct{}, error) {
 		return struct{}{}, d.Store.SaveChallengeEvents(ctx, d.Cluster, events)
 	}, func(_ struct{}, err error) { done(err) })

@@ -11,6 +11,7 @@ import (
 	"teahouse/node/services/login"
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -20,7 +21,7 @@ const identifyWithin = 1500 * time.Millisecond
 // Players looks up players' names and accounts. It is safe for concurrent use. All fields are required.
 type Players struct {
 	Store interface {
-		Account(context.Context, game.PlayerID) (game.Account, error)
+		Account(context.Context, game.PlayerID) (store.Account, error)
 		Identities(context.Context, []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error)
 		Credited(context.Context, game.PlayerID) (bool, error)
 		Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
@@ -66,7 +67,7 @@ func (p Players) IsCreditedGuest(player game.PlayerID, done func(bool, error)) {
 }
 
 func (p Players) isGuest(ctx context.Context, player game.PlayerID) (bool, error) {
-	if _, err := p.Store.Account(ctx, player); !errors.Is(err, game.ErrNotFound) {
+	if _, err := p.Store.Account(ctx, player); !errors.Is(err, store.ErrNotFound) {
 		return false, err
 	}
 	gone, err := p.Store.Departed(ctx, []game.PlayerID{player})

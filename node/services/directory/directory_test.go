@@ -9,33 +9,34 @@ import (
 
 	"teahouse/node/runtime/workers"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
 func TestIsGuest(t *testing.T) {
 	const guest, registered, deleted, banned = 1, 2, 3, 4
 	ctx := t.Context()
-	store, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "db")})
+	db, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "db")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer store.Close()
+	defer db.Close()
 	pools, err := workers.New(nil, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer pools.Close()
 	register := func(player game.PlayerID, name string) error {
-		return store.Register(ctx, game.Account{Player: player, Name: name, Key: name, Created: time.Now()})
+		return db.Register(ctx, store.Account{Player: player, Name: name, Key: name, Created: time.Now()})
 	}
 	err = errors.Join(
-		store.Migrate(ctx), register(registered, "Ann"), register(deleted, "Bob"), store.Delete(ctx, deleted, "deleted"),
-		store.Ban(ctx, game.Ban{Player: banned, Name: "Cy", Guest: true}),
+		db.Migrate(ctx), register(registered, "Ann"), register(deleted, "Bob"), db.Delete(ctx, deleted, "deleted"),
+		db.Ban(ctx, store.Ban{Player: banned, Name: "Cy", Guest: true}),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	players := Players{Store: store, Pool: pools["lookups"]}
+	players := Players{Store: db, Pool: pools["lookups"]}
 	ask := func(player game.PlayerID) (is bool, err error) {
 		done := make(chan struct{})
 		players.IsGuest(player, func(answer bool, failed error) { is, err = answer, failed; close(done) })
@@ -48,9 +49,9 @@ func TestIsGuest(t *testing.T) {
 		}
 	}
 	for _, player := range []game.PlayerID{guest, registered, banned} {
-		credit, _ := store.Inventory(ctx, player, "duel")
+		credit, _ := db.Inventory(ctx, player, "duel")
 		credit.JSON, credit.Credit = []byte("{}"), true
-		if _, err := store.WriteInventory(ctx, credit); err != nil {
+		if _, err := db.WriteInventory(ctx, credit); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -62,7 +63,7 @@ func TestIsGuest(t *testing.T) {
 			t.Errorf("player %d is a credited guest: %v", player, is)
 		}
 	}
-	store.Close()
+	db.Close()
 	if is, err := ask(guest); is || err == nil {
 		t.Errorf("without the database: %v, %v", is, err)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // claims is a token's payload. It is untyped because providers and their customers add claims of any name and type.
@@ -60,7 +60,7 @@ func (c claims) time(name string) time.Time {
 
 // Times returns the issue and authentication times of a token that Verify has accepted. A refreshed token is new although its user has
 // entered no credentials, so iat stands for the authentication only if the token states no other time.
-func Times(jwt string) game.TokenTimes {
+func Times(jwt string) store.TokenTimes {
 	t := claimsOf(jwt).times()
 	if t.Authenticated.Unix() == 0 {
 		t.Authenticated = t.Issued
@@ -69,8 +69,8 @@ func Times(jwt string) game.TokenTimes {
 }
 
 // times returns the times that the token states.
-func (c claims) times() game.TokenTimes {
-	t := game.TokenTimes{Issued: c.time("iat"), Authenticated: c.time("auth_time")}
+func (c claims) times() store.TokenTimes {
+	t := store.TokenTimes{Issued: c.time("iat"), Authenticated: c.time("auth_time")}
 	methods, _ := c["amr"].([]any)
 	for _, method := range methods { // Supabase has a timestamp for each method instead of auth_time
 		m, _ := method.(map[string]any)

@@ -25,6 +25,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -57,7 +58,7 @@ type Config struct {
 
 // User is the identity in a valid ID token.
 type User struct {
-	game.ExternalLogin
+	store.ExternalLogin
 	Name string // not checked against the name policy; may be empty
 }
 
@@ -125,7 +126,7 @@ func (p *Provider) Verify(ctx context.Context, jwt string) (User, error) {
 	}
 	p.warnOfMismatches(c)
 	p.noteDating(c)
-	return User{game.ExternalLogin{Issuer: p.cfg.Issuer, Subject: token.Subject}, c.publicName(p.cfg.NameClaim)}, nil
+	return User{store.ExternalLogin{Issuer: p.cfg.Issuer, Subject: token.Subject}, c.publicName(p.cfg.NameClaim)}, nil
 }
 
 // verified is the payload of a token whose signature has been checked, as an oidc.KeySet. oidc.RemoteKeySet is not used:

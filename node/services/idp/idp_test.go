@@ -17,6 +17,7 @@ import (
 	"github.com/go-jose/go-jose/v4"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -102,7 +103,7 @@ func TestVerify(t *testing.T) {
 	p := (&server{published: []jose.JSONWebKey{key}}).provider()
 	with := func(claim string, value any) string { return sign(t, jose.EdDSA, key, map[string]any{claim: value}) }
 	good := sign(t, jose.EdDSA, key, map[string]any{"aud": []string{"x", "web"}, "preferred_username": "ann@example.com", "name": "Ann"})
-	if user, err := p.Verify(t.Context(), good); err != nil || user != (User{game.ExternalLogin{Issuer: issuer, Subject: "ann"}, ""}) {
+	if user, err := p.Verify(t.Context(), good); err != nil || user != (User{store.ExternalLogin{Issuer: issuer, Subject: "ann"}, ""}) {
 		t.Fatalf("got %+v, %v", user, err)
 	}
 	parts := strings.Split(good, ".")

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // AliasIssuer is the issuer of every Alias. It is empty because nodes of earlier releases skip that one when they compare the stored
@@ -13,8 +14,8 @@ import (
 const AliasIssuer = ""
 
 // Alias returns the external login that maps a Traits.ObjectID to an account. It is stored in addition to the login of the first subject.
-func Alias(issuer, objectID string) game.ExternalLogin {
-	return game.ExternalLogin{Issuer: AliasIssuer, Subject: issuer + "#" + objectID}
+func Alias(issuer, objectID string) store.ExternalLogin {
+	return store.ExternalLogin{Issuer: AliasIssuer, Subject: issuer + "#" + objectID}
 }
 
 // ObjectID extracts the object id from the subject of an Alias. It returns "" if the alias belongs to another issuer.
@@ -27,7 +28,7 @@ func ObjectID(issuer, alias string) string {
 
 // Guests is a game.ExternalLogins that also maps anonymous users to guests; gormstore.Store describes the methods.
 type Guests interface {
-	ExternalGuest(context.Context, game.ExternalLogin) (game.Account, error)
-	LinkGuest(context.Context, game.PlayerID, game.ExternalLogin) error
+	ExternalGuest(context.Context, store.ExternalLogin) (store.Account, error)
+	LinkGuest(context.Context, game.PlayerID, store.ExternalLogin) error
 	SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error
 }

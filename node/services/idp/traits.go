@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Traits is what a valid token says about its user besides the subject.
@@ -61,7 +61,7 @@ func (c claims) anonymous() bool {
 // Times is like the package-level Times, but does not fall back on iat for tokens of the code flow's client: a provider with a session
 // issues that client new tokens without asking for credentials. The exception is a reauthentication at a provider that cannot state
 // auth_time.
-func (p *Provider) Times(jwt string) game.TokenTimes {
+func (p *Provider) Times(jwt string) store.TokenTimes {
 	c := claimsOf(jwt)
 	if p.cfg.ClientID == "" || !c.addresses(p.cfg.ClientID) {
 		return Times(jwt)

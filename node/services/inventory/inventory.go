@@ -34,6 +34,7 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -60,9 +61,9 @@ var errTooMany = game.Errorf(wirepb.Code_BUSY, "too many inventory requests in p
 
 // Store is the database; gormstore.Store describes the methods.
 type Store interface {
-	Inventory(ctx context.Context, player game.PlayerID, name string) (game.StoredInventory, error)
-	WriteInventory(context.Context, game.StoredInventory) (version string, err error)
-	ConfirmInventory(context.Context, game.StoredInventory) error
+	Inventory(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error)
+	WriteInventory(context.Context, store.StoredInventory) (version string, err error)
+	ConfirmInventory(context.Context, store.StoredInventory) error
 }
 
 // Config describes a Service. All fields are required.
@@ -141,7 +142,7 @@ func Declared(g game.Game) *game.Inventory {
 }
 
 // read returns a player's inventory, which is the initial one unless stored is true.
-func (s *Service) read(ctx context.Context, player game.PlayerID, name string) (v game.StoredInventory, stored bool, err error) {
+func (s *Service) read(ctx context.Context, player game.PlayerID, name string) (v store.StoredInventory, stored bool, err error) {
 	declared := Declared(s.cfg.Games[name])
 	if declared == nil {
 		return v, false, game.Errorf(wirepb.Code_NOT_FOUND, "there is no game %.64q with inventories", name)
@@ -193,7 +194,7 @@ func (s *Service) change(ctx context.Context, player game.PlayerID, m *wirepb.In
 }
 
 // attempt applies a request to the inventory that was read. Its error is INVENTORY_CHANGED if that one is out of date.
-func (s *Service) attempt(ctx context.Context, name string, v game.StoredInventory, id uint64, request []byte) ([]byte, error) {
+func (s *Service) attempt(ctx context.Context, name string, v store.StoredInventory, id uint64, request []byte) ([]byte, error) {
 	if err := s.checkFree(ctx, v.Player, name); err != nil {
 		return nil, err
 	}
@@ -307,7 +308,7 @@ func (s *Service) askRules(name string, inventory, request []byte) (changed []by
 }
 
 // Read returns a player's inventory to a backend.
-func (s *Service) Read(ctx context.Context, player game.PlayerID, name string) (game.StoredInventory, error) {
+func (s *Service) Read(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error) {
 	v, stored, err := s.read(ctx, player, name)
 	if err == nil && !stored && s.cfg.Names(ctx, player)[player] == "" {
 		err = game.Errorf(wirepb.Code_NOT_FOUND, "player %d is not known", player)
@@ -316,7 +317,7 @@ func (s *Service) Read(ctx context.Context, player game.PlayerID, name string) (
 }
 
 // Write replaces a player's inventory for a backend that has read this version, and returns the new one.
-func (s *Service) Write(ctx context.Context, player game.PlayerID, name string, text []byte, version string) (game.StoredInventory, error) {
+func (s *Service) Write(ctx context.Context, player game.PlayerID, name string, text []byte, version string) (store.StoredInventory, error) {
 	v, err := s.Read(ctx, player, name)
 	if err != nil {
 		return v, err

@@ -16,20 +16,21 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // oneRow stores one inventory, whose version is the number of its writes.
 type oneRow struct {
-	row       game.StoredInventory
+	row       store.StoredInventory
 	writes    int
 	intrusion int   // how many of the next writes another writer precedes
 	lostReply error // the result of the next write, which takes effect
 	// outdated is the result of the next read, as from a replica or during a commit.
-	outdated *game.StoredInventory
+	outdated *store.StoredInventory
 }
 
-func (o *oneRow) Inventory(context.Context, game.PlayerID, string) (game.StoredInventory, error) {
+func (o *oneRow) Inventory(context.Context, game.PlayerID, string) (store.StoredInventory, error) {
 	if old := o.outdated; old != nil {
 		o.outdated = nil
 		return *old, nil
@@ -38,14 +39,14 @@ func (o *oneRow) Inventory(context.Context, game.PlayerID, string) (game.StoredI
 	return o.row, nil
 }
 
-func (o *oneRow) ConfirmInventory(_ context.Context, v game.StoredInventory) error {
+func (o *oneRow) ConfirmInventory(_ context.Context, v store.StoredInventory) error {
 	if v.Version != fmt.Sprint(o.writes) {
 		return game.Errorf(wirepb.Code_INVENTORY_CHANGED, "")
 	}
 	return nil
 }
 
-func (o *oneRow) WriteInventory(_ context.Context, v game.StoredInventory) (string, error) {
+func (o *oneRow) WriteInventory(_ context.Context, v store.StoredInventory) (string, error) {
 	if o.intrusion > 0 {
 		o.intrusion--
 		o.writes++
@@ -157,14 +158,14 @@ type slowRow struct {
 	oneRow
 }
 
-func (s *slowRow) Inventory(ctx context.Context, player game.PlayerID, name string) (game.StoredInventory, error) {
+func (s *slowRow) Inventory(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error) {
 	defer time.Sleep(10 * time.Millisecond)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.oneRow.Inventory(ctx, player, name)
 }
 
-func (s *slowRow) WriteInventory(ctx context.Context, v game.StoredInventory) (string, error) {
+func (s *slowRow) WriteInventory(ctx context.Context, v store.StoredInventory) (string, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.oneRow.WriteInventory(ctx, v)
@@ -302,11 +303,11 @@ func (filling) Traits() game.Traits {
 }
 
 func TestARepeatIsNotRejectedOnAnOutdatedRead(t *testing.T) {
-	s, store := start(t)
+	s, db := start(t)
 	const buy = `{"add":{"coins":-1}}`
 	expect(t, s, "a", buy, `{"coins":4}`)
 	s.cfg.Games["shop"] = soldOut{}
-	store.outdated = &game.StoredInventory{Version: "0"}
+	db.outdated = &store.StoredInventory{Version: "0"}
 	expect(t, s, "a", buy, `{"coins":4}`)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"teahouse/node/runtime/home"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -18,7 +19,7 @@ const (
 
 // advance applies the ladder bot's move, if it has an open hand, and plays until its next prompt. It scores finished deals and starts
 // new ones on the way.
-func (s *Service) advance(ctx context.Context, r *game.Rung, line *home.Line, move []byte) error {
+func (s *Service) advance(ctx context.Context, r *store.Rung, line *home.Line, move []byte) error {
 	leave, err := s.cfg.Thinkers.Enter(ctx, r.Player)
 	if err != nil {
 		return err
@@ -54,13 +55,13 @@ func (s *Service) advance(ctx context.Context, r *game.Rung, line *home.Line, mo
 }
 
 // deal deals the hand for the seed in a bot's ladder record. The dealer rotates with each deal.
-func (s *Service) deal(r game.Rung) (game.Hand, error) {
+func (s *Service) deal(r store.Rung) (game.Hand, error) {
 	g := s.cfg.Game
 	return g.Deal(game.Setup{Rules: s.rules, Seed: r.Seed, Dealer: int(r.Deals % uint64(g.Seats())), Version: g.Version()})
 }
 
 // par returns the score that the strong bot gets on the record's current deal, in the same seat.
-func (s *Service) par(ctx context.Context, r game.Rung) (int64, error) {
+func (s *Service) par(ctx context.Context, r store.Rung) (int64, error) {
 	hand, err := s.deal(r)
 	if err != nil {
 		return 0, err
@@ -84,7 +85,7 @@ func (s *Service) par(ctx context.Context, r game.Rung) (int64, error) {
 
 // count adds lead, a deal's score minus the strong bot's on the same deal, to the statistics. Bots are ranked by Sure, the lower end of
 // the 95% confidence interval, so that a few lucky deals take no bot to the top.
-func count(r *game.Rung, lead int64) {
+func count(r *store.Rung, lead int64) {
 	r.Deals++
 	r.Leads = append(r.Leads[max(0, len(r.Leads)+1-lastDeals):], lead)
 	var sum, squares float64

@@ -23,6 +23,7 @@ import (
 	"teahouse/node/runtime/home"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -36,11 +37,11 @@ const (
 )
 
 type Config struct {
-	Ladder   game.Ladder                                                // required
-	Account  func(context.Context, game.PlayerID) (game.Account, error) // required
-	Game     game.Game                                                  // played by its default rules; nil = there is no ladder
-	Pool     home.Pool                                                  // required
-	Thinkers *home.Thinkers                                             // required
+	Ladder   store.Ladder                                                // required
+	Account  func(context.Context, game.PlayerID) (store.Account, error) // required
+	Game     game.Game                                                   // played by its default rules; nil = there is no ladder
+	Pool     home.Pool                                                   // required
+	Thinkers *home.Thinkers                                              // required
 	Names    home.Names
 	Logger   *slog.Logger // default none
 }
@@ -89,7 +90,7 @@ func (s *Service) Show(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 	})
 }
 
-func message(r game.Rung, name string) *wirepb.Rung {
+func message(r store.Rung, name string) *wirepb.Rung {
 	return &wirepb.Rung{Player: uint64(r.Player), Name: name, Deals: r.Deals, Mean: r.Mean, Sure: r.Sure}
 }
 
@@ -128,22 +129,22 @@ func (s *Service) leave(player game.PlayerID) {
 }
 
 // rung returns a bot's ladder record. For a bot that has not played yet, it is at turn 0.
-func (s *Service) rung(ctx context.Context, player game.PlayerID) (game.Rung, error) {
+func (s *Service) rung(ctx context.Context, player game.PlayerID) (store.Rung, error) {
 	if s.cfg.Game == nil {
-		return game.Rung{}, game.Errorf(wirepb.Code_NOT_FOUND, "this cluster has no ladder")
+		return store.Rung{}, game.Errorf(wirepb.Code_NOT_FOUND, "this cluster has no ladder")
 	}
 	r, err := s.cfg.Ladder.Rung(ctx, player)
-	if !errors.Is(err, game.ErrNotFound) {
+	if !errors.Is(err, store.ErrNotFound) {
 		return r, err
 	}
 	a, err := s.cfg.Account(ctx, player)
-	if errors.Is(err, game.ErrNotFound) || err == nil && a.Owner == 0 {
+	if errors.Is(err, store.ErrNotFound) || err == nil && a.Owner == 0 {
 		return r, game.Errorf(wirepb.Code_NOT_FOUND, "the ladder is for bots: log in with a bot account")
 	}
-	return game.Rung{Player: player}, err
+	return store.Rung{Player: player}, err
 }
 
-func (s *Service) play(ctx context.Context, r game.Rung, want *wirepb.LadderPlayRequest) (*wirepb.LadderPlayReply, error) {
+func (s *Service) play(ctx context.Context, r store.Rung, want *wirepb.LadderPlayRequest) (*wirepb.LadderPlayReply, error) {
 	line := &home.Line{Game: s.cfg.Game, Rules: s.rules}
 	if r.Turn > 0 {
 		hand, err := s.cfg.Game.Restore(r.Hand)
@@ -158,7 +159,7 @@ func (s *Service) play(ctx context.Context, r game.Rung, want *wirepb.LadderPlay
 			return nil, err
 		}
 		// Store before replying, or a bot could try two moves on two nodes.
-		if err := s.cfg.Ladder.Climb(ctx, r); errors.Is(err, game.ErrReplaced) {
+		if err := s.cfg.Ladder.Climb(ctx, r); errors.Is(err, store.ErrReplaced) {
 			return nil, game.Errorf(wirepb.Code_BUSY, "the prompt was answered from another session: request the state again")
 		} else if err != nil {
 			return nil, err

@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -24,27 +25,27 @@ const guest, person, bot = 1, 2, 3
 type rig struct {
 	*testing.T
 	s      *Service
-	stored game.Rung
+	stored store.Rung
 	fails  error // returned by Climb
 }
 
 func (r *rig) Submit(task func()) error { task(); return nil }
 
-func (r *rig) Rung(_ context.Context, player game.PlayerID) (game.Rung, error) {
+func (r *rig) Rung(_ context.Context, player game.PlayerID) (store.Rung, error) {
 	if r.stored.Player != player {
-		return game.Rung{}, game.ErrNotFound
+		return store.Rung{}, store.ErrNotFound
 	}
 	return r.stored, nil
 }
 
-func (r *rig) Climb(_ context.Context, next game.Rung) error {
+func (r *rig) Climb(_ context.Context, next store.Rung) error {
 	if r.fails == nil {
 		r.stored = next
 	}
 	return r.fails
 }
 
-func (r *rig) Rungs(context.Context, int) ([]game.Rung, error) { return []game.Rung{r.stored}, nil }
+func (r *rig) Rungs(context.Context, int) ([]store.Rung, error) { return []store.Rung{r.stored}, nil }
 
 func bubble(t *testing.T, run func(*rig)) {
 	mahjong, err := tablegame.New(tablegame.Config{})
@@ -55,10 +56,10 @@ func bubble(t *testing.T, run func(*rig)) {
 		r := &rig{T: t}
 		r.s, err = New(Config{
 			Ladder: r, Pool: r, Game: mahjong, Thinkers: home.NewThinkers(), Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "bot-Deep" })},
-			Account: func(_ context.Context, player game.PlayerID) (a game.Account, err error) {
+			Account: func(_ context.Context, player game.PlayerID) (a store.Account, err error) {
 				switch player {
 				case guest:
-					err = game.ErrNotFound
+					err = store.ErrNotFound
 				case bot:
 					a.Owner = person
 				}
@@ -128,7 +129,7 @@ func TestAnswersCountOnce(t *testing.T) {
 		first := r.play(bot, 0, nil, wirepb.Code_OK)
 		move := r.think(first, game.Weak)
 		r.play(bot, first.Turn, []byte{0xff}, wirepb.Code_MOVE_MALFORMED)
-		r.fails = game.ErrReplaced
+		r.fails = store.ErrReplaced
 		if told := r.play(bot, first.Turn, move, wirepb.Code_BUSY); proto.Size(told) > 0 {
 			r.Errorf("what is not stored is told: %v", told)
 		}
@@ -162,7 +163,7 @@ func TestWhoMayPlay(t *testing.T) {
 }
 
 func TestCount(t *testing.T) {
-	var r game.Rung
+	var r store.Rung
 	for i := range int64(100) {
 		if count(&r, 11-20*(i%2)); r.Ranked != (i+1 >= leastDeals) {
 			t.Fatalf("ranked after %d deals: %t", i+1, r.Ranked)

@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -24,14 +25,14 @@ func (s *Service) anonymousGuests() idp.Guests {
 }
 
 // guestOf returns the guest that a user got while anonymous, or the zero value. It refuses a banned one, and a link to another player.
-func (s *Service) guestOf(ctx context.Context, v visit, user externalUser) (game.Account, error) {
+func (s *Service) guestOf(ctx context.Context, v visit, user externalUser) (store.Account, error) {
 	guests, ok := s.cfg.Ways.Users.(idp.Guests)
 	if !ok {
-		return game.Account{}, nil
+		return store.Account{}, nil
 	}
 	switch guest, err := guests.ExternalGuest(ctx, user.ExternalLogin); {
-	case errors.Is(err, game.ErrNotFound):
-		return game.Account{}, nil
+	case errors.Is(err, store.ErrNotFound):
+		return store.Account{}, nil
 	case err != nil:
 		return guest, err
 	case guest.Banned:
@@ -45,7 +46,7 @@ func (s *Service) guestOf(ctx context.Context, v visit, user externalUser) (game
 
 // anonymous logs in an identity provider's anonymous user as own, the guest that is linked to that user. At the first login, own is
 // zero, and the request's guest or a new one is linked.
-func (s *Service) anonymous(ctx context.Context, v visit, user externalUser, own game.Account) (*wirepb.LoginReply, error) {
+func (s *Service) anonymous(ctx context.Context, v visit, user externalUser, own store.Account) (*wirepb.LoginReply, error) {
 	guests := s.anonymousGuests()
 	player, name := cmp.Or(own.Player, game.PlayerID(v.Player)), own.Name
 	if own.Player == 0 && player != 0 { // link first: that may fail, and the login would already have replaced the guest's session
@@ -74,10 +75,10 @@ func (s *Service) anonymous(ctx context.Context, v visit, user externalUser, own
 }
 
 // promote gives a guest an account, once its user is no longer anonymous. It revokes the guest's tokens, which no account lists.
-func (s *Service) promote(ctx context.Context, guest game.Account, user externalUser) (game.Account, error) {
+func (s *Service) promote(ctx context.Context, guest store.Account, user externalUser) (store.Account, error) {
 	if err := s.ask(ctx, &linkpb.Request{Method: link.MethodLeave, Player: uint64(guest.Player)}, &linkpb.Leave{All: true}, nil); err != nil {
 		return guest, err
 	}
 	user.name = cmp.Or(user.name, guest.Name)
-	return s.registerExternal(ctx, game.Account{Player: guest.Player}, user)
+	return s.registerExternal(ctx, store.Account{Player: guest.Player}, user)
 }

@@ -9,26 +9,27 @@ import (
 	"teahouse/node/services/idp"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // anonymousUsers extends the fake database with the guests that are linked to anonymous users of an identity provider.
 type anonymousUsers struct {
 	*users
-	guests map[game.ExternalLogin]game.PlayerID
+	guests map[store.ExternalLogin]game.PlayerID
 	names  map[game.PlayerID]string
 }
 
-func (u anonymousUsers) ExternalGuest(_ context.Context, l game.ExternalLogin) (game.Account, error) {
+func (u anonymousUsers) ExternalGuest(_ context.Context, l store.ExternalLogin) (store.Account, error) {
 	if u.guests[l] == 0 {
-		return game.Account{}, game.ErrNotFound
+		return store.Account{}, store.ErrNotFound
 	}
-	return game.Account{Player: u.guests[l], Name: u.names[u.guests[l]]}, nil
+	return store.Account{Player: u.guests[l], Name: u.names[u.guests[l]]}, nil
 }
 
-func (u anonymousUsers) LinkGuest(_ context.Context, player game.PlayerID, l game.ExternalLogin) error {
+func (u anonymousUsers) LinkGuest(_ context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	if u.guests[l] != 0 {
-		return game.ErrLinked
+		return store.ErrLinked
 	}
 	u.guests[l] = player
 	return nil
@@ -44,7 +45,7 @@ func (u anonymousUsers) SaveVisits(_ context.Context, names map[game.PlayerID]st
 func TestAnonymousUserKeepsItsGuest(t *testing.T) {
 	w, anonymous := withProvider(t), true
 	w.s.cfg.Level = versions.Growth.Level
-	w.s.cfg.Ways.Users = anonymousUsers{w.s.cfg.Ways.Users.(*users), make(map[game.ExternalLogin]game.PlayerID), make(map[game.PlayerID]string)}
+	w.s.cfg.Ways.Users = anonymousUsers{w.s.cfg.Ways.Users.(*users), make(map[store.ExternalLogin]game.PlayerID), make(map[game.PlayerID]string)}
 	w.s.cfg.Ways.Traits = func(string) idp.Traits { return idp.Traits{Anonymous: anonymous} }
 	w.s.cfg.Names = func(context.Context, ...game.PlayerID) map[game.PlayerID]string {
 		return map[game.PlayerID]string{700: "Cy"}

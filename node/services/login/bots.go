@@ -11,6 +11,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -22,8 +23,8 @@ const botKeyPrefix = "sha256:"
 
 // botName returns the name of a bot account. It starts with game.BotName, so that players can recognize bots.
 func botName(name string) (shown, key string, err error) {
-	name = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(name), game.BotName))
-	return readName(game.BotName + name)
+	name = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(name), store.BotName))
+	return readName(store.BotName + name)
 }
 
 func newBotKey() (key, stored string) {
@@ -41,7 +42,7 @@ func (s *Service) bot(ctx context.Context, v visit, want *wirepb.LoginRequest) (
 	name := lookup(want.Name)
 	key := keyOf(name)
 	a, err := s.named(ctx, name)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return nil, err
 	}
 	w := from(v, key, a)
@@ -85,20 +86,20 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 	out := &wirepb.MakeBotReply{Name: name, Key: secret}
 	switch b, err := s.named(ctx, name); {
 	case err == nil && b.Owner == owner.Player:
-		_, err = s.secure(ctx, b, b.Logins, func(b *game.Account) error { b.Password = stored; return nil })
+		_, err = s.secure(ctx, b, b.Logins, func(b *store.Account) error { b.Password = stored; return nil })
 		return out, err
 	case err == nil:
 		return nil, taken()
-	case !errors.Is(err, game.ErrNotFound):
+	case !errors.Is(err, store.ErrNotFound):
 		return nil, err
 	}
 	if _, _, err := s.unblocked(name, key, nil); err != nil { // only a new bot's name is checked against the blocklist
 		return nil, err
 	}
-	full := game.Errorf(wirepb.Code_BOTS_FULL, "an account can have at most %d bots; delete one first", game.MaxBots)
+	full := game.Errorf(wirepb.Code_BOTS_FULL, "an account can have at most %d bots; delete one first", store.MaxBots)
 	if all, err := s.cfg.Accounts.Owned(ctx, owner.Player); err != nil {
 		return nil, err
-	} else if len(all) >= game.MaxBots {
+	} else if len(all) >= store.MaxBots {
 		return nil, full
 	}
 	// Each bot is a new player, which may displace another from the coordinator's memory.
@@ -106,7 +107,7 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "too many new bots: wait a minute")
 	}
 	// The coordinator assigns a player id only with a login. This login's token is discarded.
-	b := game.Account{Name: name, Key: key, Look: lookOf(name), Password: stored, Owner: owner.Player, Created: s.cfg.Now()}
+	b := store.Account{Name: name, Key: key, Look: lookOf(name), Password: stored, Owner: owner.Player, Created: s.cfg.Now()}
 	in, err := s.enter(ctx, visit{Request: &linkpb.Request{Origin: req.Origin}}, b)
 	if err != nil {
 		return nil, err
@@ -116,9 +117,9 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 		return nil, err
 	}
 	switch err := s.cfg.Accounts.Register(ctx, b); {
-	case errors.Is(err, game.ErrNameTaken):
+	case errors.Is(err, store.ErrNameTaken):
 		return nil, taken()
-	case errors.Is(err, game.ErrBotsFull):
+	case errors.Is(err, store.ErrBotsFull):
 		return nil, full
 	case err != nil:
 		return nil, err
@@ -133,7 +134,7 @@ func (s *Service) dropBot(ctx context.Context, req *linkpb.Request, want *wirepb
 	}
 	b, err := s.cfg.Accounts.Account(ctx, game.PlayerID(want.Player))
 	switch {
-	case errors.Is(err, game.ErrNotFound), err == nil && b.Owner != owner.Player:
+	case errors.Is(err, store.ErrNotFound), err == nil && b.Owner != owner.Player:
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this account has no such bot")
 	case err != nil:
 		return nil, err

@@ -15,6 +15,7 @@ import (
 	"teahouse/node/services/idp"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -31,13 +32,13 @@ type Ways struct {
 
 	// Verify checks an ID token, and returns its user and a suggested name. Its errors are for the client. nil = there
 	// is no identity provider.
-	Verify    func(ctx context.Context, idToken string) (user game.ExternalLogin, name string, err error)
-	Users     game.ExternalLogins // required with Verify
-	Label     string              // the first identity provider's name, for a login button
+	Verify    func(ctx context.Context, idToken string) (user store.ExternalLogin, name string, err error)
+	Users     store.ExternalLogins // required with Verify
+	Label     string               // the first identity provider's name, for a login button
 	LoginURL  string
 	Providers []*wirepb.OidcProvider
 	// Times returns the issue and authentication times of a token that Verify has accepted. nil = every token counts as new.
-	Times func(idToken string) game.TokenTimes
+	Times func(idToken string) store.TokenTimes
 	// Traits describes the user of an ID token that Verify has accepted. nil = only the token's subject is used.
 	Traits func(idToken string) idp.Traits
 }
@@ -82,10 +83,10 @@ func (s *Service) oidc(gateway string, req *linkpb.Request, reply func(*linkpb.R
 			v.idToken = s.cfg.Ways.Times(idToken)
 		}
 		in, err := s.external(ctx, v, user)
-		if errors.Is(err, game.ErrLinked) { // a concurrent first login was faster
+		if errors.Is(err, store.ErrLinked) { // a concurrent first login was faster
 			in, err = s.external(ctx, v, user)
 		}
-		if errors.Is(err, game.ErrLinked) || errors.Is(err, game.ErrHasAccount) {
+		if errors.Is(err, store.ErrLinked) || errors.Is(err, store.ErrHasAccount) {
 			return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "this player is already linked to another login")
 		}
 		return in, err
@@ -102,8 +103,8 @@ func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wi
 	guest := v.Player != 0 && v.Family.GetEndsUnix() == 0
 	accountless := guest || v.Player == 0
 	a, err := s.accountOf(ctx, user)
-	var own game.Account // the guest player of a user who was anonymous before
-	unknown := errors.Is(err, game.ErrNotFound)
+	var own store.Account // the guest player of a user who was anonymous before
+	unknown := errors.Is(err, store.ErrNotFound)
 	if unknown {
 		if own, err = s.guestOf(ctx, v, user); err != nil {
 			return nil, err
@@ -125,7 +126,7 @@ func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wi
 		if user.name == "" && s.cfg.Names != nil {
 			user.name = s.cfg.Names(ctx, player)[player]
 		}
-		a, err = s.registerExternal(ctx, game.Account{Player: player}, user)
+		a, err = s.registerExternal(ctx, store.Account{Player: player}, user)
 	case unknown:
 		if a, err = s.own(ctx, v.Request); err == nil {
 			err = cmp.Or(s.recent(a, v.Request), v.checkRevoked(a)) // else a stolen session could add a permanent login
@@ -157,7 +158,7 @@ func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wi
 
 // newExternal creates a player and its account. The coordinator assigns the id with the first login.
 func (s *Service) newExternal(ctx context.Context, v visit, user externalUser) (*wirepb.LoginReply, error) {
-	a := game.Account{Name: s.externalName(user.name, 0)}
+	a := store.Account{Name: s.externalName(user.name, 0)}
 	for try := 1; try < nameTries && s.registered(ctx, a.Name) == nil; try++ {
 		a.Name = s.externalName(user.name, try)
 	}
@@ -178,7 +179,7 @@ func (s *Service) newExternal(ctx context.Context, v visit, user externalUser) (
 }
 
 // registerExternal stores a under a free name. If a has a name, that is tried first.
-func (s *Service) registerExternal(ctx context.Context, a game.Account, user externalUser) (game.Account, error) {
+func (s *Service) registerExternal(ctx context.Context, a store.Account, user externalUser) (store.Account, error) {
 	logins := user.logins()
 	slices.Reverse(logins) // store the alias first, so that it decides a race between two clients' first logins; accountOf repairs a missing subject
 	for try := range nameTries {
@@ -190,7 +191,7 @@ func (s *Service) registerExternal(ctx context.Context, a game.Account, user ext
 		if err == nil {
 			return a, s.addLogins(ctx, a.Player, logins[1:])
 		}
-		if !errors.Is(err, game.ErrNameTaken) {
+		if !errors.Is(err, store.ErrNameTaken) {
 			return a, err
 		}
 	}
@@ -213,15 +214,15 @@ func (s *Service) externalName(suggested string, try int) string {
 }
 
 // passwordless reports whether an account logs in through an identity provider only.
-func passwordless(a game.Account) bool { return a.Password == "" }
+func passwordless(a store.Account) bool { return a.Password == "" }
 
 func noPassword() error {
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "this account logs in through an identity provider and has no password")
 }
 
 // recent refuses a request whose player has not entered credentials within recentLogin.
-func (s *Service) recent(a game.Account, req *linkpb.Request) error {
-	if !slices.ContainsFunc(a.Logins, func(l game.Login) bool {
+func (s *Service) recent(a store.Account, req *linkpb.Request) error {
+	if !slices.ContainsFunc(a.Logins, func(l store.Login) bool {
 		return l.Family == req.Family.GetNumber() && s.cfg.Now().Sub(l.Since) <= recentLogin &&
 			(l.Authenticated.IsZero() || s.cfg.Now().Sub(l.Authenticated) <= recentLogin)
 	}) {

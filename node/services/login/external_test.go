@@ -9,28 +9,29 @@ import (
 	"teahouse/node/services/idp"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // users adds external logins to the accounts in memory.
 type users struct {
-	game.ExternalLogins
+	store.ExternalLogins
 	db      *memory
-	players map[game.ExternalLogin]game.PlayerID
+	players map[store.ExternalLogin]game.PlayerID
 }
 
-func (u *users) External(ctx context.Context, l game.ExternalLogin) (game.Account, error) {
+func (u *users) External(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
 	return u.db.Account(ctx, u.players[l])
 }
 
-func (u *users) RegisterExternal(ctx context.Context, a game.Account, l game.ExternalLogin) error {
+func (u *users) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
 	if err := u.db.Register(ctx, a); err != nil {
 		return err
 	}
 	return u.LinkExternal(ctx, a.Player, l)
 }
 
-func (u *users) LinkExternal(_ context.Context, player game.PlayerID, l game.ExternalLogin) error {
+func (u *users) LinkExternal(_ context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	u.players[l] = player
 	return nil
 }
@@ -39,10 +40,10 @@ func (u *users) LinkExternal(_ context.Context, player game.PlayerID, l game.Ext
 func withProvider(t *testing.T) *world {
 	w := newWorld(t)
 	w.s.cfg.Ways = Ways{
-		Users: &users{db: w.db, players: make(map[game.ExternalLogin]game.PlayerID)},
-		Verify: func(_ context.Context, token string) (game.ExternalLogin, string, error) {
+		Users: &users{db: w.db, players: make(map[store.ExternalLogin]game.PlayerID)},
+		Verify: func(_ context.Context, token string) (store.ExternalLogin, string, error) {
 			subject, name, _ := strings.Cut(token, "/")
-			return game.ExternalLogin{Subject: subject}, name, nil
+			return store.ExternalLogin{Subject: subject}, name, nil
 		},
 	}
 	return w
@@ -98,10 +99,10 @@ func TestExternalAccounts(t *testing.T) {
 
 func TestAgeOfIDTokens(t *testing.T) {
 	w := withProvider(t)
-	var times game.TokenTimes
-	w.s.cfg.Ways.Times = func(string) game.TokenTimes { return times }
+	var times store.TokenTimes
+	w.s.cfg.Ways.Times = func(string) store.TokenTimes { return times }
 	for _, authenticated := range []time.Time{w.now.Add(-9 * time.Hour), w.now.Add(-recentLogin - time.Second), time.Unix(0, 0)} {
-		times = game.TokenTimes{Issued: w.now, Authenticated: authenticated}
+		times = store.TokenTimes{Issued: w.now, Authenticated: authenticated}
 		in := w.enter("auth.oidc", idToken("ann"), 1)
 		deleted, linked := w.call("account.delete", in, 1, &wirepb.DeleteRequest{}, nil), w.call("auth.oidc", in, 1, idToken("thief"), nil)
 		if deleted != wirepb.Code_LOGIN_WRONG || linked != wirepb.Code_LOGIN_WRONG {
@@ -116,7 +117,7 @@ func TestAgeOfIDTokens(t *testing.T) {
 		},
 	} {
 		ahead := w.now.Add(time.Minute)
-		times = game.TokenTimes{Issued: ahead, Authenticated: w.now}
+		times = store.TokenTimes{Issued: ahead, Authenticated: w.now}
 		revoke(w.enter("auth.oidc", idToken(name), 1))
 		for issued, want := range map[time.Time]wirepb.Code{
 			time.Unix(0, 0): wirepb.Code_TOKEN_INVALID, w.now: wirepb.Code_TOKEN_EXPIRED, ahead: wirepb.Code_TOKEN_EXPIRED, ahead.Add(time.Second): wirepb.Code_OK,

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -23,18 +24,18 @@ import (
 // memory is a database with accounts. Names that were given up are free at once.
 type memory struct {
 	mu   sync.Mutex
-	all  map[game.PlayerID]game.Account
+	all  map[game.PlayerID]store.Account
 	away bool
 	lose int // the write that fails, counting from 1 for the next; 0 = none
 }
 
 var errAway = errors.New("secret of the database")
 
-func (m *memory) find(f func(game.Account) bool) (game.Account, error) {
+func (m *memory) find(f func(store.Account) bool) (store.Account, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.away {
-		return game.Account{}, errAway
+		return store.Account{}, errAway
 	}
 	for _, a := range m.all {
 		if f(a) {
@@ -42,18 +43,18 @@ func (m *memory) find(f func(game.Account) bool) (game.Account, error) {
 			return a, nil
 		}
 	}
-	return game.Account{}, game.ErrNotFound
+	return store.Account{}, store.ErrNotFound
 }
 
-func (m *memory) Named(_ context.Context, key string) (game.Account, error) {
-	return m.find(func(a game.Account) bool { return a.Key == key })
+func (m *memory) Named(_ context.Context, key string) (store.Account, error) {
+	return m.find(func(a store.Account) bool { return a.Key == key })
 }
 
-func (m *memory) Account(_ context.Context, player game.PlayerID) (game.Account, error) {
-	return m.find(func(a game.Account) bool { return a.Player == player })
+func (m *memory) Account(_ context.Context, player game.PlayerID) (store.Account, error) {
+	return m.find(func(a store.Account) bool { return a.Player == player })
 }
 
-func (m *memory) write(a game.Account) error {
+func (m *memory) write(a store.Account) error {
 	if m.lose > 0 {
 		if m.lose--; m.lose == 0 {
 			return errAway
@@ -61,40 +62,40 @@ func (m *memory) write(a game.Account) error {
 	}
 	for _, o := range m.all {
 		if keys := []string{o.Key, cmp.Or(o.Look, o.Key)}; o.Player != a.Player && (slices.Contains(keys, a.Key) || slices.Contains(keys, a.Look)) {
-			return game.ErrNameTaken
+			return store.ErrNameTaken
 		}
 	}
 	m.all[a.Player] = a
 	return nil
 }
 
-func (m *memory) Register(_ context.Context, a game.Account) error {
+func (m *memory) Register(_ context.Context, a store.Account) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, has := m.all[a.Player]; has {
-		return game.ErrHasAccount
+		return store.ErrHasAccount
 	}
 	return m.write(a)
 }
 
-func (m *memory) Change(_ context.Context, player game.PlayerID, _ time.Time, f func(*game.Account) error) (game.Account, error) {
+func (m *memory) Change(_ context.Context, player game.PlayerID, _ time.Time, f func(*store.Account) error) (store.Account, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	a, has := m.all[player]
 	if !has {
-		return game.Account{}, game.ErrNotFound
+		return store.Account{}, store.ErrNotFound
 	}
 	a.Logins = slices.Clone(a.Logins)
 	if err := f(&a); err != nil {
-		return game.Account{}, err
+		return store.Account{}, err
 	}
 	if err := m.write(a); err != nil {
-		return game.Account{}, err
+		return store.Account{}, err
 	}
 	return a, nil
 }
 
-func (m *memory) Owned(_ context.Context, owner game.PlayerID) (bots []game.Account, _ error) {
+func (m *memory) Owned(_ context.Context, owner game.PlayerID) (bots []store.Account, _ error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, a := range m.all {
@@ -131,7 +132,7 @@ func (pool) Submit(task func()) error { task(); return nil }
 
 func newWorld(t testing.TB) *world {
 	w := &world{
-		t: t, db: &memory{all: make(map[game.PlayerID]game.Account)}, sessions: make(map[uint64]string),
+		t: t, db: &memory{all: make(map[game.PlayerID]store.Account)}, sessions: make(map[uint64]string),
 		now: time.Date(2026, 5, 4, 3, 2, 1, 0, time.UTC), last: 100,
 	}
 	var err error

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Find returns the player or bot whose account has a name, ignoring case. Otherwise the error is game.ErrNotFound.
@@ -28,7 +29,7 @@ func lookup(name string) string {
 // typed is lookup for a person's login. It maps a bot's name to one that no account has.
 func typed(name string) string {
 	name = lookup(name)
-	if bot := keyOf(game.BotName); strings.HasPrefix(keyOf(name), bot) || strings.HasPrefix(lookOf(name), bot) {
+	if bot := keyOf(store.BotName); strings.HasPrefix(keyOf(name), bot) || strings.HasPrefix(lookOf(name), bot) {
 		return lookup("")
 	}
 	return name
@@ -36,13 +37,13 @@ func typed(name string) string {
 
 // named returns the account with a normalized name. An account is stored under keyOf(name), or under lookOf(name) if an earlier release
 // made it. The second key is looked up even if the first has matched, so that timing reveals nothing.
-func (s *Service) named(ctx context.Context, name string) (game.Account, error) {
+func (s *Service) named(ctx context.Context, name string) (store.Account, error) {
 	key, look := keyOf(name), lookOf(name)
 	a, err := s.cfg.Accounts.Named(ctx, key)
 	if look != key {
 		switch older, failed := s.cfg.Accounts.Named(ctx, look); {
-		case errors.Is(failed, game.ErrNotFound):
-		case failed != nil, older.Name == name, older.Look == "" && errors.Is(err, game.ErrNotFound):
+		case errors.Is(failed, store.ErrNotFound):
+		case failed != nil, older.Name == name, older.Look == "" && errors.Is(err, store.ErrNotFound):
 			return older, failed
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -32,7 +33,7 @@ func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 			return
 		}
 		want := new(wirepb.GuestRequest)
-		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" || game.IsLoadTest(want.Name) { // no account can hold a load test's name
+		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" || store.IsLoadTest(want.Name) { // no account can hold a load test's name
 			admit(gateway, req, reply)
 			return
 		}
@@ -57,7 +58,7 @@ func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 			switch err := panics.Try(func() error { return s.registered(ctx, name) }); {
 			case err == nil:
 				refuse(taken())
-			case errors.Is(err, game.ErrNotFound):
+			case errors.Is(err, store.ErrNotFound):
 				admitAs(name)
 			default:
 				admitAs("")
@@ -77,7 +78,7 @@ func (s *Service) registered(ctx context.Context, name string) error {
 	}); ok { // NameHeld also knows the accounts' second keys and former names
 		held, err := all.NameHeld(ctx, keys, s.cfg.Now())
 		if err == nil && !held {
-			return game.ErrNotFound
+			return store.ErrNotFound
 		}
 		return err
 	}

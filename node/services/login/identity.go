@@ -7,12 +7,13 @@ import (
 
 	"teahouse/node/services/idp"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // externalUser is the user of a verified ID token.
 type externalUser struct {
-	game.ExternalLogin
+	store.ExternalLogin
 	idp.Traits
 	name string // suggested for a new account
 }
@@ -34,23 +35,23 @@ func (s *Service) verify(ctx context.Context, idToken, name string) (user extern
 }
 
 // logins returns the keys under which the user's account is stored: the subject, and then any alias.
-func (u externalUser) logins() []game.ExternalLogin {
+func (u externalUser) logins() []store.ExternalLogin {
 	if u.ObjectID == "" {
-		return []game.ExternalLogin{u.ExternalLogin}
+		return []store.ExternalLogin{u.ExternalLogin}
 	}
-	return []game.ExternalLogin{u.ExternalLogin, idp.Alias(u.Issuer, u.ObjectID)}
+	return []store.ExternalLogin{u.ExternalLogin, idp.Alias(u.Issuer, u.ObjectID)}
 }
 
 // accountOf returns a user's account, or game.ErrNotFound. It adds the keys that the account lacks, also if it is banned.
 //
 // Earlier releases stored only subjects, so a user may have one account per client. Each stays reachable by its subject. The first to
 // log in gets the alias, and a ban of that one also keeps the user out of the others.
-func (s *Service) accountOf(ctx context.Context, user externalUser) (game.Account, error) {
-	var found game.Account
-	var missing []game.ExternalLogin
+func (s *Service) accountOf(ctx context.Context, user externalUser) (store.Account, error) {
+	var found store.Account
+	var missing []store.ExternalLogin
 	for _, l := range user.logins() {
 		switch a, err := s.cfg.Ways.Users.External(ctx, l); {
-		case errors.Is(err, game.ErrNotFound):
+		case errors.Is(err, store.ErrNotFound):
 			missing = append(missing, l)
 		case err != nil:
 			return a, err
@@ -59,15 +60,15 @@ func (s *Service) accountOf(ctx context.Context, user externalUser) (game.Accoun
 		}
 	}
 	if found.Player == 0 {
-		return found, game.ErrNotFound
+		return found, store.ErrNotFound
 	}
 	return found, s.addLogins(ctx, found.Player, missing)
 }
 
 // addLogins links each login, unless it is taken or the account has one of its issuer.
-func (s *Service) addLogins(ctx context.Context, player game.PlayerID, logins []game.ExternalLogin) error {
+func (s *Service) addLogins(ctx context.Context, player game.PlayerID, logins []store.ExternalLogin) error {
 	for _, l := range logins {
-		if err := s.cfg.Ways.Users.LinkExternal(ctx, player, l); err != nil && !errors.Is(err, game.ErrLinked) {
+		if err := s.cfg.Ways.Users.LinkExternal(ctx, player, l); err != nil && !errors.Is(err, store.ErrLinked) {
 			return err
 		}
 	}

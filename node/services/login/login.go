@@ -20,6 +20,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -30,8 +31,8 @@ const maxLogins = 16
 const maxOrigins = 4
 
 type Config struct {
-	Accounts game.Accounts // required
-	Pool     home.Pool     // required
+	Accounts store.Accounts // required
+	Pool     home.Pool      // required
 	// Coordinator asks the coordinator's leader, and waits for its answer. Required.
 	Coordinator func(context.Context, *linkpb.Request) (*linkpb.Response, error)
 	// Disabled names the features that are switched off, for auth.options.
@@ -122,14 +123,14 @@ type visit struct {
 	*linkpb.Request
 	gateway string
 	device  string
-	idToken game.TokenTimes // zero = the request has no ID token
+	idToken store.TokenTimes // zero = the request has no ID token
 }
 
 // errLoadTest keeps the standing of a load test's guest, which only its name hides, off the leaderboards.
 var errLoadTest = game.Errorf(wirepb.Code_BAD_REQUEST, "the guest of a load test cannot get an account; log out first")
 
 // isLoadTest reports whether the request comes from the guest of a load test.
-func (v visit) isLoadTest() bool { return v.Player != 0 && game.IsLoadTest(v.Family.GetName()) }
+func (v visit) isLoadTest() bool { return v.Player != 0 && store.IsLoadTest(v.Family.GetName()) }
 
 // entry makes the handler of a method that logs in.
 func entry[Q any, P interface {
@@ -162,7 +163,7 @@ func (s *Service) checkGuest(ctx context.Context, req *linkpb.Request) error {
 		return nil
 	}
 	_, err := s.cfg.Accounts.Account(ctx, game.PlayerID(req.Player))
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return game.Errorf(wirepb.Code_LOGGED_OUT, "this login was revoked: log in again")
 	}
 	return err
@@ -190,7 +191,7 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 	switch _, err := s.named(ctx, name); {
 	case err == nil:
 		return s.again(ctx, v, name, password)
-	case !errors.Is(err, game.ErrNotFound):
+	case !errors.Is(err, store.ErrNotFound):
 		return nil, err
 	}
 	hash, err := s.hasher.hash(ctx, password)
@@ -198,7 +199,7 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 		return nil, err
 	}
 	// A new player is created by its first login. If the name is taken meanwhile, the player is forgotten like a guest who left.
-	a := game.Account{Player: game.PlayerID(v.Player), Name: name, Key: key, Look: lookOf(name), Password: hash, Created: s.cfg.Now()}
+	a := store.Account{Player: game.PlayerID(v.Player), Name: name, Key: key, Look: lookOf(name), Password: hash, Created: s.cfg.Now()}
 	var in *wirepb.LoginReply
 	if v.Player == 0 {
 		if in, err = s.enter(ctx, v, a); err != nil {
@@ -208,9 +209,9 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 		s.begin(&a, v, in)
 	}
 	switch err := s.cfg.Accounts.Register(ctx, a); {
-	case errors.Is(err, game.ErrNameTaken): // perhaps by an earlier attempt of this request
+	case errors.Is(err, store.ErrNameTaken): // perhaps by an earlier attempt of this request
 		return s.again(ctx, v, name, password)
-	case errors.Is(err, game.ErrHasAccount):
+	case errors.Is(err, store.ErrHasAccount):
 		return nil, game.Errorf(wirepb.Code_HAS_ACCOUNT, "this guest has already registered; log in instead")
 	case err != nil:
 		return nil, err
@@ -245,7 +246,7 @@ func (s *Service) again(ctx context.Context, v visit, name, password string) (*w
 
 // login handles auth.login.
 func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest) (*wirepb.LoginReply, error) {
-	if strings.HasPrefix(strings.TrimSpace(want.Name), game.BotName) {
+	if strings.HasPrefix(strings.TrimSpace(want.Name), store.BotName) {
 		return s.bot(ctx, v, want)
 	}
 	if s.cfg.Ways.NoPasswords {
@@ -263,9 +264,9 @@ func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest)
 }
 
 // verifyPassword returns the account if the password is right. An unknown name takes as long as a wrong password, and gives the same error.
-func (s *Service) verifyPassword(ctx context.Context, v visit, name, password string) (game.Account, error) {
+func (s *Service) verifyPassword(ctx context.Context, v visit, name, password string) (store.Account, error) {
 	a, err := s.named(ctx, name)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return a, err
 	}
 	w := from(v, keyOf(name), a)
@@ -291,7 +292,7 @@ func (s *Service) verifyPassword(ctx context.Context, v visit, name, password st
 		return a, err
 	}
 	before := a.Password
-	a, err = s.change(ctx, a.Player, func(a *game.Account) error {
+	a, err = s.change(ctx, a.Player, func(a *store.Account) error {
 		if a.Password == before {
 			a.Password = hash
 		}
@@ -308,12 +309,12 @@ func wrong() error {
 }
 
 // from returns the rate-limit key of an attempt: the logged-in player, an address that the account knows, or any other client.
-func from(v visit, key string, a game.Account) limitKey {
+func from(v visit, key string, a store.Account) limitKey {
 	key = cmp.Or(a.Key, key) // prefer the stored key: several name keys can find an older account, and must share one limit
 	if v.Player != 0 && game.PlayerID(v.Player) == a.Player {
 		return limitKey{key, v.Player}
 	}
-	if v.Origin != 0 && (slices.Contains(a.Origins, v.Origin) || slices.ContainsFunc(a.Logins, func(l game.Login) bool { return l.Origin == v.Origin })) {
+	if v.Origin != 0 && (slices.Contains(a.Origins, v.Origin) || slices.ContainsFunc(a.Logins, func(l store.Login) bool { return l.Origin == v.Origin })) {
 		return limitKey{key, v.Origin}
 	}
 	return limitKey{key, 0}
@@ -330,7 +331,7 @@ func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequ
 		return nil, err
 	}
 	a, err := s.named(ctx, name)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return nil, err
 	}
 	w := from(v, keyOf(name), a)
@@ -345,16 +346,16 @@ func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequ
 		return nil, wrong()
 	}
 	code := sha256.Sum256([]byte(cleanCode(want.Code)))
-	use := func(a *game.Account) error {
+	use := func(a *store.Account) error {
 		if string(a.Reset.Code) == string(code[:]) && s.cfg.Now().Before(a.Reset.Until) {
-			a.Password, a.Reset = hash, game.Reset{}
+			a.Password, a.Reset = hash, store.Reset{}
 			return nil
 		}
 		i := slices.IndexFunc(a.Codes, func(c []byte) bool { return string(c) == string(code[:]) }) // compares hashes, so timing reveals nothing
 		if i < 0 {
 			return wrong()
 		}
-		a.Password, a.Codes, a.Reset = hash, slices.Delete(slices.Clone(a.Codes), i, i+1), game.Reset{}
+		a.Password, a.Codes, a.Reset = hash, slices.Delete(slices.Clone(a.Codes), i, i+1), store.Reset{}
 		return nil
 	}
 	if tried := a; use(&tried) != nil {
@@ -372,7 +373,7 @@ func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequ
 
 // secure revokes logins and then lets f change the password. In that order, a failure leaves the old password or code valid for a retry.
 // A revoked client may log in again at once with the old password, so the logins that began meanwhile are revoked too.
-func (s *Service) secure(ctx context.Context, a game.Account, out []game.Login, f func(*game.Account) error) (game.Account, error) {
+func (s *Service) secure(ctx context.Context, a store.Account, out []store.Login, f func(*store.Account) error) (store.Account, error) {
 	if err := s.expel(ctx, a.Player, out...); err != nil {
 		return a, err
 	}
@@ -380,13 +381,13 @@ func (s *Service) secure(ctx context.Context, a game.Account, out []game.Login, 
 	if err != nil {
 		return a, err
 	}
-	return now, s.end(ctx, a.Player, slices.DeleteFunc(slices.Clone(now.Logins), func(l game.Login) bool {
-		return slices.ContainsFunc(a.Logins, func(before game.Login) bool { return before.Family == l.Family })
+	return now, s.end(ctx, a.Player, slices.DeleteFunc(slices.Clone(now.Logins), func(l store.Login) bool {
+		return slices.ContainsFunc(a.Logins, func(before store.Login) bool { return before.Family == l.Family })
 	})...)
 }
 
 // admit starts a session for an account, and records the login in the account.
-func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.LoginReply, error) {
+func (s *Service) admit(ctx context.Context, v visit, a store.Account) (*wirepb.LoginReply, error) {
 	revoked, err := s.revokedLogins(ctx, a)
 	if err != nil {
 		return nil, err
@@ -395,7 +396,7 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 	if err != nil {
 		return nil, err
 	}
-	now, err := s.change(ctx, a.Player, func(now *game.Account) error {
+	now, err := s.change(ctx, a.Player, func(now *store.Account) error {
 		if now.Password != a.Password { // the password has changed since it was checked
 			return wrong()
 		}
@@ -403,7 +404,7 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 		s.begin(now, v, in)
 		return v.checkRevoked(*now)
 	})
-	if errors.Is(err, game.ErrNotFound) { // the account was deleted meanwhile, but s.enter has put its name back into the coordinator
+	if errors.Is(err, store.ErrNotFound) { // the account was deleted meanwhile, but s.enter has put its name back into the coordinator
 		err = errors.Join(wrong(), s.setName(ctx, a.Player, deleted))
 	}
 	if err != nil { // revoke the new login, or the owner could neither see nor revoke it
@@ -413,21 +414,21 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 }
 
 // good lists the logins of an account that have neither expired nor been revoked.
-func (s *Service) good(a game.Account) []game.Login {
-	return slices.DeleteFunc(slices.Clone(a.Logins), func(l game.Login) bool {
+func (s *Service) good(a store.Account) []store.Login {
+	return slices.DeleteFunc(slices.Clone(a.Logins), func(l store.Login) bool {
 		return s.cfg.Now().Sub(l.Since) >= token.AccountLifetime || s.cfg.Ended(uint64(a.Player), l.Family)
 	})
 }
 
 // begin records a login in its account.
-func (s *Service) begin(a *game.Account, v visit, in *wirepb.LoginReply) {
-	a.Logins = append(s.good(*a), game.Login{Family: in.Epoch, Device: v.device, Origin: v.Origin, Since: s.cfg.Now(), TokenTimes: v.idToken})
+func (s *Service) begin(a *store.Account, v visit, in *wirepb.LoginReply) {
+	a.Logins = append(s.good(*a), store.Login{Family: in.Epoch, Device: v.device, Origin: v.Origin, Since: s.cfg.Now(), TokenTimes: v.idToken})
 	others := slices.DeleteFunc(slices.Clone(a.Origins), func(o uint64) bool { return o == v.Origin })
 	a.Origins = append(others[max(0, len(others)+1-maxOrigins):], v.Origin)
 }
 
 // enter has the coordinator start a session. If a.Player is 0, the coordinator creates a player.
-func (s *Service) enter(ctx context.Context, v visit, a game.Account) (*wirepb.LoginReply, error) {
+func (s *Service) enter(ctx context.Context, v visit, a store.Account) (*wirepb.LoginReply, error) {
 	in := new(wirepb.LoginReply)
 	return in, s.ask(ctx, &linkpb.Request{
 		Method: link.MethodEnter, Player: uint64(a.Player), Session: v.Session, Origin: v.Origin, Trace: v.Trace, OpenTables: v.OpenTables,
@@ -444,7 +445,7 @@ func (s *Service) leave(ctx context.Context, player game.PlayerID, family uint64
 }
 
 // end revokes logins of an account. It removes them from the list last, so that a retry after a failure finds them.
-func (s *Service) end(ctx context.Context, player game.PlayerID, logins ...game.Login) error {
+func (s *Service) end(ctx context.Context, player game.PlayerID, logins ...store.Login) error {
 	if len(logins) == 0 {
 		return nil
 	}
@@ -456,9 +457,9 @@ func (s *Service) end(ctx context.Context, player game.PlayerID, logins ...game.
 	if err := leaving.Wait(); err != nil {
 		return err
 	}
-	_, err := s.change(ctx, player, func(a *game.Account) error {
-		a.Logins = slices.DeleteFunc(a.Logins, func(l game.Login) bool {
-			return slices.ContainsFunc(logins, func(e game.Login) bool { return e.Family == l.Family })
+	_, err := s.change(ctx, player, func(a *store.Account) error {
+		a.Logins = slices.DeleteFunc(a.Logins, func(l store.Login) bool {
+			return slices.ContainsFunc(logins, func(e store.Login) bool { return e.Family == l.Family })
 		})
 		return nil
 	})
@@ -482,6 +483,6 @@ func (s *Service) ask(ctx context.Context, req *linkpb.Request, what, answer pro
 	return proto.Unmarshal(r.Payload, answer)
 }
 
-func (s *Service) change(ctx context.Context, player game.PlayerID, f func(*game.Account) error) (game.Account, error) {
+func (s *Service) change(ctx context.Context, player game.PlayerID, f func(*store.Account) error) (store.Account, error) {
 	return s.cfg.Accounts.Change(ctx, player, s.cfg.Now(), f)
 }

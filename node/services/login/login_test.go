@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -289,7 +290,7 @@ func TestOldHashesAndBans(t *testing.T) {
 	if !strings.Contains(a.Password, "t=2") {
 		t.Errorf("the hash is %s", a.Password)
 	}
-	w.db.all[a.Player] = func() game.Account { a.Banned = true; return a }()
+	w.db.all[a.Player] = func() store.Account { a.Banned = true; return a }()
 	if code := w.call("auth.login", nil, 1, right, nil); code != wirepb.Code_BANNED {
 		t.Errorf("banned: %v", code)
 	}
@@ -358,7 +359,7 @@ type overtaken struct {
 	by func()
 }
 
-func (o *overtaken) Named(ctx context.Context, key string) (game.Account, error) {
+func (o *overtaken) Named(ctx context.Context, key string) (store.Account, error) {
 	if o.by != nil {
 		defer o.by()
 		o.by = nil
@@ -412,11 +413,11 @@ func TestOwnerEndsAnOperatorsCode(t *testing.T) {
 // registeredTwice is a database in which another attempt of the same request registers first.
 type registeredTwice struct{ *memory }
 
-func (o registeredTwice) Register(ctx context.Context, a game.Account) error {
+func (o registeredTwice) Register(ctx context.Context, a store.Account) error {
 	if err := o.memory.Register(ctx, a); err != nil {
 		return err
 	}
-	return game.ErrNameTaken
+	return store.ErrNameTaken
 }
 
 // A gateway resends a call whose link has failed, while the first attempt may still be hashing the password.

@@ -12,6 +12,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -21,7 +22,7 @@ const registeredWithin = time.Minute
 
 // history is a game.Accounts that knows its restores; see gormstore.Store.
 type history interface {
-	Restores() game.Restores
+	Restores() store.Restores
 	LossAccepted(context.Context) (time.Time, error)
 	Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
 }
@@ -29,20 +30,20 @@ type history interface {
 // asGuest returns the request as a guest's if a restore has lost the account of its token, and otherwise unchanged. The player had
 // registered after the dump, so the token is the only way back to what the dump holds of the guest.
 func (s *Service) asGuest(ctx context.Context, req *linkpb.Request) (*linkpb.Request, error) {
-	store, known := s.cfg.Accounts.(history)
+	db, known := s.cfg.Accounts.(history)
 	family, player := req.GetFamily(), game.PlayerID(req.Player)
-	if !known || s.cfg.Ways.NoGuests || family.GetEndsUnix() == 0 || strings.HasPrefix(family.GetName(), game.BotName) {
+	if !known || s.cfg.Ways.NoGuests || family.GetEndsUnix() == 0 || strings.HasPrefix(family.GetName(), store.BotName) {
 		return req, nil
 	}
 	began := time.Unix(family.EndsUnix, 0).Add(-token.AccountLifetime)
-	undid := func(r game.Restore) bool { return began.After(r.To.Add(-registeredWithin)) && began.Before(r.At) }
-	if !slices.ContainsFunc(store.Restores(), undid) || s.cfg.Ended(req.Player, family.Number) {
+	undid := func(r store.Restore) bool { return began.After(r.To.Add(-registeredWithin)) && began.Before(r.At) }
+	if !slices.ContainsFunc(db.Restores(), undid) || s.cfg.Ended(req.Player, family.Number) {
 		return req, nil
 	}
-	if _, err := s.cfg.Accounts.Account(ctx, player); !errors.Is(err, game.ErrNotFound) {
+	if _, err := s.cfg.Accounts.Account(ctx, player); !errors.Is(err, store.ErrNotFound) {
 		return req, err
 	}
-	if gone, err := store.Departed(ctx, []game.PlayerID{player}); err != nil || len(gone) > 0 {
+	if gone, err := db.Departed(ctx, []game.PlayerID{player}); err != nil || len(gone) > 0 {
 		return req, err
 	}
 	guest := proto.CloneOf(req)

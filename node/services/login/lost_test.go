@@ -8,18 +8,19 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // restored is a database that has come from a dump.
 type restored struct {
 	*memory
-	restore  game.Restore
+	restore  store.Restore
 	departed []game.PlayerID
 	accepted time.Time
 }
 
-func (r restored) Restores() game.Restores { return game.Restores{r.restore} }
+func (r restored) Restores() store.Restores { return store.Restores{r.restore} }
 
 func (r restored) LossAccepted(context.Context) (time.Time, error) { return r.accepted, nil }
 
@@ -43,7 +44,7 @@ func TestAnAccountThatARestoreHasLost(t *testing.T) {
 			w := newWorld(t)
 			in := w.enter("auth.register", register("Ann"), 0)
 			clear(w.db.all)
-			db := restored{memory: w.db, restore: game.Restore{To: w.now.Add(c.dump), At: w.now.Add(c.restore)}}
+			db := restored{memory: w.db, restore: store.Restore{To: w.now.Add(c.dump), At: w.now.Add(c.restore)}}
 			if c.deleted {
 				db.departed = []game.PlayerID{game.PlayerID(in.Player)}
 			}
@@ -68,7 +69,7 @@ func TestAnAccountThatARestoreHasLost(t *testing.T) {
 
 func TestAWrongLoginNamesOnlyTheLatestLoss(t *testing.T) {
 	w := newWorld(t)
-	restore := game.Restore{To: w.now.Add(-2 * time.Hour), At: w.now.Add(-time.Hour)}
+	restore := store.Restore{To: w.now.Add(-2 * time.Hour), At: w.now.Add(-time.Hour)}
 	for accepted, named := range map[time.Duration]bool{-time.Minute: true, time.Minute: false} {
 		w.s.cfg.Accounts = restored{memory: w.db, restore: restore, accepted: restore.At.Add(accepted)}
 		err := w.s.explainWrong(t.Context(), game.Errorf(wirepb.Code_LOGIN_WRONG, "Wrong name or password."))

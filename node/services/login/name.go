@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/width"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -26,8 +27,8 @@ const (
 
 // Names that only the cluster and its operators use. All are compared by appearance.
 var (
-	reservedStarts     = []string{"guest-", game.LoadTestPrefix, game.BotName, "teahouse"} // reserved at the start of the name
-	reservedWordStarts = []string{"admin", "管理员", "管理員"}                                   // reserved at the start of any word
+	reservedStarts     = []string{"guest-", store.LoadTestPrefix, store.BotName, "teahouse"} // reserved at the start of the name
+	reservedWordStarts = []string{"admin", "管理员", "管理員"}                                     // reserved at the start of any word
 	reservedFirstWords = []string{"staff", "system", "moderator", deleted, "系统", "系統", "客服"}
 )
 

@@ -9,6 +9,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Close bans an account and its bots, or lifts the ban. A ban ends the bots' sessions and correspondence matches, but not those of the
@@ -26,7 +27,7 @@ func (s *Service) Suspend(ctx context.Context, player game.PlayerID) error {
 }
 
 func (s *Service) setClosed(ctx context.Context, player game.PlayerID, closed bool, resign func(ctx context.Context, bot game.PlayerID, name string) error) error {
-	close := func(a *game.Account) error {
+	close := func(a *store.Account) error {
 		a.Banned = closed
 		return nil
 	}
@@ -55,8 +56,8 @@ const resetLasts = 24 * time.Hour
 // The error is game.ErrNotFound for a guest.
 func (s *Service) Reset(ctx context.Context, player game.PlayerID) (code string, err error) {
 	code, hash := newCode()
-	_, err = s.change(ctx, player, func(a *game.Account) error {
-		a.Reset = game.Reset{Code: hash, Until: s.cfg.Now().Add(resetLasts)}
+	_, err = s.change(ctx, player, func(a *store.Account) error {
+		a.Reset = store.Reset{Code: hash, Until: s.cfg.Now().Add(resetLasts)}
 		return nil
 	})
 	return code, err

@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -193,7 +194,7 @@ func (m lateBot) Delete(ctx context.Context, player game.PlayerID, name string) 
 	if player == 999 {
 		return m.memory.Delete(ctx, player, name)
 	}
-	return errors.Join(m.Register(ctx, game.Account{Player: 999, Name: "bot-late", Key: "bot-late", Owner: player}), m.memory.Delete(ctx, player, name))
+	return errors.Join(m.Register(ctx, store.Account{Player: 999, Name: "bot-late", Key: "bot-late", Owner: player}), m.memory.Delete(ctx, player, name))
 }
 
 func TestNoBotOutlivesItsOwner(t *testing.T) {

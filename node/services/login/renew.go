@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -68,8 +69,8 @@ func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Fa
 	defer cancel()
 	next = proto.CloneOf(req.Family)
 	fresh := fresh()
-	a, err := s.change(ctx, game.PlayerID(req.Player), func(a *game.Account) error {
-		i := slices.IndexFunc(a.Logins, func(l game.Login) bool { return l.Family == req.Family.Number })
+	a, err := s.change(ctx, game.PlayerID(req.Player), func(a *store.Account) error {
+		i := slices.IndexFunc(a.Logins, func(l store.Login) bool { return l.Family == req.Family.Number })
 		a.Logins = slices.Clone(a.Logins)
 		if i < 0 && s.cfg.Ended(req.Player, req.Family.Number) { // the login is already revoked, and sign will refuse it
 			return nil
@@ -81,13 +82,13 @@ func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Fa
 		}
 		if i < 0 { // the database has lost the login; list it again so that its owner can see it
 			i = len(a.Logins)
-			a.Logins = append(a.Logins, game.Login{Family: req.Family.Number, Since: began})
+			a.Logins = append(a.Logins, store.Login{Family: req.Family.Number, Since: began})
 		}
 		stolen = !rotateToken(&a.Logins[i], req.Family.Turn, req.Family.Token, fresh, s.cfg.Now())
 		next.Turn, next.Token = a.Logins[i].Turn+1, a.Logins[i].Next
 		return nil
 	})
-	if errors.Is(err, game.ErrNotFound) { // deleted, or lost by the database
+	if errors.Is(err, store.ErrNotFound) { // deleted, or lost by the database
 		ctx, cancel = context.WithTimeout(context.Background(), s.cfg.Timeout)
 		defer cancel()
 		guest, err := s.asGuest(ctx, req)
@@ -102,10 +103,10 @@ func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Fa
 	s.cfg.Logger.Warn("token reuse detected; revoking the login", "player", req.Player, "device", deviceOf(a, req.Family.Number))
 	ctx, cancel = context.WithTimeout(context.Background(), s.cfg.Timeout)
 	defer cancel()
-	return next, true, s.expel(ctx, a.Player, game.Login{Family: req.Family.Number})
+	return next, true, s.expel(ctx, a.Player, store.Login{Family: req.Family.Number})
 }
 
-func deviceOf(a game.Account, family uint64) string {
+func deviceOf(a store.Account, family uint64) string {
 	for _, l := range a.Logins {
 		if l.Family == family {
 			return l.Device
@@ -118,7 +119,7 @@ func deviceOf(a game.Account, family uint64) string {
 // from then on, and presenting one of them invalidates all others. A client that has missed the reply presents the same token again
 // and gets another one, so the last token that it has received always works. A stored hash of a random secret would prove no more than
 // the signature does, and would make resumes depend on the database.
-func rotateToken(l *game.Login, shown uint32, id, fresh uint64, now time.Time) (good bool) {
+func rotateToken(l *store.Login, shown uint32, id, fresh uint64, now time.Time) (good bool) {
 	lately := now.Sub(l.Given) < reuseGrace
 	switch {
 	case lately && shown > l.Turn && id != l.Next: // another client has just presented the old token, long after its renewal: it gets no second grace period

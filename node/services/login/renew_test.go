@@ -8,6 +8,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -115,20 +116,20 @@ func TestCookieOfAKilledBrowser(t *testing.T) {
 func TestTurns(t *testing.T) {
 	now := time.Unix(1_000_000, 0)
 	for i, c := range []struct {
-		login game.Login
+		login store.Login
 		shown shown
 		good  bool
-		after game.Login
+		after store.Login
 	}{
-		{game.Login{}, shown{1, 0}, true, game.Login{Turn: 1, Next: 9, Given: now}},
-		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{3, 5}, true, game.Login{Turn: 3, Token: 5, Next: 9, Given: now}},
-		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{4, 6}, true, game.Login{Turn: 4, Token: 6, Before: 5, Next: 9, Given: now}},
-		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{3, 4}, false, game.Login{Turn: 3, Token: 5, Next: 6}},
-		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{2, 5}, false, game.Login{Turn: 3, Token: 5, Next: 6}},
-		{game.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{2, 1}, true, game.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-reuseGrace + 1)}},
-		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{2, 1}, false, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}},
-		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{4, 6}, true, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}},
-		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace)}, shown{2, 1}, false, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace)}},
+		{store.Login{}, shown{1, 0}, true, store.Login{Turn: 1, Next: 9, Given: now}},
+		{store.Login{Turn: 3, Token: 5, Next: 6}, shown{3, 5}, true, store.Login{Turn: 3, Token: 5, Next: 9, Given: now}},
+		{store.Login{Turn: 3, Token: 5, Next: 6}, shown{4, 6}, true, store.Login{Turn: 4, Token: 6, Before: 5, Next: 9, Given: now}},
+		{store.Login{Turn: 3, Token: 5, Next: 6}, shown{3, 4}, false, store.Login{Turn: 3, Token: 5, Next: 6}},
+		{store.Login{Turn: 3, Token: 5, Next: 6}, shown{2, 5}, false, store.Login{Turn: 3, Token: 5, Next: 6}},
+		{store.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{2, 1}, true, store.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-reuseGrace + 1)}},
+		{store.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{2, 1}, false, store.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}},
+		{store.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{4, 6}, true, store.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}},
+		{store.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace)}, shown{2, 1}, false, store.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace)}},
 	} {
 		if good := rotateToken(&c.login, c.shown.turn, c.shown.id, 9, now); good != c.good || fmt.Sprint(c.login) != fmt.Sprint(c.after) {
 			t.Errorf("case %d: %t, %+v; want %t, %+v", i, good, c.login, c.good, c.after)

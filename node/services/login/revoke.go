@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -21,14 +22,14 @@ func (s *Service) RevokeIDTokens(ctx context.Context, player game.PlayerID) erro
 
 // cutOff sets game.Account.Revoked. That revokes the ID tokens so far, and the logins so far that the account does not list.
 func (s *Service) cutOff(ctx context.Context, player game.PlayerID) error {
-	_, err := s.change(ctx, player, func(a *game.Account) error {
+	_, err := s.change(ctx, player, func(a *store.Account) error {
 		a.Revoked = later(a.Revoked, s.cfg.Now())
 		for _, l := range a.Logins { // cover their ID tokens too: the identity provider's clock may be ahead of this node's
 			a.Revoked = later(a.Revoked, l.Issued)
 		}
 		return nil
 	})
-	if errors.Is(err, game.ErrNotFound) { // a guest has no account
+	if errors.Is(err, store.ErrNotFound) { // a guest has no account
 		return nil
 	}
 	return err
@@ -43,7 +44,7 @@ func later(a, b time.Time) time.Time {
 
 // expel revokes logins that may be in the wrong hands, the ID tokens that could replace them, and any login that a restore has
 // removed from the account's list.
-func (s *Service) expel(ctx context.Context, player game.PlayerID, logins ...game.Login) error {
+func (s *Service) expel(ctx context.Context, player game.PlayerID, logins ...store.Login) error {
 	if err := s.cutOff(ctx, player); err != nil {
 		return err
 	}
@@ -52,7 +53,7 @@ func (s *Service) expel(ctx context.Context, player game.PlayerID, logins ...gam
 
 // revokedLogins returns the families of an account's listed logins that the database knows to be revoked. A logout does not change
 // the list, and Config.Ended knows only recent revocations.
-func (s *Service) revokedLogins(ctx context.Context, a game.Account) ([]uint64, error) {
+func (s *Service) revokedLogins(ctx context.Context, a store.Account) ([]uint64, error) {
 	store, ok := s.cfg.Accounts.(interface {
 		RevokedFamilies(context.Context, game.PlayerID, []uint64) ([]uint64, error)
 	})
@@ -67,12 +68,12 @@ func (s *Service) revokedLogins(ctx context.Context, a game.Account) ([]uint64, 
 }
 
 // without returns the logins that have none of the families.
-func without(logins []game.Login, families []uint64) []game.Login {
-	return slices.DeleteFunc(slices.Clone(logins), func(l game.Login) bool { return slices.Contains(families, l.Family) })
+func without(logins []store.Login, families []uint64) []store.Login {
+	return slices.DeleteFunc(slices.Clone(logins), func(l store.Login) bool { return slices.Contains(families, l.Family) })
 }
 
 // checkRevoked refuses a login with a revoked ID token.
-func (v visit) checkRevoked(a game.Account) error {
+func (v visit) checkRevoked(a store.Account) error {
 	switch issued := v.idToken.Issued; {
 	case issued.IsZero() || issued.After(a.Revoked):
 		return nil

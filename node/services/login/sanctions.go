@@ -7,14 +7,15 @@ import (
 
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // banned returns the refusal for a banned account, with the ban's end if the store records one.
-func (s *Service) banned(ctx context.Context, a game.Account) error {
+func (s *Service) banned(ctx context.Context, a store.Account) error {
 	ends := int64(token.Indefinite)
 	if bans, ok := s.cfg.Accounts.(interface {
-		BanOf(context.Context, game.PlayerID) (game.Ban, error)
+		BanOf(context.Context, game.PlayerID) (store.Ban, error)
 	}); ok {
 		ban, err := bans.BanOf(ctx, a.Player)
 		if err == nil && ban.Player == 0 && a.Owner != 0 {
@@ -38,20 +39,20 @@ func (s *Service) AssignName(ctx context.Context, player game.PlayerID, record f
 	old, err := s.cfg.Accounts.Account(ctx, player)
 	if err == nil {
 		oldKeys = []string{old.Key, old.Look}
-	} else if !errors.Is(err, game.ErrNotFound) {
+	} else if !errors.Is(err, store.ErrNotFound) {
 		return "", err
 	}
 	if old.Owner != 0 {
-		name = game.BotName + name
+		name = store.BotName + name
 	}
 	if err := record(name, oldKeys); err != nil {
 		return "", err
 	}
-	_, err = s.change(ctx, player, func(a *game.Account) error {
+	_, err = s.change(ctx, player, func(a *store.Account) error {
 		a.Name, a.Key, a.Look, a.Renamed = name, keyOf(name), lookOf(name), s.cfg.Now()
 		return nil
 	})
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return "", err
 	}
 	return name, s.setName(ctx, player, name)

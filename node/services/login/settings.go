@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -41,9 +42,9 @@ func setting[Q any, P interface {
 }
 
 // own returns the caller's account.
-func (s *Service) own(ctx context.Context, req *linkpb.Request) (game.Account, error) {
+func (s *Service) own(ctx context.Context, req *linkpb.Request) (store.Account, error) {
 	a, err := s.cfg.Accounts.Account(ctx, game.PlayerID(req.Player))
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return a, game.Errorf(wirepb.Code_NO_ACCOUNT, "a guest has no account; register first")
 	}
 	if err == nil && a.Owner != 0 {
@@ -54,7 +55,7 @@ func (s *Service) own(ctx context.Context, req *linkpb.Request) (game.Account, e
 
 // reauthenticate returns the caller's account if the password is right, so that an unattended session is not enough to take the account over.
 // An account without a password needs a recent login instead.
-func (s *Service) reauthenticate(ctx context.Context, req *linkpb.Request, password string) (game.Account, error) {
+func (s *Service) reauthenticate(ctx context.Context, req *linkpb.Request, password string) (store.Account, error) {
 	a, err := s.own(ctx, req)
 	if err != nil {
 		return a, err
@@ -100,7 +101,7 @@ func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.
 		return nil, err
 	}
 	now := s.cfg.Now()
-	a, err = s.change(ctx, a.Player, func(a *game.Account) error {
+	a, err = s.change(ctx, a.Player, func(a *store.Account) error {
 		if a.Name == name {
 			return nil
 		}
@@ -110,7 +111,7 @@ func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.
 		a.Name, a.Key, a.Look, a.Renamed = name, key, lookOf(name), now
 		return nil
 	})
-	if errors.Is(err, game.ErrNameTaken) {
+	if errors.Is(err, store.ErrNameTaken) {
 		return nil, taken()
 	}
 	if err != nil {
@@ -120,7 +121,7 @@ func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.
 		return nil, err
 	}
 	// A concurrent deletion may have reached the coordinator first.
-	if _, err := s.cfg.Accounts.Account(ctx, a.Player); errors.Is(err, game.ErrNotFound) {
+	if _, err := s.cfg.Accounts.Account(ctx, a.Player); errors.Is(err, store.ErrNotFound) {
 		return nil, errors.Join(game.Errorf(wirepb.Code_NO_ACCOUNT, "the account has been deleted"), s.setName(ctx, a.Player, deleted))
 	}
 	return &wirepb.RenameReply{Name: a.Name}, nil
@@ -147,16 +148,16 @@ func (s *Service) password(ctx context.Context, req *linkpb.Request, want *wirep
 	if err != nil {
 		return nil, err
 	}
-	_, err = s.secure(ctx, a, others(a, req), func(a *game.Account) error {
-		a.Password, a.Reset = hash, game.Reset{}
+	_, err = s.secure(ctx, a, others(a, req), func(a *store.Account) error {
+		a.Password, a.Reset = hash, store.Reset{}
 		return nil
 	})
 	return new(wirepb.PasswordReply), err
 }
 
 // others returns the account's logins except the caller's.
-func others(a game.Account, req *linkpb.Request) []game.Login {
-	return slices.DeleteFunc(slices.Clone(a.Logins), func(l game.Login) bool { return l.Family == req.Family.GetNumber() })
+func others(a store.Account, req *linkpb.Request) []store.Login {
+	return slices.DeleteFunc(slices.Clone(a.Logins), func(l store.Login) bool { return l.Family == req.Family.GetNumber() })
 }
 
 func (s *Service) signOut(ctx context.Context, req *linkpb.Request, want *wirepb.SignOutRequest) (*wirepb.SignOutReply, error) {
@@ -165,10 +166,10 @@ func (s *Service) signOut(ctx context.Context, req *linkpb.Request, want *wirepb
 		return nil, err
 	}
 	if want.Device == 0 {
-		_, err := s.secure(ctx, a, others(a, req), func(*game.Account) error { return nil })
+		_, err := s.secure(ctx, a, others(a, req), func(*store.Account) error { return nil })
 		return new(wirepb.SignOutReply), err
 	}
-	i := slices.IndexFunc(a.Logins, func(l game.Login) bool { return l.Family == want.Device })
+	i := slices.IndexFunc(a.Logins, func(l store.Login) bool { return l.Family == want.Device })
 	if i < 0 {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "the account has no such login")
 	}
@@ -190,8 +191,8 @@ func (s *Service) codes(ctx context.Context, req *linkpb.Request, want *wirepb.C
 		hashes = append(hashes, hash)
 		out.Codes = append(out.Codes, code)
 	}
-	_, err = s.change(ctx, a.Player, func(a *game.Account) error {
-		a.Codes, a.Reset = hashes, game.Reset{}
+	_, err = s.change(ctx, a.Player, func(a *store.Account) error {
+		a.Codes, a.Reset = hashes, store.Reset{}
 		return nil
 	})
 	return out, err
@@ -227,7 +228,7 @@ func (s *Service) Delete(ctx context.Context, player game.PlayerID) error {
 	return s.removeWithBots(ctx, a)
 }
 
-func (s *Service) removeWithBots(ctx context.Context, a game.Account) error {
+func (s *Service) removeWithBots(ctx context.Context, a store.Account) error {
 	bots, err := s.cfg.Accounts.Owned(ctx, a.Player)
 	if err != nil {
 		return err
@@ -255,7 +256,7 @@ func (s *Service) resign(ctx context.Context, player game.PlayerID, name string)
 }
 
 // remove revokes an account's logins, resigns its matches, and deletes the account last, so that the player can retry after a failure.
-func (s *Service) remove(ctx context.Context, a game.Account) error {
+func (s *Service) remove(ctx context.Context, a store.Account) error {
 	if err := s.end(ctx, a.Player, a.Logins...); err != nil {
 		return err
 	}

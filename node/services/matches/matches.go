@@ -31,6 +31,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -43,10 +44,10 @@ const (
 
 // Store has the chat of matches, the players that have left them, and all their results; see gormstore.Store.
 type Store interface {
-	PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error)
-	PastMatch(context.Context, game.PlayerID, game.TableID) (game.MatchResult, error)
-	SayInMatch(context.Context, game.MatchLine) (said game.Line, told []game.PlayerID, err error)
-	ReadMatchLines(ctx context.Context, player game.PlayerID, match game.TableID, after uint64, limit int) ([]game.Line, error)
+	PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]store.MatchResult, error)
+	PastMatch(context.Context, game.PlayerID, game.TableID) (store.MatchResult, error)
+	SayInMatch(context.Context, store.MatchLine) (said store.Line, told []game.PlayerID, err error)
+	ReadMatchLines(ctx context.Context, player game.PlayerID, match game.TableID, after uint64, limit int) ([]store.Line, error)
 	UnreadInMatches(context.Context, game.PlayerID, []game.TableID) (map[game.TableID]uint32, error)
 	MatchPlayers(context.Context, game.TableID) ([]*wirepb.Person, error)
 	LeftMatches(ctx context.Context, player game.PlayerID, limit int) (map[game.TableID]wirepb.Out, error)
@@ -54,7 +55,7 @@ type Store interface {
 
 // Config describes a Service. All fields are required, but the list of open matches works without Store and Chat.
 type Config struct {
-	Results game.MatchResults
+	Results store.MatchResults
 	Store   Store
 	Chat    Chat
 	Pool    home.Pool

@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -21,9 +22,9 @@ type pool struct{}
 
 func (pool) Submit(f func()) error { go f(); return nil }
 
-type silentDatabase struct{ game.MatchResults }
+type silentDatabase struct{ store.MatchResults }
 
-func (silentDatabase) UnseenMatches(ctx context.Context, _ game.PlayerID, _ int) ([]game.MatchResult, error) {
+func (silentDatabase) UnseenMatches(ctx context.Context, _ game.PlayerID, _ int) ([]store.MatchResult, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
@@ -39,14 +40,14 @@ func TestListDegrades(t *testing.T) {
 	}
 	db := storetest.NewMatches()
 	summary, err := proto.Marshal(&wirepb.Match{Id: 5, State: wirepb.Match_FINISHED})
-	if err := errors.Join(err, db.FinishMatch(t.Context(), "c", game.MatchResult{Match: 5, Players: []game.PlayerID{8, 7}, Summary: summary})); err != nil {
+	if err := errors.Join(err, db.FinishMatch(t.Context(), "c", store.MatchResult{Match: 5, Players: []game.PlayerID{8, 7}, Summary: summary})); err != nil {
 		t.Fatal(err)
 	}
 	const none = 99
 	for _, c := range []struct {
 		level   uint32
 		silent  game.GroupID
-		results game.MatchResults
+		results store.MatchResults
 		want    string
 	}{
 		{11, none, db, "OK, 3 OPEN 0, 2 OPEN 0, 1 OPEN 0, 4 UNREACHABLE 0, 5 FINISHED 1"},

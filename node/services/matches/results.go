@@ -10,6 +10,7 @@ import (
 	"teahouse/node/storage/restore"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,7 +28,7 @@ func (s *Service) listFinished(ctx context.Context, player game.PlayerID, before
 	return &wirepb.MatchListReply{Matches: matches}, err
 }
 
-func summariesOf(results []game.MatchResult, player game.PlayerID) (matches []*wirepb.Match, err error) {
+func summariesOf(results []store.MatchResult, player game.PlayerID) (matches []*wirepb.Match, err error) {
 	for _, r := range results {
 		m, err := summaryOf(r, player)
 		if err != nil {
@@ -39,7 +40,7 @@ func summariesOf(results []game.MatchResult, player game.PlayerID) (matches []*w
 }
 
 // summaryOf returns a result as one of its players sees it in a list.
-func summaryOf(r game.MatchResult, player game.PlayerID) (*wirepb.Match, error) {
+func summaryOf(r store.MatchResult, player game.PlayerID) (*wirepb.Match, error) {
 	m := new(wirepb.Match)
 	err := proto.Unmarshal(r.Summary, m)
 	m.Seat = uint32(slices.Index(r.Players, player))
@@ -52,7 +53,7 @@ func (s *Service) Result(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
 		player, id := game.PlayerID(req.GetPlayer()), game.TableID(want.GetId())
 		r, err := s.cfg.Store.PastMatch(ctx, player, id)
-		if errors.Is(err, game.ErrNotFound) {
+		if errors.Is(err, store.ErrNotFound) {
 			return nil, s.explainMissing(ctx, id)
 		}
 		if err != nil {
@@ -75,7 +76,7 @@ func (s *Service) explainMissing(ctx context.Context, match game.TableID) error 
 		if err == nil {
 			return game.Errorf(wirepb.Code_TABLE_GONE, "%s", r.Loss())
 		}
-		if !errors.Is(err, game.ErrNotFound) {
+		if !errors.Is(err, store.ErrNotFound) {
 			return err
 		}
 	}
@@ -84,7 +85,7 @@ func (s *Service) explainMissing(ctx context.Context, match game.TableID) error 
 
 // viewOf returns the view of a result. Releases up to 0.5.0 delete it once all players have seen it, and the view then has only what
 // the summary m says.
-func viewOf(r game.MatchResult, m *wirepb.Match) (*wirepb.TableView, error) {
+func viewOf(r store.MatchResult, m *wirepb.Match) (*wirepb.TableView, error) {
 	if len(r.View) > 0 {
 		view := new(wirepb.TableView)
 		return view, proto.Unmarshal(r.View, view)

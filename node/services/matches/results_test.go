@@ -9,27 +9,28 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // pastStore has one result that its players have seen, with two unread messages.
 type pastStore struct {
 	Store
-	result game.MatchResult
+	result store.MatchResult
 }
 
-func (s pastStore) PastMatch(_ context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+func (s pastStore) PastMatch(_ context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	if id != s.result.Match || !slices.Contains(s.result.Players, player) {
-		return game.MatchResult{}, game.ErrNotFound
+		return store.MatchResult{}, store.ErrNotFound
 	}
 	return s.result, nil
 }
 
-func (s pastStore) PastMatches(_ context.Context, _ game.PlayerID, before game.TableID, _ int) ([]game.MatchResult, error) {
+func (s pastStore) PastMatches(_ context.Context, _ game.PlayerID, before game.TableID, _ int) ([]store.MatchResult, error) {
 	if before != 0 {
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the database is down")
 	}
-	return []game.MatchResult{s.result}, nil
+	return []store.MatchResult{s.result}, nil
 }
 
 func (s pastStore) UnreadInMatches(context.Context, game.PlayerID, []game.TableID) (map[game.TableID]uint32, error) {
@@ -45,7 +46,7 @@ func TestFinishedMatchStaysReadable(t *testing.T) {
 		return data
 	}
 	summary := encode(&wirepb.Match{Id: 5, Game: "gomoku", Places: []uint32{1, 2}, RatingChange: proto.Int64(-9)})
-	store := &pastStore{result: game.MatchResult{Match: 5, Players: []game.PlayerID{8, 7}, Summary: summary}}
+	store := &pastStore{result: store.MatchResult{Match: 5, Players: []game.PlayerID{8, 7}, Summary: summary}}
 	s, err := New(Config{Store: store, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)

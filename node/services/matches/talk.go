@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -176,7 +177,7 @@ func (s *Service) say(ctx context.Context, by speaker, want *wirepb.TalkRequest,
 	if !s.speakers.GetOrCreate(by, func() *rate.Limiter { return rate.NewLimiter(rate.Every(talkEvery), talkBurst) }).Allow() {
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit: a burst of %d messages, then one every %v", talkBurst, talkEvery)
 	}
-	l := game.MatchLine{Match: by.match, Line: game.Line{
+	l := store.MatchLine{Match: by.match, Line: store.Line{
 		Player: by.player, Name: seatOf(a, by.player).GetName(), Text: clean.GetText(), Emote: int32(clean.GetEmote()), Key: want.GetKey(),
 		At: time.Now().Truncate(time.Millisecond),
 	}}
@@ -190,7 +191,7 @@ func (s *Service) say(ctx context.Context, by speaker, want *wirepb.TalkRequest,
 		}
 	}
 	said, told, err := s.cfg.Store.SayInMatch(ctx, l)
-	if errors.Is(err, game.ErrMuted) {
+	if errors.Is(err, store.ErrMuted) {
 		return nil, game.Errorf(wirepb.Code_MUTED, "an operator has muted this player")
 	}
 	if err != nil {
@@ -233,7 +234,7 @@ func (s *Service) fetch(ctx context.Context, by speaker, after uint64) (lines []
 	return lines, err
 }
 
-func shown(l game.Line) *wirepb.ChatLine {
+func shown(l store.Line) *wirepb.ChatLine {
 	return &wirepb.ChatLine{
 		Number: l.Number, Player: uint64(l.Player), Name: l.Name, Text: l.Text, Emote: wirepb.ChatLine_Emote(l.Emote), TimeMs: l.At.UnixMilli(), Key: l.Key,
 	}

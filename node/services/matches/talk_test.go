@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -33,7 +34,7 @@ type chatRoom struct {
 	down               game.GroupID // the unreachable group; 0 = none, 9 = the coordinator
 	muted              bool
 
-	lines []game.MatchLine
+	lines []store.MatchLine
 	sent  chan string
 }
 
@@ -109,16 +110,16 @@ func (r *chatRoom) MatchPlayers(context.Context, game.TableID) ([]*wirepb.Person
 	return []*wirepb.Person{{Player: 1}, {Player: 4}}, nil
 }
 
-func (r *chatRoom) SayInMatch(_ context.Context, l game.MatchLine) (game.Line, []game.PlayerID, error) {
+func (r *chatRoom) SayInMatch(_ context.Context, l store.MatchLine) (store.Line, []game.PlayerID, error) {
 	if r.muted {
-		return game.Line{}, nil, game.ErrMuted
+		return store.Line{}, nil, store.ErrMuted
 	}
 	l.Number = uint64(len(r.lines) + 1)
 	r.lines = append(r.lines, l)
 	return l.Line, slices.DeleteFunc(slices.Clone(l.Hearers), func(p game.PlayerID) bool { return p == l.Player }), nil
 }
 
-func (r *chatRoom) ReadMatchLines(_ context.Context, _ game.PlayerID, _ game.TableID, after uint64, _ int) (lines []game.Line, err error) {
+func (r *chatRoom) ReadMatchLines(_ context.Context, _ game.PlayerID, _ game.TableID, after uint64, _ int) (lines []store.Line, err error) {
 	for _, l := range r.lines[after:] {
 		lines = append(lines, l.Line)
 	}

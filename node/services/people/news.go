@@ -10,6 +10,7 @@ import (
 	"teahouse/node/services/topic"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -49,7 +50,7 @@ func (s *Service) ForgetNews(id uint64) {
 	}
 }
 
-func newsOf(a game.Announcement) *wirepb.News {
+func newsOf(a store.Announcement) *wirepb.News {
 	n := &wirepb.News{Id: a.ID, En: a.En, Zh: a.Zh, TimeMs: a.At.UnixMilli(), AtLogin: a.AtLogin}
 	if !a.Until.IsZero() {
 		n.UntilMs = a.Until.UnixMilli()
@@ -58,7 +59,7 @@ func newsOf(a game.Announcement) *wirepb.News {
 }
 
 // Announce stores an operator's announcement, and pushes it to the players that are online. Its texts are cleaned like chat messages.
-func (s *Service) Announce(ctx context.Context, a game.Announcement) (game.Announcement, error) {
+func (s *Service) Announce(ctx context.Context, a store.Announcement) (store.Announcement, error) {
 	a.At = s.cfg.Now().Truncate(time.Millisecond)
 	if a.En == "" && a.Zh == "" || !a.Until.IsZero() && !a.Until.After(a.At) {
 		return a, game.Errorf(wirepb.Code_BAD_REQUEST, "an announcement needs a text and an end time in the future")

@@ -29,6 +29,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -47,17 +48,17 @@ const (
 
 // Results is the part of game.Results that a profile shows.
 type Results interface {
-	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]game.HandLine, error)
-	Profile(ctx context.Context, player game.PlayerID) (game.Profile, error)
-	Standings(ctx context.Context, players []game.PlayerID, since int) ([]game.Standing, error)
+	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
+	Profile(ctx context.Context, player game.PlayerID) (store.Profile, error)
+	Standings(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error)
 }
 
 type Config struct {
-	People  game.People // required
-	News    game.News   // required
-	Results Results     // required
-	Pool    home.Pool   // required
-	Names   home.Names  // required
+	People  store.People // required
+	News    store.News   // required
+	Results Results      // required
+	Pool    home.Pool    // required
+	Names   home.Names   // required
 	// Find returns the player whose account has a name, else game.ErrNotFound. Required.
 	Find func(ctx context.Context, name string) (game.PlayerID, error)
 	// FriendsOf returns the friends of several players, without open requests. Default: one call of People.Friends for each player.
@@ -178,13 +179,13 @@ func (s *Service) often(player game.PlayerID) error {
 }
 
 // stateOf converts a friendship's state to the protocol's.
-func stateOf(s game.FriendState) wirepb.Friend_State {
+func stateOf(s store.FriendState) wirepb.Friend_State {
 	switch s {
-	case game.AskedFriend:
+	case store.AskedFriend:
 		return wirepb.Friend_ASKED
-	case game.AsksFriend:
+	case store.AsksFriend:
 		return wirepb.Friend_ASKS
-	case game.Friends:
+	case store.Friends:
 		return wirepb.Friend_FRIENDS
 	}
 	return wirepb.Friend_NONE
@@ -197,17 +198,17 @@ func (s *Service) friends(ctx context.Context, player game.PlayerID, _ *wirepb.F
 	}
 	var listed, friends []game.PlayerID
 	for _, f := range all {
-		if f.State != game.AskedFriend {
+		if f.State != store.AskedFriend {
 			listed = append(listed, f.Player)
 		}
-		if f.State == game.Friends {
+		if f.State == store.Friends {
 			friends = append(friends, f.Player)
 		}
 	}
 	names, here := s.cfg.Names.Of(ctx, listed...), s.cfg.Here(ctx, friends)
 	answer := new(wirepb.FriendsReply)
 	for _, f := range all {
-		if f.State != game.AskedFriend {
+		if f.State != store.AskedFriend {
 			friend := &wirepb.Friend{Player: uint64(f.Player), Name: names[f.Player], State: stateOf(f.State), Presence: here[f.Player]}
 			answer.Friends = append(answer.Friends, friend)
 		}
@@ -227,7 +228,7 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 		return new(wirepb.AskFriendReply), s.befriend(ctx, player, game.PlayerID(want.Player))
 	}
 	other, err := s.cfg.Find(ctx, want.Name)
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return nil, err
 	}
 	if err := s.checkNotBlocked(ctx, player, other); err != nil {
@@ -241,7 +242,7 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 		ctx, cancel := context.WithTimeout(context.Background(), withinPush)
 		defer cancel()
 		err := s.befriend(ctx, player, other)
-		if err != nil && !errors.Is(err, game.ErrNotFound) {
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			s.cfg.Logger.Warn("cannot deliver a friend request", "by", player, "error", err)
 		}
 	})
@@ -255,20 +256,20 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 func (s *Service) checkNotBlocked(ctx context.Context, player, other game.PlayerID) error {
 	blocked, err := s.cfg.People.Blocked(ctx, player)
 	if slices.Contains(blocked, other) {
-		return game.ErrBlocked
+		return store.ErrBlocked
 	}
 	return err
 }
 
 func (s *Service) befriend(ctx context.Context, player, other game.PlayerID) error {
 	state, fresh, err := s.cfg.People.Ask(ctx, player, other, maxFriends, s.cfg.Now())
-	if errors.Is(err, game.ErrFull) {
+	if errors.Is(err, store.ErrFull) {
 		return game.Errorf(wirepb.Code_FRIENDS_FULL, "at most %d friends and requests", maxFriends)
 	}
 	if err != nil || !fresh {
 		return err
 	}
-	if state == game.Friends {
+	if state == store.Friends {
 		s.tell(ctx, other, player, wirepb.Friend_FRIENDS)
 		s.tell(ctx, player, other, wirepb.Friend_FRIENDS)
 	} else {
@@ -292,14 +293,14 @@ func (s *Service) drop(ctx context.Context, player game.PlayerID, want *wirepb.D
 }
 
 // standing returns the state of a player's friendship with another.
-func (s *Service) standing(ctx context.Context, player, other game.PlayerID) (game.FriendState, error) {
+func (s *Service) standing(ctx context.Context, player, other game.PlayerID) (store.FriendState, error) {
 	all, err := s.cfg.People.Friends(ctx, player)
 	for _, f := range all {
 		if f.Player == other {
 			return f.State, err
 		}
 	}
-	return game.NoFriend, err
+	return store.NoFriend, err
 }
 
 func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb.InviteRequest) (*wirepb.InviteReply, error) {
@@ -317,7 +318,7 @@ func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb
 	if err != nil {
 		return nil, err
 	}
-	if state != game.Friends {
+	if state != store.Friends {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "only friends can be invited")
 	}
 	if s.cfg.Kicked(ctx, player, want.Room, friend) {
@@ -349,8 +350,8 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want a player")
 	}
 	p, err := s.cfg.Results.Profile(ctx, other)
-	if errors.Is(err, game.ErrNotFound) {
-		p, err = game.Profile{Rating: rating.Newcomer().Shown()}, nil
+	if errors.Is(err, store.ErrNotFound) {
+		p, err = store.Profile{Rating: rating.Newcomer().Shown()}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -397,7 +398,7 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 		return nil, err
 	}
 	answer.Friend = &wirepb.Friend{Player: want.Player, Name: name, State: stateOf(state)}
-	if state == game.Friends {
+	if state == store.Friends {
 		answer.Friend.Presence = s.cfg.Here(ctx, []game.PlayerID{other})[other]
 		s.seat(ctx, answer.Friend)
 	}

@@ -16,6 +16,7 @@ import (
 	"teahouse/node/runtime/home"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
@@ -41,30 +42,30 @@ type rig struct {
 	told []string
 }
 
-func (r *rig) News(ctx context.Context, now time.Time, limit int) ([]game.Announcement, error) {
+func (r *rig) News(ctx context.Context, now time.Time, limit int) ([]store.Announcement, error) {
 	if r.away {
 		return nil, errors.New("away")
 	}
 	return r.store.News(ctx, now, limit)
 }
 
-func (r *rig) Announce(ctx context.Context, a game.Announcement) (game.Announcement, error) {
+func (r *rig) Announce(ctx context.Context, a store.Announcement) (store.Announcement, error) {
 	return r.store.Announce(ctx, a)
 }
 
 func newRig(t *testing.T) *rig {
-	store, err := gormstore.Open(t.Context(), gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "people.db")})
+	db, err := gormstore.Open(t.Context(), gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "people.db")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { store.Close() })
-	if err := store.Migrate(t.Context()); err != nil {
+	t.Cleanup(func() { db.Close() })
+	if err := db.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	r := &rig{t: t, store: store, here: make(map[game.PlayerID]wirepb.Friend_Presence), now: time.Date(2026, 5, 4, 3, 2, 1, 0, time.UTC)}
+	r := &rig{t: t, store: db, here: make(map[game.PlayerID]wirepb.Friend_Presence), now: time.Date(2026, 5, 4, 3, 2, 1, 0, time.UTC)}
 	r.Service, err = New(Config{
-		People: store, News: r, Results: store, Pool: pool{}, Now: func() time.Time { return r.now },
-		Names: home.Names{Stored: store.Names, Remembered: home.Each(func(p game.PlayerID) string {
+		People: db, News: r, Results: db, Pool: pool{}, Now: func() time.Time { return r.now },
+		Names: home.Names{Stored: db.Names, Remembered: home.Each(func(p game.PlayerID) string {
 			if p > 100 {
 				return ""
 			}
@@ -77,7 +78,7 @@ func newRig(t *testing.T) *rig {
 			if name == "outage" {
 				return 0, errors.New("connection refused")
 			}
-			return 0, game.ErrNotFound
+			return 0, store.ErrNotFound
 		},
 		Public: func() []string { return []string{"standard"} },
 		Tables: func(_ context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
@@ -278,8 +279,8 @@ func TestAFriendRequestFailsWhileTheDatabaseIsDown(t *testing.T) {
 func TestPerson(t *testing.T) {
 	r := newRig(t)
 	for i, queue := range []string{"standard", "practice", "standard"} {
-		err := r.store.Settle(t.Context(), game.HandResult{
-			Key: game.HandKey{Cluster: "c", Table: game.MakeTableID(1, uint64(i+1)), Hand: 1}, Game: "mahjong", Queue: queue, Mode: "xuezhan", Practice: queue == "practice",
+		err := r.store.Settle(t.Context(), store.HandResult{
+			Key: store.HandKey{Cluster: "c", Table: game.MakeTableID(1, uint64(i+1)), Hand: 1}, Game: "mahjong", Queue: queue, Mode: "xuezhan", Practice: queue == "practice",
 			Players: []game.PlayerID{8, 0}, Names: []string{"zhou", "bot"}, Scores: []int64{int64(i + 1), -int64(i + 1)}, Totals: []int64{int64(i + 1), -int64(i + 1)},
 			Last: true, Finished: r.now,
 		})
@@ -345,7 +346,7 @@ func TestNews(t *testing.T) {
 		t.Errorf("never read: %v", code)
 	}
 	r.away = false
-	if _, err := r.Service.Announce(t.Context(), game.Announcement{En: "tea\x07 is ready", AtLogin: true, Until: r.now.Add(time.Minute)}); err != nil {
+	if _, err := r.Service.Announce(t.Context(), store.Announcement{En: "tea\x07 is ready", AtLogin: true, Until: r.now.Add(time.Minute)}); err != nil {
 		t.Fatal(err)
 	}
 	r.wantTold("news: tea is ready")
@@ -362,7 +363,7 @@ func TestNews(t *testing.T) {
 	if _, got := list(); got != "" {
 		t.Errorf("it is over: %q", got)
 	}
-	for _, bad := range []game.Announcement{{}, {En: "\u200b"}, {En: "late", Until: r.now}} {
+	for _, bad := range []store.Announcement{{}, {En: "\u200b"}, {En: "late", Until: r.now}} {
 		if _, err := r.Service.Announce(t.Context(), bad); game.CodeOf(err, 0) != wirepb.Code_BAD_REQUEST {
 			t.Errorf("%+v: %v", bad, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -77,7 +78,7 @@ func (s *Service) friendsOf(ctx context.Context, players []game.PlayerID) (map[g
 			return friends, err
 		}
 		for _, f := range all {
-			if f.State == game.Friends {
+			if f.State == store.Friends {
 				friends[player] = append(friends[player], f.Player)
 			}
 		}

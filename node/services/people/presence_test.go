@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -21,9 +22,9 @@ func (fullPool) Submit(func()) error { return errors.New("full") }
 // oneFriend is a slow store in which every player has one friend.
 type oneFriend struct{ *gormstore.Store }
 
-func (oneFriend) Friends(context.Context, game.PlayerID) ([]game.Friendship, error) {
+func (oneFriend) Friends(context.Context, game.PlayerID) ([]store.Friendship, error) {
 	time.Sleep(time.Millisecond)
-	return []game.Friendship{{Player: 1, State: game.Friends}}, nil
+	return []store.Friendship{{Player: 1, State: store.Friends}}, nil
 }
 
 // In a reconnect storm, friends learn each player's last presence.

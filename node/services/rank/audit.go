@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -24,7 +25,7 @@ const (
 // Inspector lets the keeper compare leaderboards with the database. Boards that implement it are audited continuously.
 type Inspector interface {
 	// Entries returns the board, player and value of every entry that the players have.
-	Entries(ctx context.Context, players []game.PlayerID) ([]game.BoardUpdate, error)
+	Entries(ctx context.Context, players []game.PlayerID) ([]store.BoardUpdate, error)
 	// Members scans all boards for players, about limit at a time. A scan begins and ends with the cursor "".
 	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
 }
@@ -196,7 +197,7 @@ func (k *Keeper) repair(ctx context.Context, term uint64, players []game.PlayerI
 		return err
 	}
 	players = slices.DeleteFunc(players, func(p game.PlayerID) bool {
-		return slices.ContainsFunc(pending, func(c game.Changed) bool { return c.Player == p })
+		return slices.ContainsFunc(pending, func(c store.Changed) bool { return c.Player == p })
 	})
 	if len(players) == 0 {
 		return nil

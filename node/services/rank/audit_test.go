@@ -9,15 +9,16 @@ import (
 	"testing/synctest"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // inspected is a memory that can be audited.
 type inspected struct{ *memory }
 
-func (m inspected) Entries(_ context.Context, players []game.PlayerID) (all []game.BoardUpdate, _ error) {
+func (m inspected) Entries(_ context.Context, players []game.PlayerID) (all []store.BoardUpdate, _ error) {
 	for _, p := range players {
 		if value, ok := m.points[p]; ok {
-			all = append(all, game.BoardUpdate{Board: "points/", Player: p, Value: value})
+			all = append(all, store.BoardUpdate{Board: "points/", Player: p, Value: value})
 		}
 	}
 	return all, nil
@@ -100,7 +101,7 @@ type manyBoards struct {
 	boards, lookups int
 }
 
-func (m *manyBoards) Entries(ctx context.Context, players []game.PlayerID) ([]game.BoardUpdate, error) {
+func (m *manyBoards) Entries(ctx context.Context, players []game.PlayerID) ([]store.BoardUpdate, error) {
 	m.lookups += len(players)
 	return m.inspected.Entries(ctx, players)
 }

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/runtime/duty"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -27,8 +28,8 @@ const (
 
 // Keeper brings the boards up to date with the database, on one node at a time.
 type Keeper struct {
-	standings game.Standings
-	boards    game.Boards
+	standings store.Standings
+	boards    store.Boards
 	leads     func() (term uint64, leading bool)
 	kept      func() seasons
 	now       func() time.Time
@@ -99,7 +100,7 @@ func (k *Keeper) look(ctx context.Context) error {
 // catchUp writes the players whose standing has changed.
 func (k *Keeper) catchUp(ctx context.Context, term uint64) error {
 	for {
-		changed, err := within(ctx, func(ctx context.Context) ([]game.Changed, error) { return k.standings.Changed(ctx, batch) })
+		changed, err := within(ctx, func(ctx context.Context) ([]store.Changed, error) { return k.standings.Changed(ctx, batch) })
 		if err != nil || len(changed) == 0 {
 			return err
 		}
@@ -160,16 +161,16 @@ func firstDay(in []season) int {
 
 // write writes the players' standings to the leaderboards. With replace, it first removes the players from all of them.
 func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season, next mark, replace bool) error {
-	standings, err := within(ctx, func(ctx context.Context) ([]game.Standing, error) {
+	standings, err := within(ctx, func(ctx context.Context) ([]store.Standing, error) {
 		return k.standings.Standings(ctx, players, firstDay(in))
 	})
 	if err != nil {
 		return err
 	}
-	var all []game.BoardUpdate
+	var all []store.BoardUpdate
 	for _, p := range players { // a player without a standing is a guest who has expired
-		if replace || !slices.ContainsFunc(standings, func(s game.Standing) bool { return s.Player == p }) {
-			all = append(all, game.BoardUpdate{Player: p, Gone: true})
+		if replace || !slices.ContainsFunc(standings, func(s store.Standing) bool { return s.Player == p }) {
+			all = append(all, store.BoardUpdate{Player: p, Gone: true})
 		}
 	}
 	for _, s := range standings {

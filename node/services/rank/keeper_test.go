@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // database is a fake game.Standings in which each change gives a player one point.
@@ -31,16 +32,16 @@ func (d *database) change(players ...game.PlayerID) {
 	}
 }
 
-func (d *database) Changed(_ context.Context, limit int) (all []game.Changed, err error) {
+func (d *database) Changed(_ context.Context, limit int) (all []store.Changed, err error) {
 	for _, p := range slices.Sorted(maps.Keys(d.changed)) {
 		if len(all) < limit {
-			all = append(all, game.Changed{Player: p, Number: d.changed[p]})
+			all = append(all, store.Changed{Player: p, Number: d.changed[p]})
 		}
 	}
 	return all, d.fails
 }
 
-func (d *database) Shown(_ context.Context, all []game.Changed) error {
+func (d *database) Shown(_ context.Context, all []store.Changed) error {
 	for _, c := range all {
 		if d.changed[c.Player] == c.Number {
 			delete(d.changed, c.Player)
@@ -49,12 +50,12 @@ func (d *database) Shown(_ context.Context, all []game.Changed) error {
 	return d.fails
 }
 
-func (d *database) Standings(_ context.Context, players []game.PlayerID, _ int) (all []game.Standing, err error) {
+func (d *database) Standings(_ context.Context, players []game.PlayerID, _ int) (all []store.Standing, err error) {
 	for _, p := range players {
 		if _, there := d.points[p]; !there {
 			continue
 		}
-		all = append(all, game.Standing{Player: p, Gains: []game.Gain{{Score: d.points[p]}}})
+		all = append(all, store.Standing{Player: p, Gains: []store.Gain{{Score: d.points[p]}}})
 	}
 	if f := d.during; f != nil {
 		d.during = nil
@@ -99,12 +100,12 @@ func (m *memory) Mark(context.Context) (string, error) {
 	return m.mark, m.fails
 }
 
-func (m *memory) Write(_ context.Context, was, mark string, updates []game.BoardUpdate) error {
+func (m *memory) Write(_ context.Context, was, mark string, updates []store.BoardUpdate) error {
 	if m.fails != nil {
 		return m.fails
 	}
 	if was != m.mark {
-		return game.ErrMark
+		return store.ErrMark
 	}
 	m.mark = mark
 	m.writes++
@@ -126,16 +127,16 @@ func (m *memory) Clear(_ context.Context, mark string) error {
 	return m.fails
 }
 
-func (m *memory) Page(_ context.Context, _ string, player game.PlayerID, from, limit, around int64) (game.BoardPage, error) {
-	return game.BoardPage{
-		Places: []game.Place{{Number: from, Player: 1, Value: limit}, {Number: from + 1, Player: 2, Value: around}}, Players: 2,
-		Own: game.Place{Number: 2, Player: player, Value: 5}, Boards: []string{"rating/", "rating/b", "points/a", "points/b"}, Mark: m.mark,
+func (m *memory) Page(_ context.Context, _ string, player game.PlayerID, from, limit, around int64) (store.BoardPage, error) {
+	return store.BoardPage{
+		Places: []store.Place{{Number: from, Player: 1, Value: limit}, {Number: from + 1, Player: 2, Value: around}}, Players: 2,
+		Own: store.Place{Number: 2, Player: player, Value: 5}, Boards: []string{"rating/", "rating/b", "points/a", "points/b"}, Mark: m.mark,
 	}, m.fails
 }
 
-func (m *memory) Among(_ context.Context, _ string, players []game.PlayerID) (places []game.Place, err error) {
+func (m *memory) Among(_ context.Context, _ string, players []game.PlayerID) (places []store.Place, err error) {
 	for i, p := range players {
-		places = append(places, game.Place{Number: int64(i + 1), Player: p})
+		places = append(places, store.Place{Number: int64(i + 1), Player: p})
 	}
 	return places, m.fails
 }
@@ -246,7 +247,7 @@ func TestTwoKeepers(t *testing.T) {
 		r.term = 4
 		r.looks(next, "its successor, who takes the boards as they are", 1)
 	}
-	if err := old.look(t.Context()); !errors.Is(err, game.ErrMark) {
+	if err := old.look(t.Context()); !errors.Is(err, store.ErrMark) {
 		t.Errorf("an older state of things is written: %v", err)
 	}
 	r.db.change(2)

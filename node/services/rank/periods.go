@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // The leaderboards that players can request. Each exists once for all modes together, and once per mode.
@@ -120,9 +120,9 @@ func closing(now time.Time) bool {
 }
 
 // updates returns a player's entries on the leaderboards.
-func updates(s game.Standing, in []season) (all []game.BoardUpdate) {
+func updates(s store.Standing, in []season) (all []store.BoardUpdate) {
 	add := func(board string, value int64, reached, until time.Time) {
-		all = append(all, game.BoardUpdate{Board: board, Player: s.Player, Value: value, Reached: reached, Until: until})
+		all = append(all, store.BoardUpdate{Board: board, Player: s.Player, Value: value, Reached: reached, Until: until})
 	}
 	for _, k := range s.Skills {
 		add(boardName(byRating, k.Mode), k.Rating, k.Reached, time.Time{})
@@ -133,7 +133,7 @@ func updates(s game.Standing, in []season) (all []game.BoardUpdate) {
 		}
 	}
 	for _, p := range in {
-		sums := make(map[string]game.Gain)
+		sums := make(map[string]store.Gain)
 		for _, g := range s.Gains {
 			if g.Day == 0 || g.Day < p.from || g.Day >= p.end {
 				continue

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestPeriods(t *testing.T) {
@@ -44,9 +44,9 @@ func TestUpdates(t *testing.T) {
 	now := time.Date(2026, 12, 22, 18, 0, 0, 0, time.UTC) // a Tuesday
 	today := dayOf(now)
 	at := func(hour int) time.Time { return now.Add(time.Duration(hour) * time.Hour) }
-	s := game.Standing{
-		Player: 7, Skills: []game.Skill{{Rating: 1100, Reached: at(-1)}, {Mode: "a", Rating: 1200, Reached: at(-2)}},
-		Gains: []game.Gain{
+	s := store.Standing{
+		Player: 7, Skills: []store.Skill{{Rating: 1100, Reached: at(-1)}, {Mode: "a", Rating: 1200, Reached: at(-2)}},
+		Gains: []store.Gain{
 			{Score: 99, Reached: at(0)}, {Mode: "a", Score: 60, Reached: at(-1)}, {Mode: "b", Score: 39, Reached: at(0)},
 			{Mode: "a", Day: today, Score: 5, Reached: at(-1)}, {Mode: "b", Day: today, Score: -2, Reached: at(0)},
 			{Mode: "a", Day: today - 1, Score: 10, Reached: at(-30)}, {Mode: "a", Day: today - 2, Score: 100, Reached: at(-50)},

@@ -29,6 +29,7 @@ import (
 	"teahouse/node/runtime/home"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -43,10 +44,10 @@ const (
 const amongFriends = "friends"
 
 type Config struct {
-	Standings game.Standings // required
-	Boards    game.Boards    // nil = there are none
+	Standings store.Standings // required
+	Boards    store.Boards    // nil = there are none
 	// Friends returns a player's friendships. Default: none.
-	Friends func(context.Context, game.PlayerID) ([]game.Friendship, error)
+	Friends func(context.Context, game.PlayerID) ([]store.Friendship, error)
 	Pool    home.Pool // required; used for nothing else, so that a hanging Redis delays no other service
 	// Leads reports whether this node leads the coordinator, and in which term. Required.
 	Leads    func() (term uint64, leading bool)
@@ -81,7 +82,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, errors.New("rank: standings, pool and leads are required")
 	}
 	if cfg.Friends == nil {
-		cfg.Friends = func(context.Context, game.PlayerID) ([]game.Friendship, error) { return nil, nil }
+		cfg.Friends = func(context.Context, game.PlayerID) ([]store.Friendship, error) { return nil, nil }
 	}
 	if cfg.Timeout == 0 {
 		cfg.Timeout = 2 * time.Second
@@ -101,7 +102,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, fmt.Errorf("rank: %w", err)
 	}
 	if cfg.Boards != nil {
-		s.Keeper = &Keeper{standings: cfg.Standings, boards: cfg.Boards, leads: cfg.Leads, kept: s.kept, now: func() time.Time { return game.DayClock(cfg.Now(), cfg.TimeZone) }, log: cfg.Logger}
+		s.Keeper = &Keeper{standings: cfg.Standings, boards: cfg.Boards, leads: cfg.Leads, kept: s.kept, now: func() time.Time { return store.DayClock(cfg.Now(), cfg.TimeZone) }, log: cfg.Logger}
 	}
 	return s, nil
 }
@@ -138,7 +139,7 @@ func (s *Service) Show(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		if want.Among != "" && want.Among != amongFriends {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, `among must be empty or "friends"`)
 		}
-		board, earlier, known := s.kept().shown(want.Board, int(min(want.Before, maxSeasons+1)), game.DayClock(s.cfg.Now(), s.cfg.TimeZone))
+		board, earlier, known := s.kept().shown(want.Board, int(min(want.Before, maxSeasons+1)), store.DayClock(s.cfg.Now(), s.cfg.TimeZone))
 		if !known {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "unknown leaderboard or period; the leaderboards are rating, points, week, month, last-week and last-month; %d closed weeks and %d months are kept", s.kept().weeks, s.kept().months)
 		}
@@ -163,14 +164,14 @@ func (s *Service) Show(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 }
 
 // friends returns the places of a player and of the player's friends.
-func (s *Service) friends(ctx context.Context, board string, player game.PlayerID) ([]game.Place, error) {
+func (s *Service) friends(ctx context.Context, board string, player game.PlayerID) ([]store.Place, error) {
 	all, err := s.cfg.Friends(ctx, player)
 	if err != nil {
 		return nil, err
 	}
 	players := []game.PlayerID{player}
 	for _, f := range all {
-		if f.State == game.Friends {
+		if f.State == store.Friends {
 			players = append(players, f.Player)
 		}
 	}
@@ -209,7 +210,7 @@ func (s *Service) page(ctx context.Context, want *wirepb.BoardRequest, board str
 	if err != nil {
 		s.cfg.Logger.Warn("cannot read player names; serving a leaderboard without them", "error", err)
 	}
-	line := func(p game.Place) *wirepb.BoardLine {
+	line := func(p store.Place) *wirepb.BoardLine {
 		return &wirepb.BoardLine{Place: uint64(p.Number), Player: uint64(p.Player), Name: names[p.Player], Value: p.Value}
 	}
 	for _, p := range page.Places {

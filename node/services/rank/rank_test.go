@@ -10,6 +10,7 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -75,15 +76,15 @@ func TestShowInAZone(t *testing.T) {
 	if want := time.Date(2026, 12, 28, 0, 0, 0, 0, shanghai).UnixMilli(); code != wirepb.Code_OK || reply.UntilUnixMs != want {
 		t.Errorf("%v, the week ends at %d, want %d", code, reply.UntilUnixMs, want)
 	}
-	if got := game.DayClock(time.Date(2026, 12, 27, 17, 0, 0, 0, time.UTC), shanghai); week(got, 0).name != "week-2026-12-28" {
+	if got := store.DayClock(time.Date(2026, 12, 27, 17, 0, 0, 0, time.UTC), shanghai); week(got, 0).name != "week-2026-12-28" {
 		t.Errorf("an hour after midnight there it is %v", week(got, 0))
 	}
 }
 
 // The friends board includes the caller, but not players with only a pending friend request.
 func TestFriendsBoard(t *testing.T) {
-	cfg := Config{Standings: newRig(t).db, Boards: &memory{}, Pool: pool{}, Friends: func(context.Context, game.PlayerID) ([]game.Friendship, error) {
-		return []game.Friendship{{Player: 3, State: game.AsksFriend}, {Player: 9, State: game.Friends}}, nil
+	cfg := Config{Standings: newRig(t).db, Boards: &memory{}, Pool: pool{}, Friends: func(context.Context, game.PlayerID) ([]store.Friendship, error) {
+		return []store.Friendship{{Player: 3, State: store.AsksFriend}, {Player: 9, State: store.Friends}}, nil
 	}}
 	reply, code, _ := show(t, cfg, 7, &wirepb.BoardRequest{Among: "friends"})
 	if code != wirepb.Code_OK || len(reply.Lines) != 2 || reply.Lines[0].Player != 7 || reply.Lines[1].Player != 9 || reply.Lines[1].Name != "player 9" {
@@ -95,7 +96,7 @@ func TestRefusals(t *testing.T) {
 	wiretest.Bounded(t, "board.show", maxLines, maxAround)
 	away := &memory{fails: errors.New("secret")}
 	for name, c := range map[string]struct {
-		boards game.Boards
+		boards store.Boards
 		pool   pool
 		player uint64
 		want   *wirepb.BoardRequest
@@ -124,8 +125,8 @@ func TestRefusals(t *testing.T) {
 }
 
 // broken is a game.Boards whose Page panics.
-type broken struct{ game.Boards }
+type broken struct{ store.Boards }
 
-func (broken) Page(context.Context, string, game.PlayerID, int64, int64, int64) (game.BoardPage, error) {
+func (broken) Page(context.Context, string, game.PlayerID, int64, int64, int64) (store.BoardPage, error) {
 	panic("secret")
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // challenge is the data of a challenge.created or challenge.ended event.
@@ -35,7 +36,7 @@ type party struct {
 	ObjectID string        `json:"oid,omitempty"`
 }
 
-func challengeOf(e game.Webhook, users subjects) challenge {
+func challengeOf(e store.Webhook, users subjects) challenge {
 	c := e.Result.Challenge
 	data := challenge{
 		ID: c.ID, Game: c.Game, Queue: c.Queue, Rated: c.Rated, Hands: c.Hands, TurnMs: c.TurnMs, Rematch: c.Rematch,

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -37,7 +38,7 @@ func (l *lane) paused() bool { return time.Now().Before(l.resume) }
 
 // attempt is the outcome of one request.
 type attempt struct {
-	event   game.Webhook
+	event   store.Webhook
 	err     error
 	wait    time.Duration // the receiver's Retry-After
 	refused bool          // the receiver is up, so the failure may be this event's own
@@ -50,7 +51,7 @@ type dispatcher struct {
 	first, retry lane
 	inFlight     map[uint64]bool // by event number
 	done         chan attempt
-	unrecorded   []game.Webhook
+	unrecorded   []store.Webhook
 	failing      bool // a failure was logged, and no delivery has followed
 }
 
@@ -82,7 +83,7 @@ func (d *dispatcher) warn(err error) {
 	d.failing = true
 }
 
-func (d *dispatcher) laneOf(e game.Webhook) *lane {
+func (d *dispatcher) laneOf(e store.Webhook) *lane {
 	if e.Attempts == 0 {
 		return &d.first
 	}
@@ -94,14 +95,14 @@ func (d *dispatcher) poll(ctx context.Context) (err error) {
 	if err := d.record(ctx); err != nil { // first, or the outbox would list those events again
 		return err
 	}
-	var events []game.Webhook
+	var events []store.Webhook
 	if d.cfg.Leads() {
 		if events, err = d.cfg.Outbox.DueWebhooks(ctx, time.Now(), batch); err != nil {
 			return err
 		}
 	}
 	full := len(events) == batch
-	events = slices.DeleteFunc(events, func(e game.Webhook) bool { return d.inFlight[e.Number] || d.laneOf(e).paused() })
+	events = slices.DeleteFunc(events, func(e store.Webhook) bool { return d.inFlight[e.Number] || d.laneOf(e).paused() })
 	more := full && len(events) > 0
 	var players []game.PlayerID
 	for _, e := range events {
@@ -127,7 +128,7 @@ func (d *dispatcher) poll(ctx context.Context) (err error) {
 }
 
 // start sends the events whose lanes have room, and returns the others.
-func (d *dispatcher) start(ctx context.Context, events []game.Webhook, users subjects) []game.Webhook {
+func (d *dispatcher) start(ctx context.Context, events []store.Webhook, users subjects) []store.Webhook {
 	waiting := events[:0]
 	for _, e := range events {
 		if l := d.laneOf(e); l.running < atOnce && !l.paused() {
@@ -186,7 +187,7 @@ var eventBackoff, laneBackoff = retry.Backoff{Min: firstRetry, Max: lastRetry}, 
 var outages = []int{http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout}
 
 // deliver makes one attempt. If the receiver finds a round's event too large, it gets the event again without the view.
-func (s *Sender) deliver(ctx context.Context, e game.Webhook, users subjects) attempt {
+func (s *Sender) deliver(ctx context.Context, e store.Webhook, users subjects) attempt {
 	whole, err := s.withView(ctx, e)
 	if err != nil {
 		return attempt{event: e, err: err}
@@ -201,8 +202,8 @@ func (s *Sender) deliver(ctx context.Context, e game.Webhook, users subjects) at
 }
 
 // withView loads an event's final view. The outbox lists events without it, because a batch of views would take too much memory.
-func (s *Sender) withView(ctx context.Context, e game.Webhook) (game.Webhook, error) {
-	rounds, ok := s.cfg.Outbox.(game.Rounds)
+func (s *Sender) withView(ctx context.Context, e store.Webhook) (store.Webhook, error) {
+	rounds, ok := s.cfg.Outbox.(store.Rounds)
 	if !ok || e.Result.ViewFormat == "" {
 		return e, nil
 	}
@@ -214,7 +215,7 @@ func (s *Sender) withView(ctx context.Context, e game.Webhook) (game.Webhook, er
 var errTooLarge = errors.New("HTTP 413")
 
 // post makes one request.
-func (s *Sender) post(ctx context.Context, e game.Webhook, m Message) attempt {
+func (s *Sender) post(ctx context.Context, e store.Webhook, m Message) attempt {
 	ctx, cancel := context.WithTimeout(ctx, deliverWithin)
 	defer cancel()
 	resp, err := s.cfg.Endpoint.Post(ctx, e.ID, m)

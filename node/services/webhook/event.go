@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // User is a player's identity at an OIDC provider.
@@ -43,7 +44,7 @@ type lineage struct {
 	Supersedes []string  `json:"supersedes,omitempty"`
 }
 
-func lineageOf(e game.Webhook) lineage { return lineage{e.Stored, e.Generation, e.Supersedes} }
+func lineageOf(e store.Webhook) lineage { return lineage{e.Stored, e.Generation, e.Supersedes} }
 
 // played holds the fields of a Result that the event of a voided round omits.
 type played struct {
@@ -81,7 +82,7 @@ type Seat struct {
 }
 
 // addResult adds how seat i took part in a round, and its rating.
-func (s *Seat) addResult(r game.WebhookResult, i int) {
+func (s *Seat) addResult(r store.WebhookResult, i int) {
 	s.LostOnTime, s.Resigned, s.Forfeited = slices.Contains(r.LostOnTime, i), slices.Contains(r.Resigned, i), slices.Contains(r.Forfeited, i)
 	if i < len(r.Moves) && !s.Bot {
 		s.Moves, s.AutoMoves = &r.Moves[i].Own, &r.Moves[i].Auto
@@ -92,17 +93,17 @@ func (s *Seat) addResult(r game.WebhookResult, i int) {
 }
 
 // ResultOf returns the data of an event.
-func ResultOf(e game.Webhook, users subjects) Result {
+func ResultOf(e store.Webhook, users subjects) Result {
 	r := e.Result
 	data := Result{Table: e.Table, Key: r.BackendKey, Ending: r.Ending, Reason: r.Reason, Stored: e.Stored, Generation: e.Generation, Supersedes: e.Supersedes}
 	data.Drawn, data.Aborted = r.Drawn, r.Aborted
-	if r.ViewFormat == game.ViewJSON && json.Valid(e.View) { // invalid JSON would block the event for good
+	if r.ViewFormat == store.ViewJSON && json.Valid(e.View) { // invalid JSON would block the event for good
 		data.View = e.View
 	} else {
 		data.BinaryView = e.View
 	}
 	data.ViewOmitted = r.ViewFormat != "" && len(e.View) == 0
-	if e.Type == game.RoundVoided {
+	if e.Type == store.RoundVoided {
 		return data
 	}
 	data.played = &played{Game: r.Game, Mode: r.Mode, Queue: r.Queue, Stake: r.Stake, Rated: r.Rated, Hand: r.Hand, Seats: []Seat{}}
@@ -110,7 +111,7 @@ func ResultOf(e game.Webhook, users subjects) Result {
 	if r.Rated { // also in the event of an earlier release
 		data.CountsForPoints = new(true)
 	}
-	if e.Type == game.RoundEnded && r.Places == nil && len(e.Supersedes) > 0 { // the result that it replaces may have had places
+	if e.Type == store.RoundEnded && r.Places == nil && len(e.Supersedes) > 0 { // the result that it replaces may have had places
 		r.Places = placesOf(r.Scores)
 	}
 	for i, score := range r.Scores {
@@ -160,14 +161,14 @@ type turn struct {
 	Generation uint64 `json:"generation,omitempty"`
 }
 
-func turnOf(e game.Webhook, users subjects) turn {
+func turnOf(e store.Webhook, users subjects) turn {
 	r := e.Result
 	id := r.Players[0]
 	data := turn{
 		Table: e.Table, Key: r.BackendKey, Game: r.Game, Queue: r.Queue, Hand: r.Hand, Seat: r.Seat,
 		Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID, Generation: e.Generation,
 	}
-	if e.Type == game.DrawOffered {
+	if e.Type == store.DrawOffered {
 		data.By = r.Players[1]
 	} else {
 		data.Deadline = time.UnixMilli(r.DeadlineMs).UTC()
@@ -189,7 +190,7 @@ type kept struct {
 	Later      []string  `json:"later"`
 }
 
-func restoredOf(all game.Restores) restored {
+func restoredOf(all store.Restores) restored {
 	var data restored
 	for _, r := range all {
 		data.Kept = append(data.Kept, kept{data.Generation, r.Until, append([]string{}, r.Later...)})
@@ -198,8 +199,8 @@ func restoredOf(all game.Restores) restored {
 	return data
 }
 
-func messageOf(e game.Webhook, users subjects) Message {
-	if e.Type == game.ClusterRestored {
+func messageOf(e store.Webhook, users subjects) Message {
+	if e.Type == store.ClusterRestored {
 		return Message{Type: e.Type, Timestamp: e.Created, Data: restoredOf(e.Restores)}
 	}
 	if e.Result.Stay != nil {
@@ -208,7 +209,7 @@ func messageOf(e game.Webhook, users subjects) Message {
 	if e.Result.Challenge != nil {
 		return Message{Type: e.Type, Timestamp: e.Created, Data: challengeOf(e, users)}
 	}
-	if e.Type == game.TurnStarted || e.Type == game.DrawOffered {
+	if e.Type == store.TurnStarted || e.Type == store.DrawOffered {
 		return Message{Type: e.Type, Timestamp: e.Created, Data: turnOf(e, users)}
 	}
 	return Message{Type: e.Type, Timestamp: e.Created, Data: ResultOf(e, users)}

@@ -11,16 +11,17 @@ import (
 	"testing"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // oneRound is an outbox with one event.
 type oneRound struct {
-	game.Webhooks
-	game.Rounds
-	event game.Webhook
+	store.Webhooks
+	store.Rounds
+	event store.Webhook
 }
 
-func (o oneRound) RoundEvent(context.Context, game.TableID) (game.Webhook, error) {
+func (o oneRound) RoundEvent(context.Context, game.TableID) (store.Webhook, error) {
 	return o.event, nil
 }
 
@@ -31,11 +32,11 @@ func TestTooLargeEventIsSentWithoutItsView(t *testing.T) {
 		limit              int64
 		want               string // the expected requests and error
 	}{
-		{game.RoundEnded, game.ViewJSON, `{}`, 100 << 10, "view <nil>"},
-		{game.RoundEnded, game.ViewJSON, large, 100 << 10, "view omitted <nil>"},
-		{game.RoundVoided, game.ViewBinary, large, 100 << 10, "view omitted <nil>"},
-		{game.RoundEnded, game.ViewJSON, large, 10, "view omitted HTTP 413"},
-		{game.RoundVoided, "", "", 10, "none HTTP 413"},
+		{store.RoundEnded, store.ViewJSON, `{}`, 100 << 10, "view <nil>"},
+		{store.RoundEnded, store.ViewJSON, large, 100 << 10, "view omitted <nil>"},
+		{store.RoundVoided, store.ViewBinary, large, 100 << 10, "view omitted <nil>"},
+		{store.RoundEnded, store.ViewJSON, large, 10, "view omitted HTTP 413"},
+		{store.RoundVoided, "", "", 10, "none HTTP 413"},
 	} {
 		requests := make(chan string, 8)
 		receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -55,7 +56,7 @@ func TestTooLargeEventIsSentWithoutItsView(t *testing.T) {
 				w.WriteHeader(http.StatusRequestEntityTooLarge)
 			}
 		}))
-		listed := game.Webhook{ID: "evt_7", Type: c.kind, Table: 7, Result: game.WebhookResult{Ending: "played", ViewFormat: c.format}}
+		listed := store.Webhook{ID: "evt_7", Type: c.kind, Table: 7, Result: store.WebhookResult{Ending: "played", ViewFormat: c.format}}
 		whole := listed
 		whole.View = []byte(c.view)
 		s := NewSender(Config{

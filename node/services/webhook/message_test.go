@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestDataOfChallengesAndRestores(t *testing.T) {
 	at := func(day int) time.Time { return time.Date(2030, 1, day, 0, 0, 0, 0, time.UTC) }
-	sent := game.Webhook{Result: game.WebhookResult{Challenge: &game.ChallengeEvent{Players: []game.PlayerID{1, 2}}}}
-	twice := game.Webhook{Type: game.ClusterRestored, Restores: game.Restores{{Generation: 5, To: at(1), Until: at(2)}, {Generation: 9, To: at(3), Until: at(4)}}}
-	for want, e := range map[string]game.Webhook{
+	sent := store.Webhook{Result: store.WebhookResult{Challenge: &store.ChallengeEvent{Players: []game.PlayerID{1, 2}}}}
+	twice := store.Webhook{Type: store.ClusterRestored, Restores: store.Restores{{Generation: 5, To: at(1), Until: at(2)}, {Generation: 9, To: at(3), Until: at(4)}}}
+	for want, e := range map[string]store.Webhook{
 		`"challenger":{"player":"1"},"opponents":[{"player":"2"}]`: sent,
 		`{"generation":9,"restored_to":"2030-01-03T00:00:00Z","kept":[` +
 			`{"generation":0,"until":"2030-01-02T00:00:00Z","later":[]},{"generation":5,"until":"2030-01-04T00:00:00Z","later":[]}]}`: twice,

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/runtime/duty"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -20,7 +21,7 @@ const (
 
 // Config describes a Sender. All fields are required.
 type Config struct {
-	Outbox   game.Webhooks
+	Outbox   store.Webhooks
 	Endpoint Endpoint
 	Subjects func(context.Context, []game.PlayerID) (subjects, error)
 	// Leads reports whether this node is the one that sends. Two senders at once only cause duplicates.
@@ -42,7 +43,7 @@ type Stats struct {
 // Sender delivers the outbox at least once, in no guaranteed order.
 type Sender struct {
 	cfg                        Config
-	backlog                    atomic.Pointer[game.WebhookBacklog] // nil = this node does not send
+	backlog                    atomic.Pointer[store.WebhookBacklog] // nil = this node does not send
 	delivered, failed, dropped atomic.Uint64
 	limit                      atomic.Int64 // as last read; set before backlog
 }
@@ -109,10 +110,10 @@ func (s *Sender) tidy(ctx context.Context) error {
 
 // requeue makes the oldest dropped events pending. It leaves a quarter of the backlog to new events, so that those drop none again,
 // and limits the work of one call.
-func (s *Sender) requeue(ctx context.Context, b game.WebhookBacklog, limit int) error {
+func (s *Sender) requeue(ctx context.Context, b store.WebhookBacklog, limit int) error {
 	free := int64(limit-limit/4) - b.Pending
 	for room := int(min(free, b.Dropped, maxRequeued)); room > 0; {
-		n, _, err := s.cfg.Outbox.RedeliverWebhooks(ctx, time.Now(), game.WebhookFilter{State: game.WebhookDropped, Limit: room}, 0)
+		n, _, err := s.cfg.Outbox.RedeliverWebhooks(ctx, time.Now(), store.WebhookFilter{State: store.WebhookDropped, Limit: room}, 0)
 		if err != nil || n == 0 {
 			return err
 		}
@@ -122,7 +123,7 @@ func (s *Sender) requeue(ctx context.Context, b game.WebhookBacklog, limit int) 
 }
 
 // Expire deletes the events that need no delivery and are too old or too many.
-func Expire(ctx context.Context, outbox game.Webhooks, backlog int) error {
+func Expire(ctx context.Context, outbox store.Webhooks, backlog int) error {
 	for {
 		if n, err := outbox.ExpireWebhooks(ctx, time.Now().Add(-keepFinished), 2*backlog); err != nil || n == 0 {
 			return err

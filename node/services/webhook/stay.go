@@ -1,6 +1,9 @@
 package webhook
 
-import "teahouse/pkg/game"
+import (
+	"teahouse/pkg/game"
+	"teahouse/pkg/store"
+)
 
 // stay is the data of a player.arrived or player.left event.
 type stay struct {
@@ -23,7 +26,7 @@ type stay struct {
 	lineage
 }
 
-func stayOf(e game.Webhook, users subjects) stay {
+func stayOf(e store.Webhook, users subjects) stay {
 	r := e.Result
 	id := r.Players[0]
 	data := stay{
@@ -31,7 +34,7 @@ func stayOf(e game.Webhook, users subjects) stay {
 		Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID,
 		Stay: r.Stay.Number, Chair: r.Stay.Chair, ArrivalKey: r.Stay.Key, Reason: r.Reason, lineage: lineageOf(e),
 	}
-	if e.Type == game.PlayerLeft {
+	if e.Type == store.PlayerLeft {
 		data.Score, data.Total = &r.Stay.Score, &r.Stay.Total
 	}
 	return data

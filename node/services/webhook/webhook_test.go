@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // The example of the Standard Webhooks libraries.
@@ -46,7 +47,7 @@ func TestSignature(t *testing.T) {
 }
 
 func TestTurnEvent(t *testing.T) {
-	e := game.Webhook{Type: game.TurnStarted, Table: 1 << 60, Result: game.WebhookResult{
+	e := store.Webhook{Type: store.TurnStarted, Table: 1 << 60, Result: store.WebhookResult{
 		Game: "gomoku", Queue: "q", BackendKey: "k", Hand: 1, Players: []game.PlayerID{7}, DeadlineMs: 1_800_000_000_500,
 	}}
 	got, err := json.Marshal(messageOf(e, subjects{7: {Issuer: "https://id.example", Subject: "ann"}}).Data)
@@ -55,7 +56,7 @@ func TestTurnEvent(t *testing.T) {
 	if err != nil || string(got) != want {
 		t.Errorf("%s, %v", got, err)
 	}
-	e.Type, e.Result.Players = game.DrawOffered, []game.PlayerID{7, 8}
+	e.Type, e.Result.Players = store.DrawOffered, []game.PlayerID{7, 8}
 	got, err = json.Marshal(messageOf(e, nil).Data)
 	if want := `{"table":"1152921504606846976","idempotency_key":"k","game":"gomoku","queue":"q","hand":1,"seat":0,"player":"7","by":"8"}`; err != nil || string(got) != want {
 		t.Errorf("%s, %v", got, err)
@@ -64,9 +65,9 @@ func TestTurnEvent(t *testing.T) {
 
 // world is an outbox and a receiver in memory.
 type world struct {
-	game.Webhooks
+	store.Webhooks
 	mu       sync.Mutex
-	events   []game.Webhook
+	events   []store.Webhook
 	status   func(id string) int // 0 = the connection fails; -1 = no answer
 	requests int
 }
@@ -87,7 +88,7 @@ func (w *world) RoundTrip(r *http.Request) (*http.Response, error) {
 	return answer.Result(), nil
 }
 
-func (w *world) in(state game.WebhookState) (all []game.Webhook) {
+func (w *world) in(state store.WebhookState) (all []store.Webhook) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, e := range w.events {
@@ -98,49 +99,49 @@ func (w *world) in(state game.WebhookState) (all []game.Webhook) {
 	return all
 }
 
-func (w *world) DueWebhooks(_ context.Context, now time.Time, limit int) (due []game.Webhook, _ error) {
-	for _, e := range w.in(game.WebhookPending) {
+func (w *world) DueWebhooks(_ context.Context, now time.Time, limit int) (due []store.Webhook, _ error) {
+	for _, e := range w.in(store.WebhookPending) {
 		if !e.Due.After(now) {
 			due = append(due, e)
 		}
 	}
-	slices.SortStableFunc(due, func(a, b game.Webhook) int { return a.Due.Compare(b.Due) })
+	slices.SortStableFunc(due, func(a, b store.Webhook) int { return a.Due.Compare(b.Due) })
 	return due[:min(len(due), limit)], nil
 }
 
-func (w *world) RecordWebhooks(_ context.Context, _ time.Time, attempts []game.Webhook) error {
+func (w *world) RecordWebhooks(_ context.Context, _ time.Time, attempts []store.Webhook) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, a := range attempts {
 		e := &w.events[a.Number]
 		if e.Attempts, e.Due, e.Failure = e.Attempts+1, a.Due, a.Failure; a.Failure == "" {
-			e.State = game.WebhookDelivered
+			e.State = store.WebhookDelivered
 		}
 	}
 	return nil
 }
 
-func (w *world) WebhookBacklog(context.Context) (game.WebhookBacklog, error) {
-	return game.WebhookBacklog{Pending: int64(len(w.in(game.WebhookPending))), Dropped: int64(len(w.in(game.WebhookDropped)))}, nil
+func (w *world) WebhookBacklog(context.Context) (store.WebhookBacklog, error) {
+	return store.WebhookBacklog{Pending: int64(len(w.in(store.WebhookPending))), Dropped: int64(len(w.in(store.WebhookDropped)))}, nil
 }
 
 func (w *world) DropWebhooks(_ context.Context, _ time.Time, n int) (int, error) {
-	oldest := w.in(game.WebhookPending)[:n]
+	oldest := w.in(store.WebhookPending)[:n]
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, e := range oldest {
-		w.events[e.Number].State = game.WebhookDropped
+		w.events[e.Number].State = store.WebhookDropped
 	}
 	return n, nil
 }
 
-func (w *world) RedeliverWebhooks(_ context.Context, now time.Time, f game.WebhookFilter, _ uint64) (int, uint64, error) {
+func (w *world) RedeliverWebhooks(_ context.Context, now time.Time, f store.WebhookFilter, _ uint64) (int, uint64, error) {
 	oldest := w.in(f.State)
 	oldest = oldest[:min(len(oldest), f.Limit, 100)]
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, e := range oldest {
-		e.State, e.Due, e.Attempts = game.WebhookPending, now, 0
+		e.State, e.Due, e.Attempts = store.WebhookPending, now, 0
 		w.events[e.Number] = e
 	}
 	return len(oldest), 0, nil
@@ -152,7 +153,7 @@ func (w *world) add(prefix string, n int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for range n {
-		w.events = append(w.events, game.Webhook{Number: uint64(len(w.events)), ID: fmt.Sprint(prefix, len(w.events)), Type: game.RoundVoided})
+		w.events = append(w.events, store.Webhook{Number: uint64(len(w.events)), ID: fmt.Sprint(prefix, len(w.events)), Type: store.RoundVoided})
 	}
 }
 
@@ -182,11 +183,11 @@ func TestBadEventsStayPendingAndDelayNoOthers(t *testing.T) {
 				w.add("good", 1)
 				time.Sleep(2 * pollEvery) // one poll sends it, and the next records it
 				synctest.Wait()
-				if delivered := w.in(game.WebhookDelivered); len(delivered) != i+1 || delivered[i].Attempts != 1 {
+				if delivered := w.in(store.WebhookDelivered); len(delivered) != i+1 || delivered[i].Attempts != 1 {
 					t.Fatalf("status %d: %d events are delivered, want %d with one attempt each", status, len(delivered), i+1)
 				}
 			}
-			if left := w.in(game.WebhookPending); len(left) != bad || !slices.ContainsFunc(left, func(e game.Webhook) bool { return e.Attempts > 1 }) {
+			if left := w.in(store.WebhookPending); len(left) != bad || !slices.ContainsFunc(left, func(e store.Webhook) bool { return e.Attempts > 1 }) {
 				t.Errorf("status %d: %d events are pending, want %d and some retries", status, len(left), bad)
 			}
 		})
@@ -210,7 +211,7 @@ func TestOutageOfTheReceiver(t *testing.T) {
 				t.Errorf("after %d attempts, the failure is recorded as %q", e.Attempts, e.Failure)
 			}
 		}
-		if !slices.ContainsFunc(w.events, func(e game.Webhook) bool { return e.Attempts > 0 }) {
+		if !slices.ContainsFunc(w.events, func(e store.Webhook) bool { return e.Attempts > 0 }) {
 			t.Error("no attempt was recorded")
 		}
 		w.status = func(id string) int {
@@ -222,7 +223,7 @@ func TestOutageOfTheReceiver(t *testing.T) {
 		w.mu.Unlock()
 		time.Sleep(10 * time.Minute)
 		synctest.Wait()
-		if left := w.in(game.WebhookPending); len(left) != 1 || left[0].Failure != "HTTP 500" || left[0].Attempts > 12 || s.Stats().Delivered != 2699 || s.Stats().Dropped != 1800 {
+		if left := w.in(store.WebhookPending); len(left) != 1 || left[0].Failure != "HTTP 500" || left[0].Attempts > 12 || s.Stats().Delivered != 2699 || s.Stats().Dropped != 1800 {
 			t.Errorf("%d events are left: %+v; %+v", len(left), left[:min(len(left), 1)], s.Stats())
 		}
 	})

@@ -22,7 +22,7 @@ import (
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
 	"teahouse/pkg/cluster/raftgroup/raftstore"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/gormstore"
@@ -50,7 +50,7 @@ func founded(t *testing.T, cluster string, at time.Time, objects ...string) *mac
 	db, err := gormstore.Open(t.Context(), gormstore.Config{DSN: m.dsn()})
 	m.must(err)
 	m.must(db.Migrate(t.Context()))
-	_, err = db.Bear(t.Context(), game.Birth{Cluster: cluster, Created: at})
+	_, err = db.Bear(t.Context(), store.Birth{Cluster: cluster, Created: at})
 	m.must(errors.Join(err, db.Close()))
 	for _, content := range objects {
 		m.add(content)

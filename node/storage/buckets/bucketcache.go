@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/base/retry"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // fresh is how long a node uses the buckets and keys that it has read, unless the database is down. A change is acknowledged only
@@ -19,8 +19,8 @@ type bucketCache struct {
 	fresh time.Duration // immutable
 
 	mu      sync.Mutex
-	keys    map[string]game.BucketKey // nil = never read
-	buckets map[string]game.Bucket
+	keys    map[string]store.BucketKey // nil = never read
+	buckets map[string]store.Bucket
 	cors    map[string][]corsRule // by bucket name
 	began   time.Time             // when the last finished read began
 	failed  error                 // the error of that read; nil = it succeeded
@@ -29,7 +29,7 @@ type bucketCache struct {
 
 // look returns the key and the bucket with these names, if they exist. While the database is down it serves the cached ones, and
 // fails for others, which may have been created meanwhile.
-func (s *Server) look(ctx context.Context, access, bucket string) (key game.BucketKey, isKey bool, in game.Bucket, isBucket bool, err error) {
+func (s *Server) look(ctx context.Context, access, bucket string) (key store.BucketKey, isKey bool, in store.Bucket, isBucket bool, err error) {
 	b := &s.book
 	oldest := time.Now().Add(-b.fresh)
 	b.mu.Lock()
@@ -63,7 +63,7 @@ func (s *Server) look(ctx context.Context, access, bucket string) (key game.Buck
 func (s *Server) readBucketCache() {
 	ctx, began := context.Background(), time.Now() // the store applies its own timeout
 	keys, err := s.cfg.Names.BucketKeys(ctx)
-	var buckets []game.Bucket
+	var buckets []store.Bucket
 	if err == nil {
 		buckets, err = s.cfg.Names.Buckets(ctx)
 	}
@@ -76,7 +76,7 @@ func (s *Server) readBucketCache() {
 		s.cfg.Logger.Warn("cannot read buckets and access keys; using the cached ones", "error", err)
 		return
 	}
-	b.keys, b.buckets, b.cors = make(map[string]game.BucketKey, len(keys)), make(map[string]game.Bucket, len(buckets)), cors
+	b.keys, b.buckets, b.cors = make(map[string]store.BucketKey, len(keys)), make(map[string]store.Bucket, len(buckets)), cors
 	for _, k := range keys {
 		b.keys[k.Access] = k
 	}

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 )
 
@@ -22,21 +23,21 @@ func (s *Server) DisableCache() { s.book.fresh = 0 }
 type slowNames struct {
 	otherNames
 	delay  time.Duration
-	bucket atomic.Pointer[game.Bucket]
+	bucket atomic.Pointer[store.Bucket]
 	reads  atomic.Int64
 	down   atomic.Bool
 }
 
-type otherNames = game.Buckets
+type otherNames = store.Buckets
 
-func (n *slowNames) BucketKeys(context.Context) ([]game.BucketKey, error) {
+func (n *slowNames) BucketKeys(context.Context) ([]store.BucketKey, error) {
 	if n.reads.Add(1); n.down.Load() {
 		return nil, errors.New("down")
 	}
 	return nil, nil
 }
 
-func (n *slowNames) Buckets(context.Context) (all []game.Bucket, _ error) {
+func (n *slowNames) Buckets(context.Context) (all []store.Bucket, _ error) {
 	if b := n.bucket.Load(); b != nil {
 		all = append(all, *b)
 	}
@@ -44,7 +45,7 @@ func (n *slowNames) Buckets(context.Context) (all []game.Bucket, _ error) {
 	return all, nil
 }
 
-func (n *slowNames) ChangeBucket(_ context.Context, b game.Bucket, c game.BucketChange) error {
+func (n *slowNames) ChangeBucket(_ context.Context, b store.Bucket, c store.BucketChange) error {
 	n.bucket.Store(new(c.Apply(b)))
 	return nil
 }
@@ -80,7 +81,7 @@ func TestAcknowledgedChangesApplyOnEveryNode(t *testing.T) {
 	}
 }
 
-func (n *slowNames) Objects(context.Context, uint64, string, string, int) ([]game.Object, error) {
+func (n *slowNames) Objects(context.Context, uint64, string, string, int) ([]store.Object, error) {
 	return nil, nil
 }
 
@@ -90,13 +91,13 @@ func TestClipsBucketExistsOnEveryNodeAfterItsFirstUse(t *testing.T) {
 		cfg := Config{Names: &slowNames{}, Objects: struct{ blobstore.Store }{}, Leads: func() (uint64, bool) { return 0, false }}
 		asked, _ := New(cfg)
 		other, _ := New(cfg)
-		other.look(t.Context(), "", game.ClipsBucket)
+		other.look(t.Context(), "", store.ClipsBucket)
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", game.ClipsPath, nil)
 		r.Header.Set(passage.Asker, "7")
 		asked.Serve(false).ServeHTTP(w, r)
 		time.Sleep(time.Nanosecond)
 		for i, node := range []*Server{asked, other} {
-			if _, _, _, exists, err := node.look(t.Context(), "", game.ClipsBucket); w.Code != 200 || !exists {
+			if _, _, _, exists, err := node.look(t.Context(), "", store.ClipsBucket); w.Code != 200 || !exists {
 				t.Errorf("status %d, node %d: bucket exists %v, %v", w.Code, i, exists, err)
 			}
 		}

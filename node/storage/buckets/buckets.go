@@ -33,7 +33,7 @@ import (
 	"time"
 
 	"teahouse/node/runtime/memo"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 )
 
@@ -50,7 +50,7 @@ const (
 )
 
 type Config struct {
-	Names   game.Buckets    // required
+	Names   store.Buckets   // required
 	Objects blobstore.Store // required
 	// Leads reports whether this node is the one that deletes expired objects, and in which term. Required.
 	Leads func() (term uint64, leading bool)
@@ -63,17 +63,17 @@ type Config struct {
 // extendedNames is what conditional writes, CORS and multipart checksums need beyond game.Buckets; gormstore.Store documents the methods.
 // With a Config.Names that lacks them, those requests get NotImplemented.
 type extendedNames interface {
-	PublishOver(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous uint64) error
+	PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error
 	RemoveCurrent(ctx context.Context, object uint64, gone time.Time) error
-	PartPieces(ctx context.Context, part uint64) ([]game.Piece, error)
+	PartPieces(ctx context.Context, part uint64) ([]store.Piece, error)
 	SetBucketCORS(ctx context.Context, bucket uint64, document string) error
 }
 
 // Server is safe for concurrent use.
 type Server struct {
 	cfg      Config
-	extended extendedNames                      // cfg.Names if it has these methods, otherwise nil
-	places   *memo.Cache[version, []game.Piece] // piece lists of objects, which never change
+	extended extendedNames                       // cfg.Names if it has these methods, otherwise nil
+	places   *memo.Cache[version, []store.Piece] // piece lists of objects, which never change
 	book     bucketCache
 	memory   memory
 
@@ -112,8 +112,8 @@ func New(cfg Config) (*Server, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	places := memo.New(memo.Options[version, []game.Piece]{
-		MaximumWeight: known, Weigher: func(v version, all []game.Piece) uint32 { return uint32(48*len(all)+len(v.tag)) + 100 },
+	places := memo.New(memo.Options[version, []store.Piece]{
+		MaximumWeight: known, Weigher: func(v version, all []store.Piece) uint32 { return uint32(48*len(all)+len(v.tag)) + 100 },
 	})
 	extended, _ := cfg.Names.(extendedNames)
 	return &Server{cfg: cfg, extended: extended, places: places, book: bucketCache{fresh: fresh}, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil

@@ -18,7 +18,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"teahouse/node/storage/buckets"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/gormstore"
@@ -104,9 +104,9 @@ func (w *world) bucket(name, owner, settings string) {
 }
 
 // client creates an access key for owner, and returns an S3 client that uses it.
-func (w *world) client(owner, settings string) (*minio.Client, game.BucketKey) {
+func (w *world) client(owner, settings string) (*minio.Client, store.BucketKey) {
 	w.Helper()
-	var key game.BucketKey
+	var key store.BucketKey
 	if got := w.ask("POST", "/manage/keys", `{"owner":"`+owner+`"`+settings+`}`, &key); got != 200 || key.Secret == "" {
 		w.Fatalf("a key for %s: %d", owner, got)
 	}
@@ -236,7 +236,7 @@ func TestClient(t *testing.T) {
 	if err := w.server.Sweep(ctx); err != nil || w.objects.Usage().Objects != 0 {
 		t.Errorf("%+v stay, %v", w.objects.Usage(), err)
 	}
-	var all []game.Bucket
+	var all []store.Bucket
 	if w.ask("GET", "/manage/buckets", "", &all); len(all) != 1 || all[0].Used != 0 {
 		t.Errorf("%+v", all)
 	}

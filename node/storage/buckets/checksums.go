@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"teahouse/node/storage/buckets/sigv4"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // takeChecksums removes the x-amz-checksum-ALGORITHM headers and returns their values by algorithm.
@@ -27,7 +27,7 @@ func takeChecksums(h http.Header) map[string]string {
 
 // verifyParts checks the checksums in a CompleteMultipartUpload request, of the parts and of the whole object.
 // Only MD5 is stored, so it reads the parts back; a request without checksums costs nothing.
-func (s *Server) verifyParts(a *request, wanted []wantedPart, there map[int]game.Part, whole map[string]string) error {
+func (s *Server) verifyParts(a *request, wanted []wantedPart, there map[int]store.Part, whole map[string]string) error {
 	if len(whole) == 0 && !slices.ContainsFunc(wanted, func(w wantedPart) bool { return len(w.Checksums) > 0 }) {
 		return nil
 	}
@@ -76,12 +76,12 @@ func (s *Server) verifyParts(a *request, wanted []wantedPart, there map[int]game
 	return nil
 }
 
-func (s *Server) readPart(a *request, p game.Part, to io.Writer) error {
+func (s *Server) readPart(a *request, p store.Part, to io.Writer) error {
 	pieces, err := s.extended.PartPieces(a.r.Context(), p.ID)
 	if err != nil {
 		return err
 	}
-	c, err := s.openPieces(a.r.Context(), game.Object{ID: p.Object, Size: p.Size}, pieces)
+	c, err := s.openPieces(a.r.Context(), store.Object{ID: p.Object, Size: p.Size}, pieces)
 	if err != nil {
 		return err
 	}

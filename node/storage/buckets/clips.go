@@ -18,6 +18,7 @@ import (
 
 	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 )
 
@@ -58,7 +59,7 @@ type clip struct {
 	Ends  time.Time `json:"ends,omitzero"`
 }
 
-func clipOf(o game.Object) clip {
+func clipOf(o store.Object) clip {
 	title, err := url.PathUnescape(o.Headers[titleHeader])
 	if err != nil { // an operator has stored the header unescaped
 		title = o.Headers[titleHeader]
@@ -75,7 +76,7 @@ func forPlayer(r *http.Request) (game.PlayerID, bool) {
 // clips answers a player's request. A clip's name begins with its owner's ID and cannot be guessed, so any player that knows it may watch.
 func (s *Server) clips(a *request, player game.PlayerID) (err error) {
 	a.name = strings.TrimPrefix(a.r.URL.Path, game.ClipsPath)
-	if _, _, a.in, _, err = s.look(a.r.Context(), "", game.ClipsBucket); err != nil {
+	if _, _, a.in, _, err = s.look(a.r.Context(), "", store.ClipsBucket); err != nil {
 		return err
 	}
 	if a.in.ID == 0 { // the bucket is not cached: it is missing, or another node has just created it
@@ -92,37 +93,37 @@ func (s *Server) clips(a *request, player game.PlayerID) (err error) {
 		return s.putClip(a, player)
 	case reads:
 		return s.getClip(a)
-	case a.r.Method == http.MethodDelete && strings.HasPrefix(a.name, game.ClipsOf(player)):
+	case a.r.Method == http.MethodDelete && strings.HasPrefix(a.name, store.ClipsOf(player)):
 		return s.deleteClip(a)
 	}
 	return errNoClip
 }
 
 // clipsBucket returns the clips bucket, and creates it on first use.
-func (s *Server) clipsBucket(ctx context.Context) (game.Bucket, error) {
+func (s *Server) clipsBucket(ctx context.Context) (store.Bucket, error) {
 	for made := false; ; made = true {
 		all, err := s.cfg.Names.Buckets(ctx)
 		if err != nil {
-			return game.Bucket{}, err
+			return store.Bucket{}, err
 		}
-		if i := slices.IndexFunc(all, func(b game.Bucket) bool { return b.Name == game.ClipsBucket }); i >= 0 {
+		if i := slices.IndexFunc(all, func(b store.Bucket) bool { return b.Name == store.ClipsBucket }); i >= 0 {
 			return all[i], nil
 		}
 		if made || len(all) >= mostBuckets {
-			return game.Bucket{}, errStoreFull
+			return store.Bucket{}, errStoreFull
 		}
-		if err := s.cfg.Names.ChangeBucket(ctx, s.newBucket(game.ClipsBucket), game.BucketChange{}); err != nil {
-			return game.Bucket{}, err
+		if err := s.cfg.Names.ChangeBucket(ctx, s.newBucket(store.ClipsBucket), store.BucketChange{}); err != nil {
+			return store.Bucket{}, err
 		}
 	}
 }
 
 func (s *Server) listClips(a *request, player game.PlayerID) error {
-	all, err := s.cfg.Names.Objects(a.r.Context(), a.in.ID, game.ClipsOf(player), "", clipCount)
+	all, err := s.cfg.Names.Objects(a.r.Context(), a.in.ID, store.ClipsOf(player), "", clipCount)
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(all, func(a, b game.Object) int { return b.At.Compare(a.At) })
+	slices.SortFunc(all, func(a, b store.Object) int { return b.At.Compare(a.At) })
 	clips := make([]clip, len(all))
 	for i, o := range all {
 		clips[i] = clipOf(o)
@@ -160,12 +161,12 @@ func (s *Server) putClip(a *request, player game.PlayerID) error {
 	a.r = a.r.WithContext(a.r.Context()) // a copy, because net/http still uses the original's Body
 	a.r.Body = io.NopCloser(body)
 
-	now, share := s.cfg.Now(), game.Allowance{Prefix: game.ClipsOf(player), Objects: clipCount, Bytes: clipBytes}
-	o, err := s.cfg.Names.OpenWithin(a.detached(), game.Object{Bucket: a.in.ID, Name: share.Prefix + rand.Text(), Size: size, At: now, Ends: now.Add(leaseFor)}, share)
+	now, share := s.cfg.Now(), store.Allowance{Prefix: store.ClipsOf(player), Objects: clipCount, Bytes: clipBytes}
+	o, err := s.cfg.Names.OpenWithin(a.detached(), store.Object{Bucket: a.in.ID, Name: share.Prefix + rand.Text(), Size: size, At: now, Ends: now.Add(leaseFor)}, share)
 	if err != nil {
 		return err
 	}
-	o, p, err := s.receive(a, a.r.Body, size, o, game.Part{Number: 1, At: now})
+	o, p, err := s.receive(a, a.r.Body, size, o, store.Part{Number: 1, At: now})
 	if err != nil {
 		return err
 	}
@@ -211,16 +212,16 @@ func (s *Server) refuseClip(a *request, err error) {
 	s.refused.Add(1)
 	f := faultOf(err)
 	switch {
-	case errors.Is(err, game.ErrAllowance):
+	case errors.Is(err, store.ErrAllowance):
 		f = errClipsFull
-	case errors.Is(err, game.ErrQuota), errors.Is(err, blobstore.ErrFull):
+	case errors.Is(err, store.ErrQuota), errors.Is(err, blobstore.ErrFull):
 		f = errStoreFull
 	case f == errNoKey, f == errNoUpload:
 		f = errNoClip
 	case f == errUnavailable:
 		f.code = "UNAVAILABLE"
 		if !errors.Is(err, context.Canceled) {
-			s.cfg.Logger.Warn("object request failed", "bucket", game.ClipsBucket, "verb", a.r.Method, "error", err)
+			s.cfg.Logger.Warn("object request failed", "bucket", store.ClipsBucket, "verb", a.r.Method, "error", err)
 		}
 	case f.status == http.StatusServiceUnavailable:
 		f.code = "BUSY"

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/cluster/passage"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -138,6 +138,6 @@ func TestClipsRefused(t *testing.T) {
 	w.sweepAfter(61)
 	w.clips(201, "7", "POST", "?title=a", mp4)
 
-	w.bucket(game.ClipsBucket, "teahouse", `,"quota":1`)
+	w.bucket(store.ClipsBucket, "teahouse", `,"quota":1`)
 	w.clips(507, "8", "POST", "?title=a", mp4)
 }

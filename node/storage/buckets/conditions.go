@@ -7,21 +7,21 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // matches reports whether one of the ETags, quoted or not, is the object's.
-func matches(tags []string, o game.Object) bool {
+func matches(tags []string, o store.Object) bool {
 	return slices.ContainsFunc(tags, func(tag string) bool { return tag == "*" || strings.Trim(tag, `"`) == o.Tag })
 }
 
 // matchesWeakly is the comparison of If-None-Match, which ignores a W/ that a proxy has added.
-func matchesWeakly(tags []string, o game.Object) bool {
+func matchesWeakly(tags []string, o store.Object) bool {
 	return slices.ContainsFunc(tags, func(tag string) bool { return matches([]string{strings.TrimPrefix(tag, "W/")}, o) })
 }
 
 // checkRead evaluates the four If-* headers, each with prefix before its name, in the order of RFC 9110. It returns 200, 304 or 412.
-func checkRead(h http.Header, prefix string, o game.Object) int {
+func checkRead(h http.Header, prefix string, o store.Object) int {
 	modified := o.At.Truncate(time.Second)
 	if tags := list(h, prefix+"If-Match"); tags != nil {
 		if !matches(tags, o) {
@@ -41,7 +41,7 @@ func checkRead(h http.Header, prefix string, o game.Object) int {
 }
 
 // satisfiable reports whether http.ServeContent will accept the request's range. Its own refusal is plain text, which S3 clients cannot parse.
-func satisfiable(r *http.Request, o game.Object) bool {
+func satisfiable(r *http.Request, o store.Object) bool {
 	if r.Header.Get("Range") == "" {
 		return true
 	}
@@ -66,7 +66,7 @@ func (w *statusWriter) Write(p []byte) (int, error) { return len(p), nil }
 
 // checkWrite evaluates If-Match and If-None-Match for a write. It returns the object that the write may replace
 // (ID 0 = the key must stay free), or nil if the request has no condition.
-func (s *Server) checkWrite(a *request) (*game.Object, error) {
+func (s *Server) checkWrite(a *request) (*store.Object, error) {
 	match, noneMatch := list(a.r.Header, "If-Match"), list(a.r.Header, "If-None-Match")
 	if match == nil && noneMatch == nil {
 		return nil, nil
@@ -77,7 +77,7 @@ func (s *Server) checkWrite(a *request) (*game.Object, error) {
 	o, err := s.find(a)
 	switch {
 	case err == errNoKey && match == nil:
-		return &game.Object{}, nil
+		return &store.Object{}, nil
 	case err != nil:
 		return nil, err
 	case match != nil && !matches(match, o), matchesWeakly(noneMatch, o):
@@ -87,7 +87,7 @@ func (s *Server) checkWrite(a *request) (*game.Object, error) {
 }
 
 // commit publishes an object if the request's conditions hold at that moment.
-func (s *Server) commit(a *request, o game.Object, parts []uint64) error {
+func (s *Server) commit(a *request, o store.Object, parts []uint64) error {
 	previous, err := s.checkWrite(a)
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (s *Server) commit(a *request, o game.Object, parts []uint64) error {
 		return s.cfg.Names.Publish(a.r.Context(), o, parts, o.At.Add(grace))
 	}
 	err = s.extended.PublishOver(a.r.Context(), o, parts, o.At.Add(grace), previous.ID)
-	if errors.Is(err, game.ErrReplaced) {
+	if errors.Is(err, store.ErrReplaced) {
 		if _, err := s.checkWrite(a); err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func (s *Server) commit(a *request, o game.Object, parts []uint64) error {
 
 // conflict returns the S3 error for an object that changed between the check of a condition and the write. Other errors pass through.
 func conflict(err error) error {
-	if errors.Is(err, game.ErrReplaced) {
+	if errors.Is(err, store.ErrReplaced) {
 		return fault{http.StatusConflict, "ConditionalRequestConflict", "another request changed the object at the same time; retry"}
 	}
 	return err

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/storage/buckets/sigv4"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 )
 
@@ -29,7 +29,7 @@ const (
 
 // receive stores body as the only part of the upload o, which it creates unless o has an ID. The last piece is stored only once the
 // whole body is verified. On failure o is deleted.
-func (s *Server) receive(a *request, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
+func (s *Server) receive(a *request, body io.Reader, size int64, o store.Object, p store.Part) (_ store.Object, _ store.Part, err error) {
 	if size > mostObject || size > mostPart && a.claim != nil { // mostPart does not apply to operators, who restore a whole object in one request
 		return o, p, errTooLarge
 	}
@@ -78,12 +78,12 @@ func (s *Server) receive(a *request, body io.Reader, size int64, o game.Object, 
 			back()
 			return o, p, err
 		}
-		piece := game.Piece{Object: blobstore.Sum(data), Number: n, Size: int64(len(data))}
+		piece := store.Piece{Object: blobstore.Sum(data), Number: n, Size: int64(len(data))}
 		o.Ends = s.cfg.Now().Add(leaseFor)
 		o, p, err = s.cfg.Names.Reserve(a.detached(), o, p, piece)
 		if err != nil {
 			back()
-			if errors.Is(err, game.ErrNotFound) {
+			if errors.Is(err, store.ErrNotFound) {
 				err = errExpired
 			}
 			return o, p, errors.Join(context.Cause(ctx), err)
@@ -120,7 +120,7 @@ func cut(err error) error {
 type content struct {
 	s      *Server
 	ctx    context.Context
-	pieces []game.Piece
+	pieces []store.Piece
 	starts []int64 // where in the object each piece begins
 	size   int64
 	at     int64
@@ -136,8 +136,8 @@ type version struct {
 }
 
 // open looks up an object's pieces and returns a reader.
-func (s *Server) open(ctx context.Context, o game.Object) (*content, error) {
-	pieces, err := s.places.Get(ctx, version{o.ID, o.At.UnixMilli(), o.Tag}, func(ctx context.Context, v version) ([]game.Piece, error) {
+func (s *Server) open(ctx context.Context, o store.Object) (*content, error) {
+	pieces, err := s.places.Get(ctx, version{o.ID, o.At.UnixMilli(), o.Tag}, func(ctx context.Context, v version) ([]store.Piece, error) {
 		return s.cfg.Names.Pieces(ctx, v.id)
 	})
 	if err != nil {
@@ -147,7 +147,7 @@ func (s *Server) open(ctx context.Context, o game.Object) (*content, error) {
 }
 
 // openPieces reads o.Size bytes from pieces.
-func (s *Server) openPieces(ctx context.Context, o game.Object, pieces []game.Piece) (*content, error) {
+func (s *Server) openPieces(ctx context.Context, o store.Object, pieces []store.Piece) (*content, error) {
 	c := &content{s: s, ctx: ctx, pieces: pieces, size: o.Size}
 	end := int64(0)
 	for _, p := range pieces {

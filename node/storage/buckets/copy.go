@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // source opens the object that x-amz-copy-source names, if the caller may read it and it meets the request's conditions.
 // A copy gets its own pieces, because a piece is deleted with its object.
-func (s *Server) source(a *request) (o game.Object, _ *content, err error) {
+func (s *Server) source(a *request) (o store.Object, _ *content, err error) {
 	if a.r.ContentLength > 0 {
 		return o, nil, fault{http.StatusBadRequest, "InvalidRequest", "a copy request must not have a body"}
 	}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // mostRules and mostCORS (bytes) limit a bucket's CORS configuration, which every node keeps in memory.
@@ -55,7 +55,7 @@ func (r corsRule) validate() error {
 }
 
 // corsRules parses the stored configurations. putCORS has validated them; one that does not parse allows nothing.
-func corsRules(buckets []game.Bucket) map[string][]corsRule {
+func corsRules(buckets []store.Bucket) map[string][]corsRule {
 	all := make(map[string][]corsRule)
 	for _, b := range buckets {
 		var c corsConfiguration
@@ -71,7 +71,7 @@ func (s *Server) getCORS(a *request) error {
 	if err != nil {
 		return err
 	}
-	rules := corsRules(slices.DeleteFunc(all, func(b game.Bucket) bool { return b.ID != a.in.ID }))[a.in.Name]
+	rules := corsRules(slices.DeleteFunc(all, func(b store.Bucket) bool { return b.ID != a.in.ID }))[a.in.Name]
 	if rules == nil {
 		return fault{http.StatusNotFound, "NoSuchCORSConfiguration", "the bucket has no CORS configuration"}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"teahouse/node/storage/buckets/sigv4"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -65,7 +66,7 @@ func faultOf(err error) fault {
 			return fault{known.status, known.code, err.Error()}
 		}
 	}
-	if errors.Is(err, game.ErrQuota) {
+	if errors.Is(err, store.ErrQuota) {
 		return fault{http.StatusForbidden, "QuotaExceeded", "the bucket's quota is used up; delete objects or ask the operator to raise it"}
 	}
 	if errors.Is(err, blobstore.ErrFull) {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"teahouse/pkg/base/retry"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // An interrupted upload gives its quota back as soon as a node knows of it. The receiving node notices a client or gateway that
@@ -59,7 +59,7 @@ func (s *Server) newLease(ctx context.Context, object uint64) *lease {
 func (a *request) detached() context.Context { return context.WithoutCancel(a.r.Context()) }
 
 // abandon removes a failed upload. Its pieces are deleted when no write of one can still be under way.
-func (s *Server) abandon(a *request, o game.Object) {
+func (s *Server) abandon(a *request, o store.Object) {
 	defer s.broken.Add(1)
 	if o.ID == 0 {
 		return

@@ -16,7 +16,7 @@ import (
 
 	"teahouse/node/storage/buckets"
 	"teahouse/pkg/cluster/passage"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/gormstore"
@@ -62,13 +62,13 @@ func (w *world) wantUsed(when string, want int64) {
 
 func TestInterruptedUploadsReturnTheirQuota(t *testing.T) {
 	w := newWorld(t, 0)
-	w.bucket(game.ClipsBucket, "ann", `,"quota":9000000`)
+	w.bucket(store.ClipsBucket, "ann", `,"quota":9000000`)
 	_, key := w.client("ann", "")
 	c := caller{w, key}
-	upload := c.begin("/" + game.ClipsBucket + "/parts")
+	upload := c.begin("/" + store.ClipsBucket + "/parts")
 	c.expect("200", "PUT", upload+"&partNumber=1", "a part that is sent again")
 	c.expect("200", "PUT", upload+"&partNumber=1", "four")
-	for _, r := range [][2]string{{"PUT", "/" + game.ClipsBucket + "/whole"}, {"PUT", upload + "&partNumber=1"}, {"POST", "/clips/?title=a"}} {
+	for _, r := range [][2]string{{"PUT", "/" + store.ClipsBucket + "/whole"}, {"PUT", upload + "&partNumber=1"}, {"POST", "/clips/?title=a"}} {
 		conn := newStalledConn()
 		sendHalf(w.server, conn, r[0], r[1], iotest.ErrReader(io.ErrUnexpectedEOF))
 		if conn.Code != http.StatusBadRequest {
@@ -76,7 +76,7 @@ func TestInterruptedUploadsReturnTheirQuota(t *testing.T) {
 		}
 		w.wantUsed("after half of "+r[1], 4+16)
 	}
-	c.expect("404", "HEAD", "/"+game.ClipsBucket+"/whole", "")
+	c.expect("404", "HEAD", "/"+store.ClipsBucket+"/whole", "")
 	c.expect("204", "DELETE", upload, "")
 	w.wantUsed("after an abort", 0)
 	w.sweepAfter(61)
@@ -119,7 +119,7 @@ func TestUploadOfAFailedProcessReturnsItsQuota(t *testing.T) {
 
 		slowClient := newStalledConn()
 		defer close(slowClient.cut)
-		go sendHalf(receiver, slowClient, "PUT", "/"+game.ClipsBucket+"/slow", slowClient)
+		go sendHalf(receiver, slowClient, "PUT", "/"+store.ClipsBucket+"/slow", slowClient)
 		time.Sleep(3 * time.Minute)
 		w.wantUsed("during a slow upload", onePiece)
 		names.lost.Store(true)

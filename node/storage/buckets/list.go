@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -38,7 +38,7 @@ func (s *Server) listBuckets(a *request) error {
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(all, func(a, b game.Bucket) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(all, func(a, b store.Bucket) int { return strings.Compare(a.Name, b.Name) })
 	out := struct {
 		XMLName xml.Name `xml:"ListAllMyBucketsResult"`
 		Space   string   `xml:"xmlns,attr"`
@@ -121,7 +121,7 @@ func (a *request) after(marker string) string {
 	return marker + "\x00"
 }
 
-func (a *request) entries(names []game.Object, folders []string, withOwner bool) (contents []listed, prefixes []listedPrefix) {
+func (a *request) entries(names []store.Object, folders []string, withOwner bool) (contents []listed, prefixes []listedPrefix) {
 	var owner *listedOwner
 	if withOwner {
 		owner = &listedOwner{a.in.Owner, a.in.Owner}
@@ -226,7 +226,7 @@ func (s *Server) list(a *request) error {
 // names lists up to most objects and common prefixes (folders), starting at from, and returns the next name; "" = there is none. It
 // skips the contents of folders, and shrinks its queries while most rows are skipped. So the database reads only a small multiple of
 // the listed names, whatever the bucket holds.
-func (s *Server) names(a *request, from string, most int) (names []game.Object, folders []string, next string, err error) {
+func (s *Server) names(a *request, from string, most int) (names []store.Object, folders []string, next string, err error) {
 	prefix := a.query.Get("prefix")
 	for atOnce := most + 1; most > 0; {
 		before := len(names) + len(folders)

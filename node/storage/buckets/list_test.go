@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-type others = game.Buckets
+type others = store.Buckets
 
 // catalogue is a fake bucket that holds only object names. It counts the queries and the rows read.
 type catalogue struct {
@@ -21,11 +21,11 @@ type catalogue struct {
 	queries, rows int
 }
 
-func (c *catalogue) Objects(_ context.Context, _ uint64, prefix, from string, limit int) (all []game.Object, _ error) {
+func (c *catalogue) Objects(_ context.Context, _ uint64, prefix, from string, limit int) (all []store.Object, _ error) {
 	c.queries++
 	at, _ := slices.BinarySearch(c.names, max(from, prefix))
 	for ; at < len(c.names) && len(all) < limit && strings.HasPrefix(c.names[at], prefix); at++ {
-		all = append(all, game.Object{Name: c.names[at]})
+		all = append(all, store.Object{Name: c.names[at]})
 	}
 	c.rows += len(all)
 	return all, nil

@@ -15,7 +15,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/pkg/base/jsonint"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -51,9 +51,9 @@ func (s *Server) manage(a *request, path string) {
 		err = s.cfg.Names.DropBucketKey(a.r.Context(), name)
 	}
 	switch {
-	case errors.Is(err, game.ErrNotFound):
+	case errors.Is(err, store.ErrNotFound):
 		err = fault{http.StatusNotFound, "NotFound", "no such bucket or access key"}
-	case errors.Is(err, game.ErrNotEmpty):
+	case errors.Is(err, store.ErrNotEmpty):
 		err = fault{http.StatusConflict, "BucketNotEmpty", fmt.Sprintf("the bucket is not empty; delete its objects and wait %v", grace)}
 	}
 	if what != "" {
@@ -69,7 +69,7 @@ func (s *Server) manage(a *request, path string) {
 	json.NewEncoder(a.w).Encode(out)
 }
 
-func (s *Server) keys(a *request) ([]game.BucketKey, error) {
+func (s *Server) keys(a *request) ([]store.BucketKey, error) {
 	all, err := s.cfg.Names.BucketKeys(a.r.Context())
 	for i := range all {
 		all[i].Secret = ""
@@ -100,7 +100,7 @@ func checkOwner(owner string) error {
 
 // setBucket creates a bucket, or changes the settings that the request has.
 func (s *Server) setBucket(a *request, name string) (what string, err error) {
-	var change game.BucketChange
+	var change store.BucketChange
 	if err := a.decode(&change); err != nil {
 		return "", err
 	}
@@ -113,7 +113,7 @@ func (s *Server) setBucket(a *request, name string) (what string, err error) {
 		return what, err
 	}
 	before := s.newBucket(name)
-	i := slices.IndexFunc(all, func(b game.Bucket) bool { return b.Name == name })
+	i := slices.IndexFunc(all, func(b store.Bucket) bool { return b.Name == name })
 	switch {
 	case i >= 0:
 		before = all[i]
@@ -136,15 +136,15 @@ func (s *Server) setBucket(a *request, name string) (what string, err error) {
 }
 
 // newBucket returns the settings with which a bucket starts.
-func (s *Server) newBucket(name string) game.Bucket {
-	if name == game.ClipsBucket {
-		return game.Bucket{Name: name, Owner: clipsOwner, Quota: clipsQuota, Keep: clipsKept, Made: s.cfg.Now()}
+func (s *Server) newBucket(name string) store.Bucket {
+	if name == store.ClipsBucket {
+		return store.Bucket{Name: name, Owner: clipsOwner, Quota: clipsQuota, Keep: clipsKept, Made: s.cfg.Now()}
 	}
-	return game.Bucket{Name: name, Made: s.cfg.Now()}
+	return store.Bucket{Name: name, Made: s.cfg.Now()}
 }
 
 // describeChange returns the text for the audit log.
-func describeChange(name string, c game.BucketChange) string {
+func describeChange(name string, c store.BucketChange) string {
 	what := "objects bucket set " + name
 	if c.Owner != nil {
 		what += ", of " + *c.Owner
@@ -166,7 +166,7 @@ func (s *Server) makeKey(a *request) (out any, what string, err error) {
 	if err := a.decode(&in); err != nil {
 		return nil, "", err
 	}
-	k := game.BucketKey{Access: "TH" + rand.Text()[:18], Secret: rand.Text() + rand.Text()[:14], Owner: in.Owner, ReadsOnly: in.ReadsOnly, Made: s.cfg.Now()}
+	k := store.BucketKey{Access: "TH" + rand.Text()[:18], Secret: rand.Text() + rand.Text()[:14], Owner: in.Owner, ReadsOnly: in.ReadsOnly, Made: s.cfg.Now()}
 	what = fmt.Sprintf("objects key make %s, of %s", k.Access, k.Owner)
 	if err := checkOwner(in.Owner); err != nil {
 		return nil, what, err

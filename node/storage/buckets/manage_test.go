@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"teahouse/pkg/admin/operator"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // onlyBucket returns the world's one bucket.
-func (w *world) onlyBucket() game.Bucket {
+func (w *world) onlyBucket() store.Bucket {
 	w.Helper()
 	all, err := w.names.Buckets(w.Context())
 	if err != nil || len(all) != 1 {
@@ -28,11 +28,11 @@ func (w *world) operatorOfEarlierNode() operator.Buckets {
 		case http.MethodPatch:
 			r.Method = http.MethodTrace
 		case http.MethodPut:
-			b := game.Bucket{Name: "films"}
+			b := store.Bucket{Name: "films"}
 			if err := json.NewDecoder(r.Body).Decode(&b); err != nil {
 				return nil, err
 			}
-			return httptest.NewRecorder().Result(), w.names.ChangeBucket(r.Context(), b, game.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
+			return httptest.NewRecorder().Result(), w.names.ChangeBucket(r.Context(), b, store.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
 		}
 		return w.operator().Ask(r)
 	}}
@@ -42,17 +42,17 @@ func TestSetChangesOnlyWhatIsGiven(t *testing.T) {
 	for name, of := range map[string]func(*world) operator.Buckets{"current": (*world).operator, "earlier": (*world).operatorOfEarlierNode} {
 		w := newWorld(t, 0)
 		for _, c := range []struct {
-			change game.BucketChange
+			change store.BucketChange
 			owner  string
 			quota  int64
 			keep   time.Duration
 		}{
-			{game.BucketChange{Owner: new("ann"), Quota: new(int64(5))}, "ann", 5, 0},
-			{game.BucketChange{Keep: new(time.Hour)}, "ann", 5, time.Hour},
-			{game.BucketChange{Owner: new("bob")}, "bob", 5, time.Hour},
-			{game.BucketChange{}, "bob", 5, time.Hour},
-			{game.BucketChange{Quota: new(int64(0))}, "bob", 0, time.Hour},
-			{game.BucketChange{Keep: new(time.Duration(0))}, "bob", 0, 0},
+			{store.BucketChange{Owner: new("ann"), Quota: new(int64(5))}, "ann", 5, 0},
+			{store.BucketChange{Keep: new(time.Hour)}, "ann", 5, time.Hour},
+			{store.BucketChange{Owner: new("bob")}, "bob", 5, time.Hour},
+			{store.BucketChange{}, "bob", 5, time.Hour},
+			{store.BucketChange{Quota: new(int64(0))}, "bob", 0, time.Hour},
+			{store.BucketChange{Keep: new(time.Duration(0))}, "bob", 0, 0},
 		} {
 			err := of(w).Change(t.Context(), "films", c.change)
 			if b := w.onlyBucket(); err != nil || b.Owner != c.owner || b.Quota != c.quota || b.Keep != c.keep {
@@ -69,7 +69,7 @@ func TestSetKeepsTheDefaultsOfClips(t *testing.T) {
 			t.Errorf("%s: status %d", body, got)
 		}
 	}
-	w.ask("PUT", "/manage/buckets/"+game.ClipsBucket, `{"quota":9000}`, nil)
+	w.ask("PUT", "/manage/buckets/"+store.ClipsBucket, `{"quota":9000}`, nil)
 	w.clips(201, "7", "POST", "?title=a", mp4)
 	if b := w.onlyBucket(); b.Owner != "teahouse" || b.Quota != 9000 || b.Keep != 7*24*time.Hour {
 		t.Errorf("%+v", b)

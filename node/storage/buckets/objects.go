@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"teahouse/pkg/cluster/passage"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -54,7 +54,7 @@ func (a *request) headers() (map[string]string, error) {
 }
 
 // ends returns the expiry of an object that is stored now; zero = never.
-func (s *Server) ends(b game.Bucket, now time.Time) time.Time {
+func (s *Server) ends(b store.Bucket, now time.Time) time.Time {
 	if b.Keep == 0 {
 		return time.Time{}
 	}
@@ -79,12 +79,12 @@ func (s *Server) put(a *request) error {
 }
 
 // store writes an object of one part under the request's key.
-func (s *Server) store(a *request, body io.Reader, size int64, headers map[string]string) (game.Object, error) {
+func (s *Server) store(a *request, body io.Reader, size int64, headers map[string]string) (store.Object, error) {
 	if _, err := s.checkWrite(a); err != nil { // fail before the upload; commit checks again
-		return game.Object{}, err
+		return store.Object{}, err
 	}
 	now := s.cfg.Now()
-	o, p, err := s.receive(a, body, size, game.Object{Bucket: a.in.ID, Name: a.name, At: now}, game.Part{Number: 1, At: now})
+	o, p, err := s.receive(a, body, size, store.Object{Bucket: a.in.ID, Name: a.name, At: now}, store.Part{Number: 1, At: now})
 	if err != nil {
 		return o, err
 	}
@@ -92,7 +92,7 @@ func (s *Server) store(a *request, body io.Reader, size int64, headers map[strin
 }
 
 // publish makes an object of one part visible under its name. On failure it deletes the object.
-func (s *Server) publish(a *request, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
+func (s *Server) publish(a *request, o store.Object, p store.Part, headers map[string]string) (store.Object, error) {
 	now := s.cfg.Now()
 	o.Size, o.Tag, o.Headers, o.At, o.Ends = p.Size, hex.EncodeToString(p.Sum), headers, now, s.ends(a.in, now)
 	if err := s.commit(a, o, []uint64{p.ID}); err != nil {
@@ -118,9 +118,9 @@ func (a *request) checkSum(sum []byte) error {
 	return nil
 }
 
-func (s *Server) find(a *request) (game.Object, error) {
+func (s *Server) find(a *request) (store.Object, error) {
 	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, a.name)
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		err = errNoKey
 	}
 	return o, err
@@ -162,7 +162,7 @@ func (s *Server) get(a *request) error {
 }
 
 // send answers with an object's bytes.
-func (s *Server) send(a *request, o game.Object) error {
+func (s *Server) send(a *request, o store.Object) error {
 	a.w.Header().Set("ETag", `"`+o.Tag+`"`)
 	s.gets.Add(1)
 	if a.r.Method == http.MethodHead {
@@ -194,7 +194,7 @@ func (s *Server) delete(a *request) error {
 func (s *Server) remove(a *request, name string, tags []string) error {
 	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, name)
 	switch {
-	case errors.Is(err, game.ErrNotFound):
+	case errors.Is(err, store.ErrNotFound):
 		return nil
 	case err != nil:
 		return err

@@ -19,13 +19,13 @@ import (
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/signer"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // caller sends requests straight to the handler, so that header names keep their case.
 type caller struct {
 	*world
-	key game.BucketKey // zero = requests are not signed
+	key store.BucketKey // zero = requests are not signed
 }
 
 func (c caller) do(method, target, body string, headers ...string) *httptest.ResponseRecorder {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"teahouse/node/storage/buckets"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -16,7 +16,7 @@ func TestObjectIDUsedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	key := game.BucketKey{Access: "ACCESS", Secret: "secret", Owner: "ann"}
+	key := store.BucketKey{Access: "ACCESS", Secret: "secret", Owner: "ann"}
 	for content, w := range map[string]*world{"one content": one, "two content": two} {
 		w.bucket("files", "ann", "")
 		if err := w.names.AddBucketKey(t.Context(), key); err != nil {

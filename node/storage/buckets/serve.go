@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"teahouse/node/storage/buckets/sigv4"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Prefix is an optional start of a request's path. Clients that cannot put a path in the endpoint's URL omit it.
@@ -28,9 +28,9 @@ type request struct {
 	w     http.ResponseWriter
 	r     *http.Request
 	query url.Values
-	claim *sigv4.Claim   // nil = an operator or a player, authenticated in another way
-	key   game.BucketKey // the S3 access key; zero for an operator or a player
-	in    game.Bucket
+	claim *sigv4.Claim    // nil = an operator or a player, authenticated in another way
+	key   store.BucketKey // the S3 access key; zero for an operator or a player
+	in    store.Bucket
 	name  string // the object's key; "" = the request names no object
 }
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"teahouse/node/runtime/duty"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -42,14 +42,14 @@ func (s *Server) Sweep(ctx context.Context) error {
 			return err
 		}
 		for _, o := range ended {
-			if err := s.sweep(ctx, o); err != nil && !errors.Is(err, game.ErrNotFound) && !errors.Is(err, game.ErrReplaced) {
+			if err := s.sweep(ctx, o); err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrReplaced) {
 				return err
 			}
 		}
 	}
 }
 
-func (s *Server) sweep(ctx context.Context, o game.Object) error {
+func (s *Server) sweep(ctx context.Context, o store.Object) error {
 	if !o.Gone { // downloads may be in progress: keep the pieces for the grace period
 		return s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace))
 	}
@@ -75,7 +75,7 @@ func (s *Server) sweep(ctx context.Context, o game.Object) error {
 	}
 }
 
-func (s *Server) delete1(ctx context.Context, p game.Piece) error {
+func (s *Server) delete1(ctx context.Context, p store.Piece) error {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
 	return s.cfg.Objects.Delete(ctx, p.Object)

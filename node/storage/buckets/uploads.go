@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // mostParts bounds the parts of an object.
@@ -29,7 +29,7 @@ func (s *Server) begin(a *request) error {
 		return err
 	}
 	now := s.cfg.Now()
-	o, err := s.cfg.Names.OpenUpload(a.r.Context(), game.Object{Bucket: a.in.ID, Name: a.name, Headers: headers, At: now, Ends: now.Add(unfinished)})
+	o, err := s.cfg.Names.OpenUpload(a.r.Context(), store.Object{Bucket: a.in.ID, Name: a.name, Headers: headers, At: now, Ends: now.Add(unfinished)})
 	if err != nil {
 		return err
 	}
@@ -41,16 +41,16 @@ func (s *Server) begin(a *request) error {
 	return nil
 }
 
-func uploadID(o game.Object) string { return fmt.Sprintf("%016x", o.Upload) }
+func uploadID(o store.Object) string { return fmt.Sprintf("%016x", o.Upload) }
 
 // upload returns the multipart upload that a request names.
-func (s *Server) upload(a *request) (game.Object, error) {
+func (s *Server) upload(a *request) (store.Object, error) {
 	id, err := strconv.ParseUint(a.query.Get("uploadId"), 16, 63)
 	if err != nil {
-		return game.Object{}, errNoUpload
+		return store.Object{}, errNoUpload
 	}
 	o, err := s.cfg.Names.OpenedUpload(a.r.Context(), a.in.ID, id)
-	if errors.Is(err, game.ErrNotFound) || err == nil && o.Name != a.name {
+	if errors.Is(err, store.ErrNotFound) || err == nil && o.Name != a.name {
 		err = errNoUpload
 	}
 	return o, err
@@ -70,7 +70,7 @@ func (s *Server) putPart(a *request) error {
 }
 
 // storePart writes the part that the request names. Until it is complete it is an upload of its own, which can fail alone.
-func (s *Server) storePart(a *request, body io.Reader, size int64) (p game.Part, err error) {
+func (s *Server) storePart(a *request, body io.Reader, size int64) (p store.Part, err error) {
 	number, err := strconv.Atoi(a.query.Get("partNumber"))
 	if err != nil || number < 1 || number > mostParts {
 		return p, invalid("partNumber must be from 1 to 10000")
@@ -80,7 +80,7 @@ func (s *Server) storePart(a *request, body io.Reader, size int64) (p game.Part,
 		return p, err
 	}
 	now := s.cfg.Now()
-	own, p, err := s.receive(a, body, size, game.Object{Bucket: a.in.ID, Name: a.name, At: now}, game.Part{Number: number, At: now})
+	own, p, err := s.receive(a, body, size, store.Object{Bucket: a.in.ID, Name: a.name, At: now}, store.Part{Number: number, At: now})
 	if err != nil {
 		return p, err
 	}
@@ -90,7 +90,7 @@ func (s *Server) storePart(a *request, body io.Reader, size int64) (p game.Part,
 	if err != nil {
 		s.abandon(a, own)
 	}
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		err = errNoUpload
 	}
 	return p, err
@@ -152,7 +152,7 @@ func (s *Server) join(a *request, wanted []wantedPart, tag string, whole map[str
 	if err != nil {
 		return err
 	}
-	there := make(map[int]game.Part, len(parts))
+	there := make(map[int]store.Part, len(parts))
 	for _, p := range parts {
 		there[p.Number] = p
 	}
@@ -178,7 +178,7 @@ func (s *Server) join(a *request, wanted []wantedPart, tag string, whole map[str
 	now := s.cfg.Now()
 	o.Tag, o.At, o.Ends = tag, now, s.ends(a.in, now)
 	err = s.commit(a, o, ids)
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return errNoUpload
 	}
 	return err
@@ -254,8 +254,8 @@ type listedUpload struct {
 
 // uploadsAfter returns the first most+1 uploads and common prefixes after a marker, ordered by key and upload ID.
 // A common prefix has Upload 0. The database orders uploads by ID, so all with the request's prefix are read.
-func (s *Server) uploadsAfter(a *request, marker game.Object, most int) (all []game.Object, _ error) {
-	order := func(a, b game.Object) int {
+func (s *Server) uploadsAfter(a *request, marker store.Object, most int) (all []store.Object, _ error) {
+	order := func(a, b store.Object) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Upload, b.Upload))
 	}
 	for after := uint64(0); ; {
@@ -266,14 +266,14 @@ func (s *Server) uploadsAfter(a *request, marker game.Object, most int) (all []g
 		for _, o := range found {
 			after = o.Upload
 			if folder, ok := a.commonPrefix(o.Name); ok {
-				o = game.Object{Name: folder}
+				o = store.Object{Name: folder}
 			}
 			if order(o, marker) > 0 {
 				all = append(all, o)
 			}
 		}
 		slices.SortFunc(all, order)
-		all = slices.CompactFunc(all, func(a, b game.Object) bool { return order(a, b) == 0 })
+		all = slices.CompactFunc(all, func(a, b store.Object) bool { return order(a, b) == 0 })
 		if all = all[:min(len(all), most+1)]; len(found) < page {
 			return all, nil
 		}
@@ -285,13 +285,13 @@ func (s *Server) listUploads(a *request) error {
 	if err != nil {
 		return err
 	}
-	marker := game.Object{Name: a.query.Get("key-marker"), Upload: math.MaxUint64}
+	marker := store.Object{Name: a.query.Get("key-marker"), Upload: math.MaxUint64}
 	if text := a.query.Get("upload-id-marker"); text != "" {
 		if marker.Upload, err = strconv.ParseUint(text, 16, 63); err != nil {
 			return invalid("upload-id-marker is not an upload ID")
 		}
 		if marker.Name == "" {
-			if marker, err = s.cfg.Names.OpenedUpload(a.r.Context(), a.in.ID, marker.Upload); errors.Is(err, game.ErrNotFound) {
+			if marker, err = s.cfg.Names.OpenedUpload(a.r.Context(), a.in.ID, marker.Upload); errors.Is(err, store.ErrNotFound) {
 				return invalid("upload-id-marker names an upload that has ended; send key-marker too")
 			} else if err != nil {
 				return err

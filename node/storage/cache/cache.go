@@ -22,11 +22,12 @@ import (
 
 	"teahouse/node/runtime/memo"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Source is the store behind the cache.
 type Source interface {
-	Profile(context.Context, game.PlayerID) (game.Profile, error)
+	Profile(context.Context, game.PlayerID) (store.Profile, error)
 	Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 }
 
@@ -48,7 +49,7 @@ type Cache struct {
 
 // standing is a cached profile, or the cached fact that the player has none yet.
 type standing struct {
-	profile game.Profile
+	profile store.Profile
 	found   bool
 }
 
@@ -91,17 +92,17 @@ func (c *Cache) Close() error {
 }
 
 // Profile returns a player's profile, or game.ErrNotFound.
-func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (game.Profile, error) {
+func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
 	// An entry that is invalidated while it loads is loaded again.
 	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (standing, error) {
 		p, err := c.cfg.Source.Profile(ctx, player)
-		if errors.Is(err, game.ErrNotFound) { // cached too, because new players ask most often
+		if errors.Is(err, store.ErrNotFound) { // cached too, because new players ask most often
 			return standing{}, nil
 		}
 		return standing{p, true}, err
 	})
 	if err == nil && !s.found {
-		err = game.ErrNotFound
+		err = store.ErrNotFound
 	}
 	return s.profile, err
 }

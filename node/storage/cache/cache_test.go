@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // source is a fake Source that counts its reads.
@@ -20,7 +21,7 @@ type source struct {
 	during func()
 }
 
-func (s *source) Profile(_ context.Context, p game.PlayerID) (game.Profile, error) {
+func (s *source) Profile(_ context.Context, p game.PlayerID) (store.Profile, error) {
 	s.mu.Lock()
 	s.asked++
 	score, known := s.score[p]
@@ -31,9 +32,9 @@ func (s *source) Profile(_ context.Context, p game.PlayerID) (game.Profile, erro
 		during()
 	}
 	if err == nil && !known {
-		err = game.ErrNotFound
+		err = store.ErrNotFound
 	}
-	return game.Profile{Player: p, Score: score}, err
+	return store.Profile{Player: p, Score: score}, err
 }
 
 func (s *source) Names(_ context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
@@ -86,7 +87,7 @@ func TestCache(t *testing.T) {
 	wants("after all was forgotten", 4, 5)
 
 	for range 2 {
-		if _, err := c.Profile(ctx, 9); !errors.Is(err, game.ErrNotFound) {
+		if _, err := c.Profile(ctx, 9); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("a newcomer: %v", err)
 		}
 	}

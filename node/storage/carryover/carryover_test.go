@@ -18,7 +18,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -236,7 +236,7 @@ func TestChallengesAndTicketsReturn(t *testing.T) {
 	ticket := old.state.PlayerMatches(quitter.Player, today).Tickets[0].Ticket
 	old.do(&coordpb.Command{Body: &coordpb.Command_MatchCancel{MatchCancel: &coordpb.MatchCancel{Player: uint64(quitter.Player), Epoch: quitter.Epoch, Ticket: ticket}}})
 	old.save()
-	must(t, old.store.Ban(t.Context(), game.Ban{Player: banned.Player, Guest: true})) // the backup has the ban, but not its effects
+	must(t, old.store.Ban(t.Context(), store.Ban{Player: banned.Player, Guest: true})) // the backup has the ban, but not its effects
 
 	c := old.restored()
 	if got, want := c.state.PlayerMatches(waiter.Player, today+5), old.state.PlayerMatches(waiter.Player, today+5); !proto.Equal(got, want) {
@@ -340,7 +340,7 @@ func TestOnlyLostChallengesFail(t *testing.T) {
 	ctx, now := t.Context(), time.Now()
 	old := start(t, newStore(t), versions.Levels().Max, 0, node("a", ""))
 	bear := func() {
-		_, err := old.store.Bear(ctx, game.Birth{Cluster: "c", Created: now, Voters: []game.Server{{Name: "a", Level: versions.Levels().Max}}})
+		_, err := old.store.Bear(ctx, store.Birth{Cluster: "c", Created: now, Voters: []store.Server{{Name: "a", Level: versions.Levels().Max}}})
 		must(t, err)
 	}
 	bear()
@@ -349,14 +349,14 @@ func TestOnlyLostChallengesFail(t *testing.T) {
 	old.challenge(p, "open", false)
 	old.save()
 	carried := old.state.PlayerMatches(p.Player, today).Challenges[0].Id
-	must(t, old.store.SaveChallengeEvents(ctx, "c", []game.ChallengeEvent{{ID: carried}, {ID: carried + 1}}))
+	must(t, old.store.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: carried}, {ID: carried + 1}}))
 	_, err := old.store.Renew(ctx, now)
 	must(t, err)
 	bear()
 	must(t, old.restored().restorer().EndInterrupted(ctx, "c"))
 	events, err := old.store.DueWebhooks(ctx, time.Now(), 10)
 	must(t, err)
-	events = slices.DeleteFunc(events, func(e game.Webhook) bool { return e.Type != game.ChallengeEnded })
+	events = slices.DeleteFunc(events, func(e store.Webhook) bool { return e.Type != store.ChallengeEnded })
 	if len(events) != 1 || events[0].Result.Challenge.ID != carried+1 {
 		t.Errorf("the restore ends %+v", events)
 	}

@@ -16,7 +16,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -25,7 +25,7 @@ var errDown = errors.New("down")
 
 type database struct {
 	location string
-	birth    game.Birth
+	birth    store.Birth
 	accepted int64
 	stamps   map[string]int64
 	beacons  map[string]int64
@@ -88,7 +88,7 @@ func (n *node) Write(line []byte) (int, error) {
 // withCluster calls f once all members use the original database.
 func withCluster(t *testing.T, members string, f func(*cluster)) {
 	synctest.Test(t, func(t *testing.T) {
-		original := &database{location: "mysql://db", birth: game.Birth{Created: time.Now()}, stamps: map[string]int64{}, beacons: map[string]int64{}}
+		original := &database{location: "mysql://db", birth: store.Birth{Created: time.Now()}, stamps: map[string]int64{}, beacons: map[string]int64{}}
 		c := &cluster{t: t, original: original, nodes: make(map[string]*node)}
 		for name := range strings.SplitSeq(members, "") {
 			c.nodes[name] = &node{cluster: c, name: name, disk: name, data: t.TempDir()}

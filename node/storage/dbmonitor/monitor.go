@@ -30,7 +30,7 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/base/phase"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -66,7 +66,7 @@ type Store interface {
 type Config struct {
 	Node  string
 	Disk  string // the data directory's id
-	Birth game.Birth
+	Birth store.Birth
 	Store Store
 
 	Members     func() []string // all members, with this node once it has joined

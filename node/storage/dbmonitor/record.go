@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/base/durable"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -66,7 +66,7 @@ func (r Record) save() error {
 
 // continued returns the record for a node that starts on a disk. A record from before a restore no longer counts. One of a disk that
 // was set aside does, because what that disk wrote must still be there.
-func (r Record) continued(disk string, birth game.Birth) Record {
+func (r Record) continued(disk string, birth store.Birth) Record {
 	generation := fmt.Sprint("-", birth.Log)
 	switch {
 	case !strings.HasSuffix(r.Disk, generation):

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 )
 
@@ -60,7 +60,7 @@ const (
 
 // judge returns the verdict. A recent object may be about to get its row, and the object of a recent row may not be listed yet. The
 // row of an object from a time that the database has not witnessed may be in another database.
-func judge(object *blobstore.Info, noted *game.Pack, now time.Time, grace time.Duration, witnessed func(time.Time) bool) verdict {
+func judge(object *blobstore.Info, noted *store.Pack, now time.Time, grace time.Duration, witnessed func(time.Time) bool) verdict {
 	switch {
 	case noted == nil && (now.Sub(object.Modified) < grace || !witnessed(object.Modified)):
 		return keep
@@ -83,7 +83,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 		defer cancel()
 		return k.cfg.Objects.List(ctx, after, page)
 	}}
-	notes := list[game.Pack]{id: func(p game.Pack) [32]byte { return p.Object }, read: func(after [32]byte) ([]game.Pack, error) {
+	notes := list[store.Pack]{id: func(p store.Pack) [32]byte { return p.Object }, read: func(after [32]byte) ([]store.Pack, error) {
 		return k.cfg.Packs.Packs(ctx, after, page)
 	}}
 	others := list[other]{id: func(o other) [32]byte { return o.id }, read: func(after [32]byte) (all []other, err error) {
@@ -145,7 +145,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 		switch judge(object, noted, k.cfg.Now(), k.cfg.Grace, witnessed) {
 		case sweep:
 			if now, leading := k.cfg.Leads(); !leading || now != term {
-				return game.ErrReplaced
+				return store.ErrReplaced
 			}
 			if err := k.sweep(ctx, term, id, noted != nil); err != nil {
 				return err

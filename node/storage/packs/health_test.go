@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"teahouse/node/runtime/duty"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/gormstore"
 )
@@ -21,16 +21,16 @@ type endless struct {
 	fails *atomic.Bool
 }
 
-func (endless) Unpacked(context.Context, int) ([]game.Unpacked, error) {
+func (endless) Unpacked(context.Context, int) ([]store.Unpacked, error) {
 	time.Sleep(time.Second)
-	return []game.Unpacked{{ID: 1}}, nil
+	return []store.Unpacked{{ID: 1}}, nil
 }
 
 func (endless) Records(context.Context, []uint64) (map[uint64][]byte, error) {
 	return map[uint64][]byte{1: []byte("record")}, nil
 }
 
-func (e endless) Packed(context.Context, uint64, game.Pack, []game.InPack) error {
+func (e endless) Packed(context.Context, uint64, store.Pack, []store.InPack) error {
 	if e.fails.Load() {
 		return errPlanned
 	}

@@ -7,8 +7,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 //
 // A random prefix gives each object a unique id. So an old object without a row in the database will never get one, and may be
 // deleted: no pack with the same id can be in progress.
-func pack(ids []uint64, records map[uint64][]byte) (object []byte, at []game.InPack, err error) {
+func pack(ids []uint64, records map[uint64][]byte) (object []byte, at []store.InPack, err error) {
 	var text []byte
 	for _, id := range ids {
 		r, there := records[id]
@@ -36,7 +36,7 @@ func pack(ids []uint64, records map[uint64][]byte) (object []byte, at []game.InP
 		if len(at) > 0 && len(text)+len(r) > maxPack {
 			break
 		}
-		at = append(at, game.InPack{ID: id, Start: len(text), Length: len(r)})
+		at = append(at, store.InPack{ID: id, Start: len(text), Length: len(r)})
 		text = append(text, r...)
 	}
 	object = binary.LittleEndian.AppendUint32(object, skippable)
@@ -62,7 +62,7 @@ func unpack(object []byte) ([]byte, error) {
 }
 
 // cut returns one archive of an unpacked pack.
-func cut(text []byte, at game.InPack) ([]byte, error) {
+func cut(text []byte, at store.InPack) ([]byte, error) {
 	if at.Start < 0 || at.Length < 0 || at.Start > len(text) || at.Length > len(text)-at.Start {
 		return nil, fmt.Errorf("packs: hand %d is not in its pack, which has %d bytes", at.ID, len(text))
 	}

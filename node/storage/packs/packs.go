@@ -28,7 +28,7 @@ import (
 	"teahouse/node/runtime/duty"
 	"teahouse/node/runtime/memo"
 	"teahouse/pkg/base/retry"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 )
 
@@ -53,7 +53,7 @@ const (
 )
 
 type Config struct {
-	Packs   game.Packs      // required
+	Packs   store.Packs     // required
 	Objects blobstore.Store // required; must hold only packs and the objects that Others lists
 	Place   string          // the store's address, for operators
 	// Leads reports whether this node leads the coordinator, and in which term. Required.
@@ -62,7 +62,7 @@ type Config struct {
 	After time.Duration
 	// Others lists the other objects that are in the store or about to be, in the order of their ids, starting above after. kept says
 	// which of them must exist. Default: there are none.
-	Others func(ctx context.Context, after [32]byte, limit int) (objects []game.Piece, kept []bool, err error)
+	Others func(ctx context.Context, after [32]byte, limit int) (objects []store.Piece, kept []bool, err error)
 	Hands  int // hands per pack, default 256
 	// Grace is the age at which an object without a row in the database is deleted; default 7 days.
 	Grace  time.Duration
@@ -112,7 +112,7 @@ func New(cfg Config) (*Keeper, error) {
 		cfg.Grace = 7 * 24 * time.Hour
 	}
 	if cfg.Others == nil {
-		cfg.Others = func(context.Context, [32]byte, int) ([]game.Piece, []bool, error) { return nil, nil, nil }
+		cfg.Others = func(context.Context, [32]byte, int) ([]store.Piece, []bool, error) { return nil, nil, nil }
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -140,7 +140,7 @@ func (k *Keeper) note(f func(*Stats)) {
 }
 
 // Read returns an archive that is in a pack. Readers of hands in the same pack share one cached fetch.
-func (k *Keeper) Read(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) {
+func (k *Keeper) Read(ctx context.Context, p store.Pack, at store.InPack) ([]byte, error) {
 	text, err := k.recent.Get(ctx, p.Object, func(ctx context.Context, id [32]byte) ([]byte, error) {
 		k.note(func(s *Stats) { s.Read++ })
 		object, err := blobstore.Read(ctx, k.cfg.Objects, id, maxRecord+maxRecord/8)
@@ -178,7 +178,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 		more, err := k.move(ctx, term)
 		duty.Packing.End(ctx, err)
 		switch {
-		case ctx.Err() != nil || errors.Is(err, game.ErrReplaced):
+		case ctx.Err() != nil || errors.Is(err, store.ErrReplaced):
 		case err != nil:
 			k.note(func(s *Stats) { s.Failed++ })
 			return err
@@ -187,7 +187,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 		case !began.Before(compareAt):
 			compareAt = time.Now().Add(sweepEvery)
 			err := duty.Reconciliation.Do(ctx, func(ctx context.Context) error { return k.compare(ctx, term) })
-			if err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
+			if err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrReplaced) {
 				compareAt = time.Now().Add(sweepAgain)
 				k.cfg.Logger.Warn("cannot reconcile the object store with the database; will retry", "after", sweepAgain, "error", err)
 			}
@@ -245,7 +245,7 @@ func (k *Keeper) move(ctx context.Context, term uint64) (more bool, err error) {
 	if err := k.cfg.Objects.Put(putting, id, int64(len(object)), bytes.NewReader(object)); err != nil {
 		return false, err
 	}
-	if err := k.cfg.Packs.Packed(ctx, term, game.Pack{Object: id, Size: int64(len(object)), Place: k.cfg.Place, Made: k.cfg.Now()}, at); err != nil {
+	if err := k.cfg.Packs.Packed(ctx, term, store.Pack{Object: id, Size: int64(len(object)), Place: k.cfg.Place, Made: k.cfg.Now()}, at); err != nil {
 		return false, err // if the write has succeeded anyway, the hands are no longer waiting
 	}
 	k.note(func(s *Stats) {
@@ -284,7 +284,7 @@ func (k *Keeper) records(ctx context.Context, ids []uint64) (map[uint64][]byte, 
 }
 
 // due returns the hands of the next pack; nil = it is too early. Without that wait, a quiet cluster would make many small packs.
-func (k *Keeper) due(waiting []game.Unpacked) (ids []uint64) {
+func (k *Keeper) due(waiting []store.Unpacked) (ids []uint64) {
 	now := k.cfg.Now()
 	for _, w := range waiting {
 		if len(ids) == k.cfg.Hands || now.Sub(w.Finished) < k.cfg.After {

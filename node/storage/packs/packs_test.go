@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/gormstore"
@@ -44,7 +45,7 @@ type database struct {
 	*faults
 }
 
-func (d database) Packed(ctx context.Context, term uint64, p game.Pack, at []game.InPack) error {
+func (d database) Packed(ctx context.Context, term uint64, p store.Pack, at []store.InPack) error {
 	return d.call(func() error { return d.Store.Packed(ctx, term, p, at) })
 }
 
@@ -73,7 +74,7 @@ type rig struct {
 	folder *folder.Store
 	faults faults
 	ahead  time.Duration
-	hands  []game.HandResult
+	hands  []store.HandResult
 	term   uint64
 }
 
@@ -82,14 +83,14 @@ func newRig(t *testing.T) *rig {
 	var err error
 	r.db, err = gormstore.Open(t.Context(), gormstore.Config{
 		DSN:    "sqlite:" + filepath.Join(t.TempDir(), "x.db"),
-		Packed: func(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) { return r.Read(ctx, p, at) },
+		Packed: func(ctx context.Context, p store.Pack, at store.InPack) ([]byte, error) { return r.Read(ctx, p, at) },
 	})
 	if err == nil {
 		t.Cleanup(func() { r.db.Close() })
 		err = r.db.Migrate(t.Context())
 	}
 	if err == nil {
-		_, err = r.db.Bear(t.Context(), game.Birth{Cluster: "c", Created: time.Now().Add(-time.Hour)})
+		_, err = r.db.Bear(t.Context(), store.Birth{Cluster: "c", Created: time.Now().Add(-time.Hour)})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -118,8 +119,8 @@ func (r *rig) play(n int) {
 	r.t.Helper()
 	for range n {
 		i := len(r.hands) + 1
-		h := game.HandResult{
-			Key: game.HandKey{Cluster: "c", Table: game.MakeTableID(1, uint64(i)), Hand: 1}, Game: "mahjong", Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"}, Scores: []int64{1, -1},
+		h := store.HandResult{
+			Key: store.HandKey{Cluster: "c", Table: game.MakeTableID(1, uint64(i)), Hand: 1}, Game: "mahjong", Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"}, Scores: []int64{1, -1},
 			Archive: fmt.Appendf(nil, "%d %s", i, strings.Repeat("tile ", 100)), Last: true, Practice: true, Finished: time.Now().Add(r.ahead),
 		}
 		h.Hash = sha256.Sum256(h.Archive)
@@ -256,7 +257,7 @@ func TestCompare(t *testing.T) {
 
 	// Expired archives are deleted from the database, then from the store. After a failure in between, the next reconciliation finishes.
 	r.ahead = 100 * 24 * time.Hour
-	if _, err := r.db.Expire(t.Context(), game.Expiry{What: game.OldArchives, Before: time.Now().Add(r.ahead), Limit: 100, Term: r.term}); err != nil {
+	if _, err := r.db.Expire(t.Context(), store.Expiry{What: store.OldArchives, Before: time.Now().Add(r.ahead), Limit: 100, Term: r.term}); err != nil {
 		t.Fatal(err)
 	}
 	r.faults = faults{at: 2}
@@ -281,8 +282,8 @@ func TestSampleFindsAnEmptyStore(t *testing.T) {
 	if r.cfg.Objects, err = folder.Open(folder.Config{Dir: t.TempDir()}); err != nil {
 		t.Fatal(err)
 	}
-	r.cfg.Others = func(context.Context, [32]byte, int) ([]game.Piece, []bool, error) {
-		return []game.Piece{{Object: [32]byte{1}}, {Object: [32]byte{2}}}, []bool{true, false}, nil
+	r.cfg.Others = func(context.Context, [32]byte, int) ([]store.Piece, []bool, error) {
+		return []store.Piece{{Object: [32]byte{1}}, {Object: [32]byte{2}}}, []bool{true, false}, nil
 	}
 	if err := r.sample(t.Context()); err != nil || r.Stats().Missing != 3 {
 		t.Errorf("%+v, %v; want two packs and one piece missing", r.Stats(), err)
@@ -298,7 +299,7 @@ func TestOthers(t *testing.T) {
 		t.Fatal(err)
 	}
 	packs := r.objects()
-	var pieces []game.Piece
+	var pieces []store.Piece
 	var kept []bool
 	for i := range byte(8) {
 		text := []byte{i}
@@ -308,13 +309,13 @@ func TestOthers(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		pieces, kept = append(pieces, game.Piece{Object: id, Size: 1}), append(kept, i != 7) // the last piece is still being uploaded
+		pieces, kept = append(pieces, store.Piece{Object: id, Size: 1}), append(kept, i != 7) // the last piece is still being uploaded
 	}
-	slices.SortFunc(pieces, func(a, b game.Piece) int { return bytes.Compare(a.Object[:], b.Object[:]) })
+	slices.SortFunc(pieces, func(a, b store.Piece) int { return bytes.Compare(a.Object[:], b.Object[:]) })
 	for i, p := range pieces {
 		kept[i] = p.Object != blobstore.Sum([]byte{7})
 	}
-	r.cfg.Others = func(_ context.Context, after [32]byte, limit int) ([]game.Piece, []bool, error) {
+	r.cfg.Others = func(_ context.Context, after [32]byte, limit int) ([]store.Piece, []bool, error) {
 		i := 0
 		for i < len(pieces) && bytes.Compare(pieces[i].Object[:], after[:]) <= 0 {
 			i++
@@ -339,12 +340,12 @@ func TestReplaced(t *testing.T) {
 	if err := r.db.Reign(t.Context(), 2); err != nil {
 		t.Fatal(err)
 	}
-	if err := r.moveAll(); !errors.Is(err, game.ErrReplaced) || r.audit() != 5 {
+	if err := r.moveAll(); !errors.Is(err, store.ErrReplaced) || r.audit() != 5 {
 		t.Errorf("%d wait, %v", r.audit(), err)
 	}
 	r.ahead = 30 * 24 * time.Hour
 	r.cfg.Leads = func() (uint64, bool) { return 2, false }
-	if err := r.compare(t.Context(), 1); !errors.Is(err, game.ErrReplaced) || r.objects() != 1 {
+	if err := r.compare(t.Context(), 1); !errors.Is(err, store.ErrReplaced) || r.objects() != 1 {
 		t.Errorf("%d objects, %v", r.objects(), err)
 	}
 }
@@ -367,7 +368,7 @@ func TestPack(t *testing.T) {
 			t.Errorf("hand %d: %q, %v", a.ID, got, err)
 		}
 	}
-	for _, a := range []game.InPack{{Start: -1, Length: 1}, {Start: 1, Length: 1}, {Start: 0, Length: 2}, {Start: 2}, {Start: 0, Length: -1}} {
+	for _, a := range []store.InPack{{Start: -1, Length: 1}, {Start: 1, Length: 1}, {Start: 0, Length: 2}, {Start: 2}, {Start: 0, Length: -1}} {
 		if _, err := cut(text, a); err == nil {
 			t.Errorf("%+v is in a pack of %d bytes", a, len(text))
 		}

@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -21,8 +22,8 @@ const checkpointWithin = time.Hour
 
 // History is what the database knows about its restores; see gormstore.Store.
 type History interface {
-	Restores() game.Restores
-	Lost(context.Context, game.TableID) (game.Restore, error)
+	Restores() store.Restores
+	Lost(context.Context, game.TableID) (store.Restore, error)
 }
 
 // Directory answers the gateways' calls about matches that have moved, or that a restore has lost. All fields but Successor are required.
@@ -100,7 +101,7 @@ func (d Directory) voidIfLost(ctx context.Context, m *linkpb.StartedMatch) error
 	if !older || time.UnixMilli(m.StartedUnixMs).Before(restore.To.Add(-checkpointWithin)) { // a match from long before the dump was not lost: it is stored or has expired
 		return nil
 	}
-	if _, err := d.History.Lost(ctx, id); errors.Is(err, game.ErrNotFound) {
+	if _, err := d.History.Lost(ctx, id); errors.Is(err, store.ErrNotFound) {
 		return nil
 	} else if err != nil {
 		return err

@@ -12,17 +12,18 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // history is a database that was restored once, to the time to. Tables from before the restore have numbers below 100. It has match 3.
 type history struct{ to time.Time }
 
-func (h history) Restores() game.Restores { return game.Restores{{Generation: 100, To: h.to}} }
+func (h history) Restores() store.Restores { return store.Restores{{Generation: 100, To: h.to}} }
 
-func (h history) Lost(_ context.Context, match game.TableID) (game.Restore, error) {
+func (h history) Lost(_ context.Context, match game.TableID) (store.Restore, error) {
 	if match == 3 {
-		return game.Restore{}, game.ErrNotFound
+		return store.Restore{}, store.ErrNotFound
 	}
 	return h.Restores()[0], nil
 }

@@ -28,6 +28,7 @@ import (
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -51,9 +52,9 @@ const Lost = "The match was lost in a server failure."
 
 // Store is the database.
 type Store interface {
-	OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]game.Checkpoint, error)
-	FinishMatch(ctx context.Context, cluster string, result game.MatchResult) error
-	VoidRound(ctx context.Context, r game.VoidedRound) error
+	OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]store.Checkpoint, error)
+	FinishMatch(ctx context.Context, cluster string, result store.MatchResult) error
+	VoidRound(ctx context.Context, r store.VoidedRound) error
 	// Departed returns the deleted and the banned players among these.
 	Departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
 }
@@ -122,8 +123,8 @@ func (r *Restorer) pass(ctx context.Context) error {
 // search registers the match of every checkpoint, with its players, at the coordinator. It waits for no shard, so that players find their
 // matches within moments.
 func (r *Restorer) search(ctx context.Context) error {
-	err := r.list(ctx, func(ctx context.Context, found []game.Checkpoint) error {
-		bound := func(c game.Checkpoint) bool { // true if the coordinator knows the match already, as after an unfinished search
+	err := r.list(ctx, func(ctx context.Context, found []store.Checkpoint) error {
+		bound := func(c store.Checkpoint) bool { // true if the coordinator knows the match already, as after an unfinished search
 			_, open := r.cfg.Coordinator.MatchTable(c.Match)
 			return open
 		}
@@ -148,7 +149,7 @@ func (r *Restorer) search(ctx context.Context) error {
 }
 
 // list calls f with each page of the checkpoints.
-func (r *Restorer) list(ctx context.Context, f func(context.Context, []game.Checkpoint) error) error {
+func (r *Restorer) list(ctx context.Context, f func(context.Context, []store.Checkpoint) error) error {
 	for after := game.TableID(0); ; {
 		ctx, cancel := context.WithTimeout(ctx, stepWithin)
 		found, err := r.cfg.Store.OpenMatches(ctx, r.cfg.Cluster, after, page)
@@ -163,7 +164,7 @@ func (r *Restorer) list(ctx context.Context, f func(context.Context, []game.Chec
 }
 
 // steps returns the commands that restore these matches. The command for a damaged checkpoint has no spec.
-func (r *Restorer) steps(ctx context.Context, found []game.Checkpoint) (steps []*coordpb.RestoreMatch, err error) {
+func (r *Restorer) steps(ctx context.Context, found []store.Checkpoint) (steps []*coordpb.RestoreMatch, err error) {
 	var players []game.PlayerID
 	for _, c := range found {
 		step := &coordpb.RestoreMatch{Match: uint64(c.Match), Spec: new(linkpb.CreateTable)}
@@ -219,7 +220,7 @@ func (r *Restorer) attempt(ctx context.Context, matches []game.TableID) (done in
 		reached, _ := slices.BinarySearch(matches, found[len(found)-1].Match+1)
 		matches = matches[:reached]
 	}
-	steps, err := r.steps(reading, slices.DeleteFunc(found, func(c game.Checkpoint) bool { return !has(matches, c.Match) }))
+	steps, err := r.steps(reading, slices.DeleteFunc(found, func(c store.Checkpoint) bool { return !has(matches, c.Match) }))
 	if err != nil {
 		return 0, err
 	}
@@ -280,7 +281,7 @@ func (r *Restorer) void(ctx context.Context, match game.TableID, reason string) 
 // storeVoid writes a voided match's event for the backend and its result for the players.
 func (r *Restorer) storeVoid(ctx context.Context, match game.TableID, m state.Stranded, reason string) error {
 	now := time.Now()
-	result := game.MatchResult{Match: match, Ended: now}
+	result := store.MatchResult{Match: match, Ended: now}
 	for _, s := range m.Seats {
 		result.Players = append(result.Players, game.PlayerID(s.Player))
 	}
@@ -297,7 +298,7 @@ func (r *Restorer) storeVoid(ctx context.Context, match game.TableID, m state.St
 	if err := errors.Join(summary, view); err != nil {
 		return fmt.Errorf("restore: the result of match %d: %w", uint64(match), err)
 	}
-	if err := r.cfg.Store.VoidRound(ctx, game.VoidedRound{Cluster: r.cfg.Cluster, Table: match, BackendKey: m.Key, Reason: reason}); err != nil {
+	if err := r.cfg.Store.VoidRound(ctx, store.VoidedRound{Cluster: r.cfg.Cluster, Table: match, BackendKey: m.Key, Reason: reason}); err != nil {
 		return err
 	}
 	if err := r.cfg.Store.FinishMatch(ctx, r.cfg.Cluster, result); err != nil {
@@ -313,7 +314,7 @@ func (r *Restorer) Preview(ctx context.Context, shard game.GroupID) (saved, unsa
 	if len(matches) == 0 {
 		return 0, 0, nil
 	}
-	err = r.list(ctx, func(_ context.Context, found []game.Checkpoint) error {
+	err = r.list(ctx, func(_ context.Context, found []store.Checkpoint) error {
 		for _, c := range found {
 			if _, is := slices.BinarySearch(matches, c.Match); is {
 				saved++

@@ -20,6 +20,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -38,7 +39,7 @@ type world struct {
 	fail      map[string]error                       // the error to return, by method name
 	waiting   map[game.TableID]bool                  // matches that the coordinator knows, but that have no table
 	ordered   map[game.TableID]*coordpb.RestoreMatch // matches for which a shard has been asked to create a table
-	voided    []game.VoidedRound
+	voided    []store.VoidedRound
 }
 
 func run(t *testing.T, test func(*testing.T, *world)) {
@@ -81,7 +82,7 @@ func encode(spec *linkpb.CreateTable) []byte {
 }
 
 func (w *world) save(match game.TableID, spec []byte) {
-	if _, err := w.SaveMatches(w.t.Context(), "c", []game.Checkpoint{{Match: match, Table: match, Changes: 1, Spec: spec}}, nil); err != nil {
+	if _, err := w.SaveMatches(w.t.Context(), "c", []store.Checkpoint{{Match: match, Table: match, Changes: 1, Spec: spec}}, nil); err != nil {
 		w.t.Fatal(err)
 	}
 }
@@ -133,21 +134,21 @@ func (w *world) failure(method string) error {
 	return w.fail[method]
 }
 
-func (w *world) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]game.Checkpoint, error) {
+func (w *world) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]store.Checkpoint, error) {
 	if err := w.failure("OpenMatches"); err != nil {
 		return nil, err
 	}
 	return w.Matches.OpenMatches(ctx, cluster, after, limit)
 }
 
-func (w *world) FinishMatch(ctx context.Context, cluster string, result game.MatchResult) error {
+func (w *world) FinishMatch(ctx context.Context, cluster string, result store.MatchResult) error {
 	if err := w.failure("FinishMatch"); err != nil {
 		return err
 	}
 	return w.Matches.FinishMatch(ctx, cluster, result)
 }
 
-func (w *world) VoidRound(_ context.Context, r game.VoidedRound) error {
+func (w *world) VoidRound(_ context.Context, r store.VoidedRound) error {
 	defer w.lock()()
 	if w.fail["VoidRound"] == nil {
 		w.voided = append(w.voided, r)

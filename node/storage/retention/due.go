@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // resumeWithin is how long an unfinished count waits for the next call of Due. After that its numbers are too old.
@@ -54,7 +54,7 @@ func (k *Keeper) currentTally(l Limits) *tally {
 	for i := range counts {
 		counts[i].More = true
 	}
-	k.tally = &tally{turn: make(chan struct{}, 1), walk: k.newWalk(game.Expiry{DryRun: true}), limits: l, counts: counts, advanced: time.Now()}
+	k.tally = &tally{turn: make(chan struct{}, 1), walk: k.newWalk(store.Expiry{DryRun: true}), limits: l, counts: counts, advanced: time.Now()}
 	return k.tally
 }
 

@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func dueWithin(ctx context.Context, k *Keeper, limit time.Duration) (due map[string]int64, more bool, err error) {
@@ -26,7 +26,7 @@ func dueWithin(ctx context.Context, k *Keeper, limit time.Duration) (due map[str
 func TestDryRunContinuesAcrossCalls(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const hands, lines = 1000*batch + 1, 500 * batch // 15 s of batches
-		k := keeper(t, &shelf{old: map[string]int64{game.OldHands: hands, game.OldLines: lines}}, func() (uint64, bool) { return 1, true })
+		k := keeper(t, &shelf{old: map[string]int64{store.OldHands: hands, store.OldLines: lines}}, func() (uint64, bool) { return 1, true })
 		var operators sync.WaitGroup
 		for range 3 {
 			operators.Go(func() {
@@ -35,7 +35,7 @@ func TestDryRunContinuesAcrossCalls(t *testing.T) {
 					if more && err == nil {
 						continue
 					}
-					if err != nil || due[game.OldHands] != hands || due[game.OldLines] != lines {
+					if err != nil || due[store.OldHands] != hands || due[store.OldLines] != lines {
 						t.Errorf("%v, %v", due, err)
 					}
 					return
@@ -49,15 +49,15 @@ func TestDryRunContinuesAcrossCalls(t *testing.T) {
 
 func TestAbandonedDryRunIsNotContinued(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &shelf{old: map[string]int64{game.OldHands: 1000 * batch}}
+		s := &shelf{old: map[string]int64{store.OldHands: 1000 * batch}}
 		k := keeper(t, s, func() (uint64, bool) { return 1, true })
 		if _, more, err := dueWithin(t.Context(), k, time.Second); !more || err != nil {
 			t.Fatal(more, err)
 		}
 		time.Sleep(resumeWithin)
 		for _, hands := range []int64{7, 8} { // the second round shows that a finished dry run is not continued either
-			s.set(func() { s.old[game.OldHands] = hands })
-			if due, more, err := dueWithin(t.Context(), k, time.Second); more || err != nil || due[game.OldHands] != hands {
+			s.set(func() { s.old[store.OldHands] = hands })
+			if due, more, err := dueWithin(t.Context(), k, time.Second); more || err != nil || due[store.OldHands] != hands {
 				t.Errorf("%v, %t, %v; want %d hands", due, more, err, hands)
 			}
 		}
@@ -65,11 +65,11 @@ func TestAbandonedDryRunIsNotContinued(t *testing.T) {
 }
 
 // stalled is a database that never answers.
-type stalled struct{ game.Retention }
+type stalled struct{ store.Retention }
 
-func (stalled) Expire(ctx context.Context, _ game.Expiry) (game.Expired, error) {
+func (stalled) Expire(ctx context.Context, _ store.Expiry) (store.Expired, error) {
 	<-ctx.Done()
-	return game.Expired{}, ctx.Err()
+	return store.Expired{}, ctx.Err()
 }
 
 func TestDryRunWithoutProgressFails(t *testing.T) {

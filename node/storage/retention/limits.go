@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Days is the retention in days for each kind of data, by its name in package game; 0 = forever.
@@ -107,8 +107,8 @@ func (l limits) inForce() Limits {
 			days[one.what] = int(l[one.what])
 		}
 	}
-	if days[game.OldDays] != 0 { // the two may come from different nodes; see CheckKeep
-		days[game.OldDays] = max(days[game.OldDays], days[game.OldGuests])
+	if days[store.OldDays] != 0 { // the two may come from different nodes; see CheckKeep
+		days[store.OldDays] = max(days[store.OldDays], days[store.OldGuests])
 	}
 	return Limits{Days: days, WebhookBacklog: int(l[backlog])}
 }
@@ -150,8 +150,8 @@ func CheckKeep(keep map[string]int) error {
 		return fmt.Errorf("retention: unknown data kind %q: want one of %s", slices.Sorted(maps.Keys(left))[0], strings.Join(known, ", "))
 	}
 	own := highest(Settings{Keep: keep}.limits())
-	if own[game.OldDays] < own[game.OldGuests] && own[game.OldGuests] != forever {
-		return fmt.Errorf("retention: %s must be kept at least as long as %s, because they record who played", game.OldDays, game.OldGuests)
+	if own[store.OldDays] < own[store.OldGuests] && own[store.OldGuests] != forever {
+		return fmt.Errorf("retention: %s must be kept at least as long as %s, because they record who played", store.OldDays, store.OldGuests)
 	}
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // site is a database's marks, and a cluster of which the node "a" leads. It runs in a synctest bubble.
@@ -100,12 +100,12 @@ func (s *site) want(why string, days int, differing string) {
 			names += name
 		}
 	}
-	if got := s.limits().Days[game.OldLines]; got != days || names != differing {
+	if got := s.limits().Days[store.OldLines]; got != days || names != differing {
 		s.Errorf("%s: chat is kept for %d days and %q differ, want %d and %q", why, got, names, days, differing)
 	}
 }
 
-func chat(days int) Settings { return Settings{Keep: Days{game.OldLines: days}} }
+func chat(days int) Settings { return Settings{Keep: Days{store.OldLines: days}} }
 
 func TestOnlyAllNodesTogetherShortenARetention(t *testing.T) {
 	withSite(t, func(s *site) {
@@ -162,12 +162,12 @@ func TestRetentionSurvivesRestores(t *testing.T) {
 func TestNothingIsLimitedBesideAnEarlierRelease(t *testing.T) {
 	withSite(t, func(s *site) {
 		s.start("ab", Settings{})
-		old := &shelf{old: map[string]int64{game.OldLines: 7, game.OldHands: 7, game.OldAccounts: 7}}
+		old := &shelf{old: map[string]int64{store.OldLines: 7, store.OldHands: 7, store.OldAccounts: 7}}
 		k := keeper(s.T, old, func() (uint64, bool) { return 1, true })
 		k.cfg.Limits = s.nodes["a"].InForce
 		want := func(left, failure string) {
 			s.Helper()
-			if err := k.pass(s.Context(), 1); fmt.Sprint(old.old[game.OldLines], old.old[game.OldHands], old.old[game.OldAccounts]) != left || !strings.Contains(fmt.Sprint(err), failure) {
+			if err := k.pass(s.Context(), 1); fmt.Sprint(old.old[store.OldLines], old.old[store.OldHands], old.old[store.OldAccounts]) != left || !strings.Contains(fmt.Sprint(err), failure) {
 				s.Errorf("%v are left, %v; want %s", old.old, err, left)
 			}
 		}
@@ -183,14 +183,14 @@ func TestNothingIsLimitedBesideAnEarlierRelease(t *testing.T) {
 func TestALongerRetentionStopsARunningPass(t *testing.T) {
 	withSite(t, func(s *site) {
 		s.start("abc", Settings{})
-		old := &shelf{old: map[string]int64{game.OldLines: 1000 * batch}}
+		old := &shelf{old: map[string]int64{store.OldLines: 1000 * batch}}
 		k := keeper(s.T, old, func() (uint64, bool) { return 1, true })
 		k.cfg.Limits = s.nodes["a"].InForce
 		go k.pass(s.Context(), 1)
 		time.Sleep(5 * time.Second)
-		left := old.left(game.OldLines)
+		left := old.left(store.OldLines)
 		s.start("c", chat(0))
-		if now := old.left(game.OldLines); left == 1000*batch || now < left-2*batch || k.Stats().Passes != 1 {
+		if now := old.left(store.OldLines); left == 1000*batch || now < left-2*batch || k.Stats().Passes != 1 {
 			s.Errorf("%d messages were left, and now %d", left, now)
 		}
 	})
@@ -220,9 +220,9 @@ func TestWebhookSettingsBelongToTheCluster(t *testing.T) {
 // The days record who has played, so a guest would expire early if they went first.
 func TestDaysOutlastGuests(t *testing.T) {
 	withSite(t, func(s *site) {
-		s.start("abc", Settings{Keep: Days{game.OldGuests: 200}})
-		s.start("abc", Settings{Keep: Days{game.OldDays: 100}})
-		if days := s.limits().Days; days[game.OldGuests] != 200 || days[game.OldDays] != 200 {
+		s.start("abc", Settings{Keep: Days{store.OldGuests: 200}})
+		s.start("abc", Settings{Keep: Days{store.OldDays: 100}})
+		if days := s.limits().Days; days[store.OldGuests] != 200 || days[store.OldDays] != 200 {
 			s.Error(days)
 		}
 	})

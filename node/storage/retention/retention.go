@@ -29,6 +29,7 @@ import (
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // kind is a kind of data that expires. One without a default retention is deleted when its own lifetime ends.
@@ -40,24 +41,24 @@ type kind struct {
 
 func kinds() []kind {
 	return []kind{
-		{what: game.OldArchives, usual: 90, least: 1},
-		{what: game.OldHands, usual: 400, least: 30},                     // a shard that returns repeats its settlements, and must find them stored
-		{what: game.OldDailies, usual: 90, least: 2},                     // today's hand may be finished tomorrow, and carries the streak
-		{what: game.OldDays, usual: 400, least: 70},                      // leaderboards show at least the last month
-		{what: game.OldVisits, lasts: token.GuestAbsence + 48*time.Hour}, // with a margin, because a visit is saved only once a day
-		{what: game.OldRevocations, usual: 400, least: 1},                // a guest may still return to a correspondence match with an expired token
-		{what: game.OldGuests, usual: 90, least: 31},                     // their tokens last for 30 days
-		{what: game.OldLogins, lasts: token.AccountLifetime},
-		{what: game.OldNames},
-		{what: game.OldAccounts},
-		{what: game.OldDeeds, usual: 400, least: 1},
-		{what: game.OldReports, usual: 400, least: 1},
-		{what: game.OldComplaints, usual: 400, least: 1},
-		{what: game.OldLines, usual: 90, least: 1},
-		{what: game.OldTalks, usual: 400, least: 91},  // message numbers then restart, so no client may still know one: a login lasts 90 days
-		{what: game.OldMatches, usual: 90, least: 30}, // a shard that comes back must find that its match has ended
-		{what: game.OldMutes},
-		{what: game.OldAnnouncements},
+		{what: store.OldArchives, usual: 90, least: 1},
+		{what: store.OldHands, usual: 400, least: 30},                     // a shard that returns repeats its settlements, and must find them stored
+		{what: store.OldDailies, usual: 90, least: 2},                     // today's hand may be finished tomorrow, and carries the streak
+		{what: store.OldDays, usual: 400, least: 70},                      // leaderboards show at least the last month
+		{what: store.OldVisits, lasts: token.GuestAbsence + 48*time.Hour}, // with a margin, because a visit is saved only once a day
+		{what: store.OldRevocations, usual: 400, least: 1},                // a guest may still return to a correspondence match with an expired token
+		{what: store.OldGuests, usual: 90, least: 31},                     // their tokens last for 30 days
+		{what: store.OldLogins, lasts: token.AccountLifetime},
+		{what: store.OldNames},
+		{what: store.OldAccounts},
+		{what: store.OldDeeds, usual: 400, least: 1},
+		{what: store.OldReports, usual: 400, least: 1},
+		{what: store.OldComplaints, usual: 400, least: 1},
+		{what: store.OldLines, usual: 90, least: 1},
+		{what: store.OldTalks, usual: 400, least: 91},  // message numbers then restart, so no client may still know one: a login lasts 90 days
+		{what: store.OldMatches, usual: 90, least: 30}, // a shard that comes back must find that its match has ended
+		{what: store.OldMutes},
+		{what: store.OldAnnouncements},
 	}
 }
 
@@ -75,7 +76,7 @@ const (
 )
 
 type Config struct {
-	Store game.Retention // required
+	Store store.Retention // required
 	// Leads says whether this node leads the coordinator, and since which term. Required.
 	Leads func() (term uint64, leading bool)
 	// Known reports whether the cluster still remembers a guest, who is online or was recently. Required.
@@ -156,7 +157,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 		}
 		err := duty.Retention.Do(ctx, func(ctx context.Context) error { return k.pass(ctx, term) })
 		due = time.Now().Add(passEvery)
-		if err != nil && ctx.Err() == nil && !errors.Is(err, game.ErrReplaced) {
+		if err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrReplaced) {
 			due = time.Now().Add(again)
 			k.cfg.Logger.Warn("cannot delete all expired data; will retry", "after", again, "error", err)
 		}
@@ -171,12 +172,12 @@ func (k *Keeper) Run(ctx context.Context) error {
 
 // pass deletes all data that has expired.
 func (k *Keeper) pass(ctx context.Context, term uint64) error {
-	err := k.each(ctx, game.Expiry{Term: term}, func(what string, out game.Expired, took time.Duration) error {
+	err := k.each(ctx, store.Expiry{Term: term}, func(what string, out store.Expired, took time.Duration) error {
 		k.mu.Lock()
 		k.stats.Gone[what] += out.Gone
 		k.mu.Unlock()
 		if now, leading := k.cfg.Leads(); !leading || now != term {
-			return game.ErrReplaced
+			return store.ErrReplaced
 		}
 		retry.Sleep(ctx, rest*took)
 		return ctx.Err()
@@ -221,17 +222,17 @@ func (k kind) expires(l Limits) bool { return k.usual == 0 || l.Days[k.what] != 
 // walk is a position in the batches of all kinds.
 type walk struct {
 	now    time.Time
-	expiry game.Expiry
+	expiry store.Expiry
 	kinds  []kind // those that are left; the first has the next batch
 }
 
-func (k *Keeper) newWalk(e game.Expiry) *walk {
+func (k *Keeper) newWalk(e store.Expiry) *walk {
 	e.Limit, e.Known = batch, k.cfg.Known
 	return &walk{now: k.cfg.Now(), expiry: e, kinds: kinds()}
 }
 
 // advance runs the next batch of a walk that has not ended, or skips a kind that is kept forever. After an error the walk is where it was.
-func (k *Keeper) advance(ctx context.Context, w *walk, l Limits) (out game.Expired, err error) {
+func (k *Keeper) advance(ctx context.Context, w *walk, l Limits) (out store.Expired, err error) {
 	one := w.kinds[0]
 	w.expiry.What, w.expiry.Before = one.what, w.now.AddDate(0, 0, -l.Days[one.what]).Add(-one.lasts)
 	if one.expires(l) {
@@ -248,7 +249,7 @@ func (k *Keeper) advance(ctx context.Context, w *walk, l Limits) (out game.Expir
 }
 
 // each runs all batches, each by the limits of its moment, and passes their outcomes to f.
-func (k *Keeper) each(ctx context.Context, e game.Expiry, f func(what string, out game.Expired, took time.Duration) error) (incomplete error) {
+func (k *Keeper) each(ctx context.Context, e store.Expiry, f func(what string, out store.Expired, took time.Duration) error) (incomplete error) {
 	for w := k.newWalk(e); len(w.kinds) > 0; {
 		began := time.Now()
 		limits, err := k.cfg.Limits(ctx)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -36,16 +37,16 @@ func (s *shelf) Reign(_ context.Context, term uint64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if term < s.term {
-		return game.ErrReplaced
+		return store.ErrReplaced
 	}
 	s.term = term
 	return nil
 }
 
-func (s *shelf) Expire(ctx context.Context, e game.Expiry) (game.Expired, error) {
+func (s *shelf) Expire(ctx context.Context, e store.Expiry) (store.Expired, error) {
 	if !e.DryRun {
 		if err := s.Reign(ctx, e.Term); err != nil {
-			return game.Expired{}, err
+			return store.Expired{}, err
 		}
 	}
 	time.Sleep(10 * time.Millisecond) // simulated time
@@ -58,7 +59,7 @@ func (s *shelf) Expire(ctx context.Context, e game.Expiry) (game.Expired, error)
 	s.asked = append(s.asked, time.Now())
 	left := s.old[e.What] - e.After
 	n := min(left, int64(e.Limit))
-	out := game.Expired{Gone: n, More: left > n, After: e.After + n}
+	out := store.Expired{Gone: n, More: left > n, After: e.After + n}
 	if !e.DryRun && s.fails == nil {
 		s.old[e.What] -= n
 		out.After = 0
@@ -72,7 +73,7 @@ func (s *shelf) left(what string) int64 {
 	return s.old[what]
 }
 
-func keeper(t *testing.T, s game.Retention, leads func() (uint64, bool)) *Keeper {
+func keeper(t *testing.T, s store.Retention, leads func() (uint64, bool)) *Keeper {
 	t.Helper()
 	k, err := New(Config{Store: s, Leads: leads, Known: func(game.PlayerID) bool { return false }})
 	if err != nil {
@@ -83,7 +84,7 @@ func keeper(t *testing.T, s game.Retention, leads func() (uint64, bool)) *Keeper
 
 func TestPasses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &shelf{old: map[string]int64{game.OldLines: 3*batch + 1, game.OldNames: 2}}
+		s := &shelf{old: map[string]int64{store.OldLines: 3*batch + 1, store.OldNames: 2}}
 		var mu sync.Mutex
 		term := uint64(0)
 		lead := func(n uint64) {
@@ -102,8 +103,8 @@ func TestPasses(t *testing.T) {
 		wants := func(what string, lines int64, passes uint64) {
 			t.Helper()
 			synctest.Wait()
-			if st := k.Stats(); s.left(game.OldLines) != lines || st.Passes != passes {
-				t.Errorf("%s: %d lines are left, %+v; want %d after %d passes", what, s.left(game.OldLines), st, lines, passes)
+			if st := k.Stats(); s.left(store.OldLines) != lines || st.Passes != passes {
+				t.Errorf("%s: %d lines are left, %+v; want %d after %d passes", what, s.left(store.OldLines), st, lines, passes)
 			}
 		}
 		time.Sleep(time.Hour)
@@ -123,7 +124,7 @@ func TestPasses(t *testing.T) {
 		s.set(func() { s.asked = nil })
 		time.Sleep(10 * time.Minute)
 		wants("the first pass", 0, 1)
-		if gone := k.Stats().Gone; gone[game.OldLines] != 3*batch+1 || gone[game.OldNames] != 2 {
+		if gone := k.Stats().Gone; gone[store.OldLines] != 3*batch+1 || gone[store.OldNames] != 2 {
 			t.Errorf("gone: %v", gone)
 		}
 		s.set(func() {
@@ -133,17 +134,17 @@ func TestPasses(t *testing.T) {
 				}
 			}
 		})
-		s.set(func() { s.old[game.OldLines] = 5 })
+		s.set(func() { s.old[store.OldLines] = 5 })
 		time.Sleep(20 * time.Hour)
 		wants("on the same day", 5, 1)
 		time.Sleep(5 * time.Hour)
 		wants("the next day", 0, 2)
 
 		// A leader that is replaced during a pass stops, even if it has not noticed.
-		s.set(func() { s.old[game.OldArchives], s.replaced = 2*batch, true })
+		s.set(func() { s.old[store.OldArchives], s.replaced = 2*batch, true })
 		time.Sleep(25 * time.Hour)
 		synctest.Wait()
-		if left := s.left(game.OldArchives); left != batch {
+		if left := s.left(store.OldArchives); left != batch {
 			t.Errorf("%d archives are left, want the batch that came after the new leader", left)
 		}
 		lead(9)
@@ -152,7 +153,7 @@ func TestPasses(t *testing.T) {
 		s.set(func() { s.fails = nil })
 		time.Sleep(11 * time.Minute)
 		synctest.Wait()
-		if left := s.left(game.OldArchives); left != 0 {
+		if left := s.left(store.OldArchives); left != 0 {
 			t.Errorf("after a failure, %d archives are left", left)
 		}
 		cancel()
@@ -166,12 +167,12 @@ func TestDays(t *testing.T) {
 		want string // text expected in the error; "" = no error
 	}{
 		"usual":        {nil, ""},
-		"for good":     {Days{game.OldHands: 0, game.OldGuests: 0, game.OldDays: 70}, ""},
-		"too short":    {Days{game.OldGuests: 30}, "31 or more"},
-		"too long":     {Days{game.OldLines: 1 << 30}, "0 to keep it forever"},
-		"days too few": {Days{game.OldDays: 80}, "as long as guests"},
+		"for good":     {Days{store.OldHands: 0, store.OldGuests: 0, store.OldDays: 70}, ""},
+		"too short":    {Days{store.OldGuests: 30}, "31 or more"},
+		"too long":     {Days{store.OldLines: 1 << 30}, "0 to keep it forever"},
+		"days too few": {Days{store.OldDays: 80}, "as long as guests"},
 		"unknown":      {Days{"scores": 5}, "archives, hands, dailies, days"},
-		"until it end": {Days{game.OldNames: 5}, "expires"},
+		"until it end": {Days{store.OldNames: 5}, "expires"},
 	} {
 		err := CheckKeep(c.keep)
 		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
@@ -183,30 +184,30 @@ func TestDays(t *testing.T) {
 // TestYears lets two years pass over a real database.
 func TestYears(t *testing.T) {
 	ctx := t.Context()
-	store, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
+	db, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer store.Close()
-	if err := store.Migrate(ctx); err != nil {
+	defer db.Close()
+	if err := db.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	k := keeper(t, store, func() (uint64, bool) { return 1, true })
+	k := keeper(t, db, func() (uint64, bool) { return 1, true })
 	k.cfg.Now = func() time.Time { return now }
 	for n := range uint64(batch + 5) {
-		err := store.Settle(ctx, game.HandResult{
-			Key:     game.HandKey{Cluster: "c", Table: game.MakeTableID(1, n+1), Hand: 1},
+		err := db.Settle(ctx, store.HandResult{
+			Key:     store.HandKey{Cluster: "c", Table: game.MakeTableID(1, n+1), Hand: 1},
 			Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"}, Scores: []int64{2, -2}, Archive: []byte{1}, Last: true, Finished: now,
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := store.Register(ctx, game.Account{Player: 1, Name: "a", Key: "a", Created: now}); err != nil {
+	if err := db.Register(ctx, store.Account{Player: 1, Name: "a", Key: "a", Created: now}); err != nil {
 		t.Fatal(err)
 	}
-	before, err := store.Profile(ctx, 1)
+	before, err := db.Profile(ctx, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -216,9 +217,9 @@ func TestYears(t *testing.T) {
 		want map[string]int64 // deleted rows, by kind
 	}{
 		{89, map[string]int64{}},
-		{91, map[string]int64{game.OldArchives: batch + 5, game.OldGuests: 1}},
-		{401, map[string]int64{game.OldArchives: batch + 5, game.OldGuests: 1, game.OldHands: batch + 5, game.OldDays: 1}},
-		{730, map[string]int64{game.OldArchives: batch + 5, game.OldGuests: 1, game.OldHands: batch + 5, game.OldDays: 1}},
+		{91, map[string]int64{store.OldArchives: batch + 5, store.OldGuests: 1}},
+		{401, map[string]int64{store.OldArchives: batch + 5, store.OldGuests: 1, store.OldHands: batch + 5, store.OldDays: 1}},
+		{730, map[string]int64{store.OldArchives: batch + 5, store.OldGuests: 1, store.OldHands: batch + 5, store.OldDays: 1}},
 	} {
 		now = time.Date(2026, 1, 1+step.days, 0, 0, 1, 0, time.UTC)
 		if err := k.pass(ctx, 1); err != nil {
@@ -229,11 +230,11 @@ func TestYears(t *testing.T) {
 		if !maps.Equal(gone, step.want) {
 			t.Errorf("after %d days %v is gone, want %v", step.days, gone, step.want)
 		}
-		if p, err := store.Profile(ctx, 1); err != nil || p != before {
+		if p, err := db.Profile(ctx, 1); err != nil || p != before {
 			t.Errorf("after %d days he has %+v, %v; had %+v", step.days, p, err, before)
 		}
 	}
-	if _, err := store.Profile(ctx, 2); !errors.Is(err, game.ErrNotFound) {
+	if _, err := db.Profile(ctx, 2); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a guest is there: %v", err)
 	}
 }

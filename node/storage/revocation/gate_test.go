@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -27,9 +28,9 @@ type flaky struct {
 	down bool
 }
 
-func (f *flaky) Account(ctx context.Context, player game.PlayerID) (game.Account, error) {
+func (f *flaky) Account(ctx context.Context, player game.PlayerID) (store.Account, error) {
 	if f.down {
-		return game.Account{}, errors.New("down")
+		return store.Account{}, errors.New("down")
 	}
 	return f.Store.Account(ctx, player)
 }
@@ -89,10 +90,10 @@ func (n *node) forget() {
 	n.copy.Update(&linkpb.RevokedReply{Forgotten: n.keeper.Saved()})
 }
 
-func (n *node) register(player game.PlayerID, a game.Account, families ...uint64) {
+func (n *node) register(player game.PlayerID, a store.Account, families ...uint64) {
 	a.Player, a.Name, a.Key = player, string(rune('a'+player)), string(rune('a'+player))
 	for _, f := range families {
-		a.Logins = append(a.Logins, game.Login{Family: f, Since: time.Now()})
+		a.Logins = append(a.Logins, store.Login{Family: f, Since: time.Now()})
 	}
 	n.must(n.store.Register(n.Context(), a))
 }
@@ -120,13 +121,13 @@ var out, unavailable = wirepb.Code_LOGGED_OUT.String(), wirepb.Code_UNAVAILABLE.
 
 func TestRevocationsOutliveMemory(t *testing.T) {
 	n, now := newNode(t, 12), time.Now()
-	n.register(1, game.Account{}, 10, 11)
-	n.register(2, game.Account{}, 20, 22)
-	n.register(3, game.Account{Banned: true}, 30)
-	n.register(4, game.Account{})
-	n.register(5, game.Account{}, 50)
+	n.register(1, store.Account{}, 10, 11)
+	n.register(2, store.Account{}, 20, 22)
+	n.register(3, store.Account{Banned: true}, 30)
+	n.register(4, store.Account{})
+	n.register(5, store.Account{}, 50)
 	n.must(n.store.Delete(t.Context(), 5, "deleted"))
-	n.must(n.store.Ban(t.Context(), game.Ban{Player: 7, Guest: true, Until: time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)}))
+	n.must(n.store.Ban(t.Context(), store.Ban{Player: 7, Guest: true, Until: time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)}))
 	n.revoke(&linkpb.Revocation{Player: 1, Family: 10})
 	n.revoke(&linkpb.Revocation{Player: 2, Family: 21, All: true})
 	n.revoke(&linkpb.Revocation{Player: 6, Family: 60})
@@ -179,8 +180,8 @@ func TestOnlyOldTokensNeedTheDatabase(t *testing.T) {
 
 func TestUnlistedLogins(t *testing.T) {
 	n, later := newNode(t, 12), time.Now().Add(time.Minute)
-	n.register(1, game.Account{})
-	n.register(2, game.Account{Revoked: later})
+	n.register(1, store.Account{})
+	n.register(2, store.Account{Revoked: later})
 	n.start(1000)
 	n.expect("revoked by release 0.4.0", "auth.resume", 1, account(10, later.Add(-time.Hour)), out)
 	n.expect("begun after the backup", "auth.resume", 1, account(11, later), "")
@@ -192,7 +193,7 @@ func TestUnlistedLogins(t *testing.T) {
 
 func TestAFullListBelowLevel12(t *testing.T) {
 	n, now := newNode(t, 11), time.Now()
-	n.register(1, game.Account{}, 10)
+	n.register(1, store.Account{}, 10)
 	if next := n.expect("with room", "auth.resume", 1, account(10, now), ""); next.GetChecked() != 0 || n.gate.lookups.Load() != 0 {
 		t.Errorf("%v, after %d lookups", next, n.gate.lookups.Load())
 	}

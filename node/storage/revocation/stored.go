@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const revoked = "this login was revoked: log in again"
@@ -18,9 +19,9 @@ const revoked = "this login was revoked: log in again"
 type Store interface {
 	Mark(ctx context.Context, name string) (int64, error)
 	RevokedFamilies(ctx context.Context, player game.PlayerID, families []uint64) ([]uint64, error)
-	Account(context.Context, game.PlayerID) (game.Account, error)
-	Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*game.Account) error) (game.Account, error)
-	BanOf(context.Context, game.PlayerID) (game.Ban, error)
+	Account(context.Context, game.PlayerID) (store.Account, error)
+	Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (store.Account, error)
+	BanOf(context.Context, game.PlayerID) (store.Ban, error)
 	// Departed returns the deleted and the banned players among these.
 	Departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
 }
@@ -39,7 +40,7 @@ func (l login) refusal(ctx context.Context) (string, error) {
 	a, err := l.store.Account(ctx, l.player)
 	guest := l.family.EndsUnix == 0
 	switch {
-	case errors.Is(err, game.ErrNotFound):
+	case errors.Is(err, store.ErrNotFound):
 		return l.withoutAccount(ctx)
 	case err != nil:
 		return "", err
@@ -80,8 +81,8 @@ func (l login) saved(ctx context.Context) (string, error) {
 	return l.known, err
 }
 
-func (l login) listedIn(a game.Account) bool {
-	return slices.ContainsFunc(a.Logins, func(listed game.Login) bool { return listed.Family == l.family.Number })
+func (l login) listedIn(a store.Account) bool {
+	return slices.ContainsFunc(a.Logins, func(listed store.Login) bool { return listed.Family == l.family.Number })
 }
 
 // unlisted judges a login that its account does not list. Either it was revoked without a saved revocation, or it began after the
@@ -92,21 +93,21 @@ func (l login) unlisted(ctx context.Context) (reason string, err error) {
 	if err != nil || since == 0 || began.Unix() < since/1000 {
 		return revoked, err
 	}
-	_, err = l.store.Change(ctx, l.player, time.Now(), func(a *game.Account) error {
+	_, err = l.store.Change(ctx, l.player, time.Now(), func(a *store.Account) error {
 		reason = ""
 		switch {
 		case l.listedIn(*a):
 		case !began.After(a.Revoked):
 			reason = revoked
 		default:
-			a.Logins = append(a.Logins, game.Login{Family: l.family.Number, Since: began})
+			a.Logins = append(a.Logins, store.Login{Family: l.family.Number, Since: began})
 		}
 		return nil
 	})
 	return reason, err
 }
 
-func banDetail(ban game.Ban) string {
+func banDetail(ban store.Ban) string {
 	if ban.Until.IsZero() {
 		return token.BanDetail(token.Indefinite)
 	}

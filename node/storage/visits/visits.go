@@ -21,6 +21,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -32,7 +33,7 @@ const (
 
 // Store is the database.
 type Store interface {
-	Account(context.Context, game.PlayerID) (game.Account, error)
+	Account(context.Context, game.PlayerID) (store.Account, error)
 	Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 	SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error
 	Mark(ctx context.Context, name string) (int64, error)
@@ -109,7 +110,7 @@ func (b *Book) stored(ctx context.Context, player game.PlayerID, guest bool) (st
 		return names[player], err
 	}
 	a, err := b.cfg.Store.Account(ctx, player)
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return "", nil
 	}
 	return a.Name, err

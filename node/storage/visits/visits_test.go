@@ -13,6 +13,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,8 +28,8 @@ type memory struct {
 	err    error
 }
 
-func (m *memory) Account(_ context.Context, p game.PlayerID) (game.Account, error) {
-	return game.Account{Name: m.names[p]}, m.err
+func (m *memory) Account(_ context.Context, p game.PlayerID) (store.Account, error) {
+	return store.Account{Name: m.names[p]}, m.err
 }
 func (m *memory) Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error) {
 	return m.names, m.err

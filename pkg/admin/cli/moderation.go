@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func moderationCommands(t *target) []*cobra.Command {
@@ -203,12 +204,12 @@ func printReports(w io.Writer, reply *linkpb.ListReportsReply) {
 	}
 	for _, r := range reply.Reports {
 		where := r.Kind + " chat"
-		switch game.CaseKind(r.Kind) {
-		case game.CasePlay:
+		switch store.CaseKind(r.Kind) {
+		case store.CasePlay:
 			where = fmt.Sprintf("play at table %v, hand %d", game.TableID(r.Table), r.Hand)
-		case game.CaseTable:
+		case store.CaseTable:
 			where = fmt.Sprintf("chat at table %v", game.TableID(r.Table))
-		case game.CaseRoom:
+		case store.CaseRoom:
 			where = fmt.Sprintf("chat in room %06d", r.Room)
 		}
 		fmt.Fprintf(w, "%s  %s  %s\n  about: %s\n  by: %s\n", r.Id, dated(r.AtUnixMs), where, playerLabel(r.About, r.AboutName), playerLabel(r.By, r.ByName))

@@ -10,8 +10,8 @@ import (
 
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/base/value"
-	"teahouse/pkg/game"
 	"teahouse/pkg/process"
+	"teahouse/pkg/store"
 )
 
 // objectsCommand manages the S3 buckets that other applications use.
@@ -102,7 +102,7 @@ func setBucketCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "set NAME", Short: "Create a bucket, or change the given settings of one", Args: cobra.ExactArgs(1),
 		RunE: t.buckets(func(cmd *cobra.Command, b operator.Buckets, args []string) error {
-			var change game.BucketChange
+			var change store.BucketChange
 			if cmd.Flags().Changed("owner") {
 				change.Owner = &owner
 			}

@@ -13,7 +13,7 @@ import (
 
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // changes is a cluster that records the last change that it was asked for.
@@ -25,7 +25,7 @@ type changes struct {
 
 func (c *changes) Objects(r *http.Request) (*http.Response, error) {
 	if r.Method == http.MethodGet {
-		all, err := json.Marshal([]game.Bucket{{Name: "clips"}, {Name: "films", Owner: "ann", Quota: 2000}})
+		all, err := json.Marshal([]store.Bucket{{Name: "clips"}, {Name: "films", Owner: "ann", Quota: 2000}})
 		return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(all)))}, err
 	}
 	body, err := io.ReadAll(r.Body)

@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/cluster/passage"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -38,18 +39,18 @@ type Buckets struct {
 }
 
 // List returns all buckets.
-func (b Buckets) List(ctx context.Context) (all []game.Bucket, err error) {
+func (b Buckets) List(ctx context.Context) (all []store.Bucket, err error) {
 	return all, b.do(ctx, http.MethodGet, "buckets", nil, &all)
 }
 
 // Set creates a bucket, or replaces its owner, quota and retention.
-func (b Buckets) Set(ctx context.Context, one game.Bucket) error {
+func (b Buckets) Set(ctx context.Context, one store.Bucket) error {
 	return b.do(ctx, http.MethodPut, "buckets/"+url.PathEscape(one.Name), map[string]any{"owner": one.Owner, "quota": one.Quota, "keep": one.Keep}, nil)
 }
 
 // Change creates a bucket, or changes only the given settings. A node of release 0.9.0 would reset the others, so the request is a
 // PATCH, which such a node refuses. It then gets all settings.
-func (b Buckets) Change(ctx context.Context, name string, change game.BucketChange) error {
+func (b Buckets) Change(ctx context.Context, name string, change store.BucketChange) error {
 	err := b.do(ctx, http.MethodPatch, "buckets/"+url.PathEscape(name), change, nil)
 	if !errors.Is(err, errNotImplemented) {
 		return err
@@ -58,7 +59,7 @@ func (b Buckets) Change(ctx context.Context, name string, change game.BucketChan
 	if err != nil {
 		return err
 	}
-	before := game.Bucket{Name: name}
+	before := store.Bucket{Name: name}
 	for _, one := range all {
 		if one.Name == name {
 			before = one
@@ -73,12 +74,12 @@ func (b Buckets) Drop(ctx context.Context, name string) error {
 }
 
 // Keys returns all keys, without their secrets.
-func (b Buckets) Keys(ctx context.Context) (all []game.BucketKey, err error) {
+func (b Buckets) Keys(ctx context.Context) (all []store.BucketKey, err error) {
 	return all, b.do(ctx, http.MethodGet, "keys", nil, &all)
 }
 
 // MakeKey creates an access key for an owner's buckets. Its secret is returned only this once.
-func (b Buckets) MakeKey(ctx context.Context, owner string, readsOnly bool) (key game.BucketKey, err error) {
+func (b Buckets) MakeKey(ctx context.Context, owner string, readsOnly bool) (key store.BucketKey, err error) {
 	return key, b.do(ctx, http.MethodPost, "keys", map[string]any{"owner": owner, "reads_only": readsOnly}, &key)
 }
 

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // account is a registered player.
@@ -24,11 +25,11 @@ type account struct {
 	RenamedMs int64 // 0 = never
 	RevokedMs int64 // ID tokens issued until then no longer log in; 0 = none is revoked
 	Banned    bool
-	Owner     int64        // owner of a bot account; 0 = a person
-	Logins    []game.Login `gorm:"serializer:json"`
-	Codes     [][]byte     `gorm:"serializer:json"`
-	ResetCode game.Reset   `gorm:"serializer:json"`
-	Origins   []uint64     `gorm:"serializer:json"`
+	Owner     int64         // owner of a bot account; 0 = a person
+	Logins    []store.Login `gorm:"serializer:json"`
+	Codes     [][]byte      `gorm:"serializer:json"`
+	ResetCode store.Reset   `gorm:"serializer:json"`
+	Origins   []uint64      `gorm:"serializer:json"`
 }
 
 // name records which player holds a name, and until when.
@@ -40,8 +41,8 @@ type name struct {
 
 const forGood = math.MaxInt64
 
-func (a account) value() game.Account {
-	v := game.Account{
+func (a account) value() store.Account {
+	v := store.Account{
 		Player: game.PlayerID(a.Player), Name: a.Name, Key: a.NameKey, Password: a.Password, Created: time.UnixMilli(a.CreatedMs).UTC(),
 		Banned: a.Banned, Owner: game.PlayerID(a.Owner), Logins: a.Logins, Codes: a.Codes, Look: a.LookKey, Reset: a.ResetCode, Origins: a.Origins,
 	}
@@ -54,7 +55,7 @@ func (a account) value() game.Account {
 	return v
 }
 
-func accountOf(v game.Account) account {
+func accountOf(v store.Account) account {
 	a := account{
 		Player: int64(v.Player), Name: v.Name, NameKey: v.Key, Password: v.Password, CreatedMs: v.Created.UnixMilli(),
 		Banned: v.Banned, Owner: int64(v.Owner), Logins: v.Logins, Codes: v.Codes, LookKey: v.Look, ResetCode: v.Reset, Origins: v.Origins,
@@ -69,11 +70,11 @@ func accountOf(v game.Account) account {
 }
 
 // Register implements game.Accounts.
-func (s *Store) Register(ctx context.Context, a game.Account) error {
+func (s *Store) Register(ctx context.Context, a store.Account) error {
 	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error { return s.register(tx, a) }))
 }
 
-func (s *Store) register(tx *gorm.DB, a game.Account) error {
+func (s *Store) register(tx *gorm.DB, a store.Account) error {
 	if a.Owner != 0 {
 		if err := s.roomForBot(tx, a.Owner); err != nil {
 			return err
@@ -89,7 +90,7 @@ func (s *Store) register(tx *gorm.DB, a game.Account) error {
 		return err
 	}
 	if inserted.RowsAffected == 0 || erased > 0 {
-		return game.ErrHasAccount
+		return store.ErrHasAccount
 	}
 	return errors.Join(s.takeKeys(tx, a, row.CreatedMs), renamePlayer(tx, row.Player, row.Name), dropGuest(tx, row.Player))
 }
@@ -101,13 +102,13 @@ func (s *Store) roomForBot(tx *gorm.DB, owner game.PlayerID) error {
 	}
 	var bots int64
 	err := tx.Model(&account{}).Where("owner = ?", int64(owner)).Count(&bots).Error
-	if err == nil && bots >= game.MaxBots {
-		return game.ErrBotsFull
+	if err == nil && bots >= store.MaxBots {
+		return store.ErrBotsFull
 	}
 	return err
 }
 
-func (s *Store) takeKeys(tx *gorm.DB, a game.Account, now int64) error {
+func (s *Store) takeKeys(tx *gorm.DB, a store.Account, now int64) error {
 	if err := s.take(tx, a.Key, int64(a.Player), now); err != nil || a.Look == "" || a.Look == a.Key {
 		return err
 	}
@@ -125,13 +126,13 @@ func (s *Store) take(tx *gorm.DB, key string, player, now int64) error {
 	taken := tx.Model(&name{}).Where("name_key = ? AND (player = ? OR until_ms <= ?) AND until_ms <> ?", key, player, now, int64(withdrawnName)).
 		Updates(map[string]any{"player": player, "until_ms": int64(forGood)})
 	if taken.Error == nil && taken.RowsAffected == 0 {
-		return game.ErrNameTaken
+		return store.ErrNameTaken
 	}
 	return taken.Error
 }
 
 // Named implements game.Accounts.
-func (s *Store) Named(ctx context.Context, key string) (game.Account, error) {
+func (s *Store) Named(ctx context.Context, key string) (store.Account, error) {
 	var a account
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Joins("JOIN names ON names.player = accounts.player AND (names.name_key = accounts.name_key OR names.until_ms = ?)", int64(withdrawnName)).
@@ -153,14 +154,14 @@ func (s *Store) NameHeld(ctx context.Context, keys []string, now time.Time) (boo
 }
 
 // Account implements game.Accounts.
-func (s *Store) Account(ctx context.Context, player game.PlayerID) (game.Account, error) {
+func (s *Store) Account(ctx context.Context, player game.PlayerID) (store.Account, error) {
 	var a account
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("player = ?", int64(player)).Take(&a).Error })
 	return a.value(), accountError("read", player, notFound(err))
 }
 
 // Owned implements game.Accounts.
-func (s *Store) Owned(ctx context.Context, owner game.PlayerID) (bots []game.Account, err error) {
+func (s *Store) Owned(ctx context.Context, owner game.PlayerID) (bots []store.Account, err error) {
 	var rows []account
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("owner = ?", int64(owner)).Order("created_ms, player").Find(&rows).Error
@@ -172,7 +173,7 @@ func (s *Store) Owned(ctx context.Context, owner game.PlayerID) (bots []game.Acc
 }
 
 // Change implements game.Accounts.
-func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*game.Account) error) (v game.Account, err error) {
+func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (v store.Account, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		var a account
 		if err := s.lockAccount(tx, player, &a); err != nil {
@@ -184,7 +185,7 @@ func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time,
 		}
 		if v.Key != a.NameKey || v.Look != a.LookKey {
 			err := tx.Model(&name{}).Where("name_key IN ? AND until_ms <> ?", []string{a.NameKey, a.LookKey}, int64(withdrawnName)).
-				Update("until_ms", now.Add(game.NameKept).UnixMilli()).Error
+				Update("until_ms", now.Add(store.NameKept).UnixMilli()).Error
 			if err != nil {
 				return err
 			}

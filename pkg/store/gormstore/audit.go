@@ -10,7 +10,7 @@ import (
 	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // auditEntry is an audit log entry.
@@ -33,7 +33,7 @@ const maxAuditText = 250
 
 // Note implements game.Deeds. It uses raw SQL: gorm's insert would return the new ids, which costs SQLite as much as the insert,
 // and its way to skip duplicates needs the privilege to change entries.
-func (s *Store) Note(ctx context.Context, deeds ...game.Deed) error {
+func (s *Store) Note(ctx context.Context, deeds ...store.Deed) error {
 	if len(deeds) == 0 {
 		return nil
 	}
@@ -61,7 +61,7 @@ func cut(text string) string {
 }
 
 // Noted implements game.Deeds.
-func (s *Store) Noted(ctx context.Context, cluster string, before uint64, limit int) (all []game.Deed, err error) {
+func (s *Store) Noted(ctx context.Context, cluster string, before uint64, limit int) (all []store.Deed, err error) {
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}
@@ -73,7 +73,7 @@ func (s *Store) Noted(ctx context.Context, cluster string, before uint64, limit 
 		return nil, fmt.Errorf("gormstore: audit log: %w", err)
 	}
 	for _, r := range rows {
-		all = append(all, game.Deed{
+		all = append(all, store.Deed{
 			ID: uint64(r.ID), Cluster: r.Cluster, At: time.UnixMilli(r.AtMs).UTC(), Who: r.Who, From: r.Origin, What: r.What, Outcome: r.Outcome, Detail: r.Detail,
 		})
 	}

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // ban records a guest's ban, or the expiry time of an account's ban. Whether an account is banned is decided by
@@ -28,7 +29,7 @@ func bannedAmong(db *gorm.DB, ids []int64) (banned []int64, err error) {
 }
 
 // Ban records or replaces a ban and has the leaderboards updated. For an account, set game.Account.Banned first.
-func (s *Store) Ban(ctx context.Context, b game.Ban) error {
+func (s *Store) Ban(ctx context.Context, b store.Ban) error {
 	row := ban{int64(b.Player), b.Name, b.Guest, forGood}
 	if !b.Until.IsZero() {
 		row.UntilMs = b.Until.UnixMilli()
@@ -67,13 +68,13 @@ func (s *Store) changeBan(ctx context.Context, player, mark int64, change func(*
 }
 
 // BanOf returns what Ban has recorded, or the zero value.
-func (s *Store) BanOf(ctx context.Context, player game.PlayerID) (game.Ban, error) {
+func (s *Store) BanOf(ctx context.Context, player game.PlayerID) (store.Ban, error) {
 	var row ban
 	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(db.Where("player = ?", int64(player)).Take(&row).Error) })
 	if err != nil {
-		return game.Ban{}, fmt.Errorf("gormstore: ban of player %d: %w", player, err)
+		return store.Ban{}, fmt.Errorf("gormstore: ban of player %d: %w", player, err)
 	}
-	b := game.Ban{Player: game.PlayerID(row.Player), Name: row.Name, Guest: row.Guest}
+	b := store.Ban{Player: game.PlayerID(row.Player), Name: row.Name, Guest: row.Guest}
 	if row.UntilMs != 0 && row.UntilMs != forGood {
 		b.Until = time.UnixMilli(row.UntilMs).UTC()
 	}

@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // birth is the only row of its table.
@@ -21,8 +21,8 @@ type birth struct {
 	Voters    string // JSON
 	CreatedMs int64
 	LogMs     uint64
-	Restores  game.Restores `gorm:"serializer:json;<-:update"`
-	ExpiredMs int64         `gorm:"<-:update"` // every event that the outbox has deleted was stored by then
+	Restores  store.Restores `gorm:"serializer:json;<-:update"`
+	ExpiredMs int64          `gorm:"<-:update"` // every event that the outbox has deleted was stored by then
 }
 
 // nobody stands for voters that are still to be found, of a cluster that is begun anew.
@@ -54,14 +54,14 @@ func (b birth) logTime(now time.Time) uint64 {
 }
 
 // Bear implements game.Births.
-func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, error) {
+func (s *Store) Bear(ctx context.Context, proposal store.Birth) (store.Birth, error) {
 	voters, err := json.Marshal(proposal.Voters)
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
+		return store.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
 	}
 	first := birth{One: 1, Cluster: proposal.Cluster, Voters: string(voters), CreatedMs: proposal.Created.UnixMilli()}
 	// A node of an earlier release would write events without their generation.
-	recorded := len(proposal.Voters) > 0 && !slices.ContainsFunc(proposal.Voters, func(v game.Server) bool { return !versions.Growth.At(v.Level) })
+	recorded := len(proposal.Voters) > 0 && !slices.ContainsFunc(proposal.Voters, func(v store.Server) bool { return !versions.Growth.At(v.Level) })
 	var row birth
 	err = s.settle(ctx, func(tx *gorm.DB) error {
 		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&first).Error; err != nil {
@@ -87,14 +87,14 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 		return tx.Save(&row).Error
 	})
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(err))
+		return store.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(err))
 	}
 	return s.bornAs(row)
 }
 
 // restoredVoters encodes the first members of a restored cluster, and limits their levels so that the restore raises none. Releases
 // up to level 12 saved no level.
-func restoredVoters(tx *gorm.DB, proposed []game.Server) (string, error) {
+func restoredVoters(tx *gorm.DB, proposed []store.Server) (string, error) {
 	saved := mark{Name: levelMark, Reached: int64(versions.Growth.Level())}
 	if err := ignoreNone(tx.Take(&saved).Error); err != nil {
 		return "", err
@@ -119,27 +119,27 @@ func (e renewedError) Unwrap() error { return e.error }
 func (e renewedError) Renewed() string { return e.cluster }
 
 // Born implements game.Births. From then on, events name the generation that it has read.
-func (s *Store) Born(ctx context.Context) (game.Birth, error) {
+func (s *Store) Born(ctx context.Context) (store.Birth, error) {
 	var row birth
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Take(&row).Error })
 	if err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(notFound(err)))
+		return store.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(notFound(err)))
 	}
 	return s.bornAs(row)
 }
 
 // bornAs converts the bootstrap record, and adopts its restores.
-func (s *Store) bornAs(row birth) (game.Birth, error) {
+func (s *Store) bornAs(row birth) (store.Birth, error) {
 	if err := checkCopyMark(row.Cluster); err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: %w", err)
+		return store.Birth{}, fmt.Errorf("gormstore: %w", err)
 	}
 	if row.Voters == nobody {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, renewedError{game.ErrNotFound, row.Cluster})
+		return store.Birth{}, fmt.Errorf("gormstore: bootstrap record: cluster %s waits for its new nodes: %w", row.Cluster, renewedError{store.ErrNotFound, row.Cluster})
 	}
 	s.restores.Store(&row.Restores)
-	b := game.Birth{Cluster: row.Cluster, Created: time.UnixMilli(row.CreatedMs).UTC(), Log: row.LogMs}
+	b := store.Birth{Cluster: row.Cluster, Created: time.UnixMilli(row.CreatedMs).UTC(), Log: row.LogMs}
 	if err := json.Unmarshal([]byte(row.Voters), &b.Voters); err != nil {
-		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
+		return store.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
 	}
 	return b, nil
 }

@@ -9,25 +9,26 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Standings = (*Store)(nil)
+var _ store.Standings = (*Store)(nil)
 
 // Changed implements game.Standings.
-func (s *Store) Changed(ctx context.Context, limit int) (changed []game.Changed, err error) {
+func (s *Store) Changed(ctx context.Context, limit int) (changed []store.Changed, err error) {
 	var rows []changedPlayer
 	err = s.read(ctx, func(db *gorm.DB) error { return db.Order("player").Limit(limit).Find(&rows).Error })
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: changed players: %w", err)
 	}
 	for _, r := range rows {
-		changed = append(changed, game.Changed{Player: game.PlayerID(r.Player), Number: r.Settlement})
+		changed = append(changed, store.Changed{Player: game.PlayerID(r.Player), Number: r.Settlement})
 	}
 	return changed, nil
 }
 
 // Shown implements game.Standings.
-func (s *Store) Shown(ctx context.Context, changed []game.Changed) error {
+func (s *Store) Shown(ctx context.Context, changed []store.Changed) error {
 	if len(changed) == 0 {
 		return nil
 	}
@@ -48,7 +49,7 @@ func (s *Store) Shown(ctx context.Context, changed []game.Changed) error {
 }
 
 // Standings implements game.Standings. Banned players and the guests of load tests have none, which keeps them off the leaderboards.
-func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since int) ([]game.Standing, error) {
+func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error) {
 	var totals []player
 	var skills []skill
 	var gains []gain
@@ -69,16 +70,16 @@ func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since in
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: standings: %w", err)
 	}
-	totals = slices.DeleteFunc(totals, func(p player) bool { return game.IsLoadTest(p.Name) || slices.Contains(banned, p.Player) })
-	all := make([]game.Standing, len(totals))
-	at := make(map[int64]*game.Standing, len(totals))
+	totals = slices.DeleteFunc(totals, func(p player) bool { return store.IsLoadTest(p.Name) || slices.Contains(banned, p.Player) })
+	all := make([]store.Standing, len(totals))
+	at := make(map[int64]*store.Standing, len(totals))
 	for i, p := range totals {
-		all[i] = game.Standing{Player: game.PlayerID(p.Player), Gains: []game.Gain{{Score: p.Score}}}
+		all[i] = store.Standing{Player: game.PlayerID(p.Player), Gains: []store.Gain{{Score: p.Score}}}
 		at[p.Player] = &all[i]
 	}
 	for _, r := range skills {
 		if p := at[r.Player]; p != nil {
-			p.Skills = append(p.Skills, game.Skill{Mode: r.Mode, Rating: r.rating().Shown(), Reached: time.UnixMilli(r.ReachedMs)})
+			p.Skills = append(p.Skills, store.Skill{Mode: r.Mode, Rating: r.rating().Shown(), Reached: time.UnixMilli(r.ReachedMs)})
 		}
 	}
 	for _, r := range gains {
@@ -90,7 +91,7 @@ func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since in
 		if total := &p.Gains[0]; reached.After(total.Reached) {
 			total.Reached = reached
 		}
-		p.Gains = append(p.Gains, game.Gain{Mode: r.Mode, Day: int(r.Day), Score: r.Score, Reached: reached})
+		p.Gains = append(p.Gains, store.Gain{Mode: r.Mode, Day: int(r.Day), Score: r.Score, Reached: reached})
 	}
 	return all, nil
 }

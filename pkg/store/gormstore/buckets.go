@@ -9,10 +9,10 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Buckets = (*Store)(nil)
+var _ store.Buckets = (*Store)(nil)
 
 type bucket struct {
 	ID                          int64 `gorm:"primaryKey;autoIncrement"`
@@ -21,8 +21,8 @@ type bucket struct {
 	CORS                        sql.NullString `gorm:"column:cors"`
 }
 
-func (b bucket) bucket() game.Bucket {
-	return game.Bucket{
+func (b bucket) bucket() store.Bucket {
+	return store.Bucket{
 		ID: uint64(b.ID), Name: b.Name, Owner: b.Owner, Quota: b.Quota, Keep: time.Duration(b.KeepMs) * time.Millisecond, Used: b.Used, Made: time.UnixMilli(b.MadeMs).UTC(),
 		CORS: b.CORS.String,
 	}
@@ -35,12 +35,12 @@ type bucketKey struct {
 	MadeMs        int64
 }
 
-func (k bucketKey) key() game.BucketKey {
-	return game.BucketKey{Access: k.Access, Secret: k.Secret, Owner: k.Owner, ReadsOnly: k.ReadsOnly, Made: time.UnixMilli(k.MadeMs).UTC()}
+func (k bucketKey) key() store.BucketKey {
+	return store.BucketKey{Access: k.Access, Secret: k.Secret, Owner: k.Owner, ReadsOnly: k.ReadsOnly, Made: time.UnixMilli(k.MadeMs).UTC()}
 }
 
 // Buckets implements game.Buckets.
-func (s *Store) Buckets(ctx context.Context) (all []game.Bucket, err error) {
+func (s *Store) Buckets(ctx context.Context) (all []store.Bucket, err error) {
 	rows, err := readAll(ctx, s, "name", func(b bucket) string { return b.Name })
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: buckets: %w", err)
@@ -67,7 +67,7 @@ func readAll[Row any](ctx context.Context, s *Store, column string, key func(Row
 }
 
 // ChangeBucket implements game.Buckets.
-func (s *Store) ChangeBucket(ctx context.Context, initial game.Bucket, change game.BucketChange) error {
+func (s *Store) ChangeBucket(ctx context.Context, initial store.Bucket, change store.BucketChange) error {
 	b := change.Apply(initial)
 	row := bucket{Name: b.Name, Owner: b.Owner, Quota: b.Quota, KeepMs: b.Keep.Milliseconds(), MadeMs: b.Made.UnixMilli()}
 	changed := []string{"name"} // the statement needs a column even if nothing is given
@@ -113,7 +113,7 @@ func (s *Store) DropBucket(ctx context.Context, name string) error {
 			return err
 		}
 		if len(one) > 0 {
-			return game.ErrNotEmpty
+			return store.ErrNotEmpty
 		}
 		return tx.Delete(&row).Error
 	})
@@ -132,7 +132,7 @@ func (s *Store) held(tx *gorm.DB) *gorm.DB {
 }
 
 // BucketKeys implements game.Buckets.
-func (s *Store) BucketKeys(ctx context.Context) (all []game.BucketKey, err error) {
+func (s *Store) BucketKeys(ctx context.Context) (all []store.BucketKey, err error) {
 	rows, err := readAll(ctx, s, "access", func(k bucketKey) string { return k.Access })
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: access keys: %w", err)
@@ -144,7 +144,7 @@ func (s *Store) BucketKeys(ctx context.Context) (all []game.BucketKey, err error
 }
 
 // AddBucketKey implements game.Buckets.
-func (s *Store) AddBucketKey(ctx context.Context, k game.BucketKey) error {
+func (s *Store) AddBucketKey(ctx context.Context, k store.BucketKey) error {
 	row := bucketKey{k.Access, k.Secret, k.Owner, k.ReadsOnly, k.Made.UnixMilli()}
 	if err := s.write(ctx, func(tx *gorm.DB) error { return tx.Create(&row).Error }); err != nil {
 		return fmt.Errorf("gormstore: access key: %w", err)
@@ -157,7 +157,7 @@ func (s *Store) DropBucketKey(ctx context.Context, access string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		done := tx.Where("access = ?", asciiKey(access)).Delete(&bucketKey{})
 		if done.Error == nil && done.RowsAffected == 0 {
-			return game.ErrNotFound
+			return store.ErrNotFound
 		}
 		return done.Error
 	})

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -73,7 +73,7 @@ func TestARestoreKeepsTheLevel(t *testing.T) {
 		if c.saved != 0 {
 			must(t, s.SaveCarryover(ctx, gormstore.Carryover{Level: c.saved}))
 		}
-		birth, err := s.Bear(ctx, game.Birth{Cluster: "c", Created: now, Voters: []game.Server{{Name: "a", Level: c.supported}}})
+		birth, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: now, Voters: []store.Server{{Name: "a", Level: c.supported}}})
 		if err != nil || birth.Voters[0].Level != c.want {
 			t.Errorf("%+v: got %+v, %v", c, birth, err)
 		}
@@ -92,14 +92,14 @@ func testRollCall(t *testing.T, dsn string) {
 			t.Fatalf("%s: answered %t, %v", why, answered, err)
 		}
 	}
-	wantRenewed := func(why string, birth game.Birth, want bool) {
+	wantRenewed := func(why string, birth store.Birth, want bool) {
 		t.Helper()
 		if log := attest(t, node, gormstore.Attestation{}).Log; log < birth.Log || (log > birth.Log) != want {
 			t.Fatalf("%s: log %d after %d", why, log, birth.Log)
 		}
 	}
-	bear := func() game.Birth {
-		birth, err := node.Bear(ctx, game.Birth{Cluster: "c", Created: time.Now(), Voters: []game.Server{{Name: "a"}}})
+	bear := func() store.Birth {
+		birth, err := node.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a"}}})
 		must(t, err)
 		return birth
 	}

@@ -11,13 +11,14 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // maxRoomCode tells room codes from table IDs, which start far above it. The column chat_reports.other stores both negated.
 const maxRoomCode = 1 << 32
 
 // ComplainNearby stores the report of a message at a table or in a room. It returns game.ErrNotFound unless c.Lines has the message.
-func (s *Store) ComplainNearby(ctx context.Context, c game.NearbyComplaint) error {
+func (s *Store) ComplainNearby(ctx context.Context, c store.NearbyComplaint) error {
 	rows := make([]chatLine, len(c.Lines))
 	for i, l := range c.Lines {
 		rows[i] = chatLine{Number: int64(l.Number), Player: int64(l.Player), Name: l.Name, Text: l.Text, Emote: l.Emote, AtMs: l.At.UnixMilli()}
@@ -30,7 +31,7 @@ func (s *Store) ComplainNearby(ctx context.Context, c game.NearbyComplaint) erro
 }
 
 // Cases lists reports of messages and of play. next is CaseQuery.Before for the following page; zero = there is none.
-func (s *Store) Cases(ctx context.Context, q game.CaseQuery) (all []game.Case, next time.Time, err error) {
+func (s *Store) Cases(ctx context.Context, q store.CaseQuery) (all []store.Case, next time.Time, err error) {
 	var chats []chatReport
 	var plays []report
 	page := func(db *gorm.DB) *gorm.DB {
@@ -61,13 +62,13 @@ func (s *Store) Cases(ctx context.Context, q game.CaseQuery) (all []game.Case, n
 	for _, r := range plays {
 		all = append(all, r.asCase())
 	}
-	slices.SortFunc(all, func(a, b game.Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(all, func(a, b store.Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.ID, b.ID)) })
 	if len(all) <= q.Limit {
 		return all, next, nil
 	}
 	// The reports of one millisecond go to the same page, unless they fill more than a page.
 	boundary := all[q.Limit].At
-	if end := slices.IndexFunc(all, func(c game.Case) bool { return c.At.Equal(boundary) }); end > 0 {
+	if end := slices.IndexFunc(all, func(c store.Case) bool { return c.At.Equal(boundary) }); end > 0 {
 		return all[:end], boundary.Add(time.Millisecond), nil
 	}
 	return all[:q.Limit], boundary, nil
@@ -75,28 +76,28 @@ func (s *Store) Cases(ctx context.Context, q game.CaseQuery) (all []game.Case, n
 
 const chatCaseID, playCaseID = "chat:%d:%d:%d", "play:%d:%d:%d"
 
-func (r chatReport) asCase() (game.Case, error) {
-	c := r.Verdict.apply(game.Case{
+func (r chatReport) asCase() (store.Case, error) {
+	c := r.Verdict.apply(store.Case{
 		ID: fmt.Sprintf(chatCaseID, r.Player, r.Other, r.Number), By: game.PlayerID(r.Player), About: game.PlayerID(r.About),
 		Text: r.Text, At: time.UnixMilli(r.AtMs).UTC(), Number: uint64(r.Number),
 	})
 	switch {
 	case r.Other == 0:
-		c.Kind = game.CaseLobby
+		c.Kind = store.CaseLobby
 	case r.Other > 0:
-		c.Kind = game.CaseDirect
+		c.Kind = store.CaseDirect
 	case -r.Other < maxRoomCode:
-		c.Kind, c.Room = game.CaseRoom, uint32(-r.Other)
+		c.Kind, c.Room = store.CaseRoom, uint32(-r.Other)
 	default:
-		c.Kind, c.Table = game.CaseTable, game.TableID(-r.Other)
+		c.Kind, c.Table = store.CaseTable, game.TableID(-r.Other)
 	}
 	err := json.Unmarshal([]byte(r.Around), &c.Lines)
 	return c, err
 }
 
-func (r report) asCase() game.Case {
-	return r.Verdict.apply(game.Case{
-		ID: fmt.Sprintf(playCaseID, r.Player, r.TableID, r.About), Kind: game.CasePlay, By: game.PlayerID(r.Player), About: game.PlayerID(r.About),
+func (r report) asCase() store.Case {
+	return r.Verdict.apply(store.Case{
+		ID: fmt.Sprintf(playCaseID, r.Player, r.TableID, r.About), Kind: store.CasePlay, By: game.PlayerID(r.Player), About: game.PlayerID(r.About),
 		Text: r.Text, At: time.UnixMilli(r.AtMs).UTC(), Table: game.TableID(r.TableID), Hand: r.Hand,
 	})
 }
@@ -108,7 +109,7 @@ type verdict struct {
 	Resolution string
 }
 
-func (v verdict) apply(c game.Case) game.Case {
+func (v verdict) apply(c store.Case) store.Case {
 	if v.Resolved {
 		c.Resolved, c.Resolution = time.UnixMilli(v.ResolvedMs).UTC(), v.Resolution
 	}
@@ -130,7 +131,7 @@ func (s *Store) Resolve(ctx context.Context, id, note string, at time.Time) erro
 	case is(playCaseID):
 		row, key = &report{}, "player = ? AND table_id = ? AND about = ?"
 	default:
-		return game.ErrNotFound
+		return store.ErrNotFound
 	}
 	values := map[string]any{"resolved": false, "resolved_ms": 0, "resolution": ""}
 	if !at.IsZero() {
@@ -144,7 +145,7 @@ func (s *Store) Resolve(ctx context.Context, id, note string, at time.Time) erro
 		return tx.Model(row).Where(key, a, b, c).Updates(values).Error
 	})
 	if err == nil && found == 0 {
-		err = game.ErrNotFound
+		err = store.ErrNotFound
 	}
 	if err != nil {
 		return fmt.Errorf("gormstore: report %s: %w", id, err)

@@ -10,11 +10,12 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // FinishedMatch returns the Players, Summary and Settings of a player's finished match, seen or not, or game.ErrNotFound. The summary
 // has no names.
-func (s *Store) FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+func (s *Store) FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	var rows []match
 	var players []int64
 	err := s.read(ctx, func(db *gorm.DB) error {
@@ -25,12 +26,12 @@ func (s *Store) FinishedMatch(ctx context.Context, cluster string, player game.P
 		return db.Model(&matchSeat{}).Where(ofMatch, int64(id), cluster).Order("seat").Pluck("player", &players).Error
 	})
 	if err != nil {
-		return game.MatchResult{}, fmt.Errorf("gormstore: finished match %v: %w", id, err)
+		return store.MatchResult{}, fmt.Errorf("gormstore: finished match %v: %w", id, err)
 	}
 	if len(rows) == 0 || !slices.Contains(players, int64(player)) {
-		return game.MatchResult{}, game.ErrNotFound
+		return store.MatchResult{}, store.ErrNotFound
 	}
-	r := game.MatchResult{Match: id, Summary: rows[0].Summary, Settings: rows[0].Spec}
+	r := store.MatchResult{Match: id, Summary: rows[0].Summary, Settings: rows[0].Spec}
 	for _, seated := range players {
 		r.Players = append(r.Players, game.PlayerID(seated))
 	}
@@ -38,7 +39,7 @@ func (s *Store) FinishedMatch(ctx context.Context, cluster string, player game.P
 }
 
 // SaveChallengeEvents writes the webhooks of challenges, unless they exist or webhooks are off.
-func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events []game.ChallengeEvent) error {
+func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events []store.ChallengeEvent) error {
 	if !s.webhooks.Load() {
 		return nil
 	}
@@ -47,15 +48,15 @@ func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events 
 
 // enqueueChallenges writes the webhooks of challenges, unless they exist. A challenge that is older than a restore may have
 // had another outcome before it, so its end event lists its own ID in Supersedes, as in enqueueStays.
-func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []game.ChallengeEvent) error {
+func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []store.ChallengeEvent) error {
 	var rows []webhook
 	var begun []unpairedEvent
 	for _, e := range events {
-		row := newWebhook(game.ChallengeEnded, cluster, 0, fmt.Sprintf("challenge%d-ended", e.ID), time.Now())
-		row.Data = webhookData{WebhookResult: game.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.Restores().Last().Generation}
+		row := newWebhook(store.ChallengeEnded, cluster, 0, fmt.Sprintf("challenge%d-ended", e.ID), time.Now())
+		row.Data = webhookData{WebhookResult: store.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.Restores().Last().Generation}
 		if e.Outcome == "" {
 			begun = append(begun, unpairedEvent{row.EventID, row.TableID, row.Data})
-			row.Type, row.EventID = game.ChallengeCreated, eventID(cluster, 0, fmt.Sprintf("challenge%d-created", e.ID))
+			row.Type, row.EventID = store.ChallengeCreated, eventID(cluster, 0, fmt.Sprintf("challenge%d-created", e.ID))
 		}
 		rows = append(rows, row)
 	}

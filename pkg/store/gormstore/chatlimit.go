@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 type chatLimit struct {
@@ -15,7 +16,7 @@ type chatLimit struct {
 }
 
 // SetChatLimit sets which players may post to public chat.
-func (s *Store) SetChatLimit(ctx context.Context, limit game.ChatLimit) error {
+func (s *Store) SetChatLimit(ctx context.Context, limit store.ChatLimit) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return upsert(tx, []chatLimit{{1, int64(limit)}}) }); err != nil {
 		return fmt.Errorf("gormstore: set the chat limit: %w", err)
 	}
@@ -23,13 +24,13 @@ func (s *Store) SetChatLimit(ctx context.Context, limit game.ChatLimit) error {
 }
 
 // ChatLimit returns the limit on public chat, and those of the players who meet it.
-func (s *Store) ChatLimit(ctx context.Context, players ...game.PlayerID) (limit game.ChatLimit, admitted []game.PlayerID, err error) {
+func (s *Store) ChatLimit(ctx context.Context, players ...game.PlayerID) (limit store.ChatLimit, admitted []game.PlayerID, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var row chatLimit
 		if err := ignoreNone(db.Where("one = 1").Take(&row).Error); err != nil {
 			return err
 		}
-		if limit = game.ChatLimit(row.Hands); limit == game.ChatForEveryone || len(players) == 0 {
+		if limit = store.ChatLimit(row.Hands); limit == store.ChatForEveryone || len(players) == 0 {
 			admitted = players
 			return nil
 		}

@@ -11,9 +11,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Checkpoints = (*Store)(nil)
+var _ store.Checkpoints = (*Store)(nil)
 
 // match is a correspondence match. Its row lock orders checkpoints and the end. After the end, the row blocks late checkpoints.
 type match struct {
@@ -63,9 +64,9 @@ func (s *Store) lockMatches(tx *gorm.DB, cluster string, ids []int64) (map[int64
 }
 
 // SaveMatches implements game.Checkpoints. It does not use the connections that are reserved for settlement.
-func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []game.Checkpoint, turns []game.Turn) (superseded []game.TableID, err error) {
+func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []store.Checkpoint, turns []store.Turn) (superseded []game.TableID, err error) {
 	checkpoints = slices.Clone(checkpoints)
-	slices.SortFunc(checkpoints, func(a, b game.Checkpoint) int {
+	slices.SortFunc(checkpoints, func(a, b store.Checkpoint) int {
 		return cmp.Or(cmp.Compare(int64(a.Match), int64(b.Match)), cmp.Compare(b.Changes, a.Changes))
 	})
 	for _, c := range checkpoints {
@@ -89,7 +90,7 @@ func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []g
 				silent[c.Table] = m.TableID != int64(c.Table) || m.EndedMs != 0
 			}
 		}
-		return s.enqueueTurns(tx, cluster, slices.DeleteFunc(slices.Clone(turns), func(t game.Turn) bool { return silent[t.Table] }))
+		return s.enqueueTurns(tx, cluster, slices.DeleteFunc(slices.Clone(turns), func(t store.Turn) bool { return silent[t.Table] }))
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: save correspondence matches: %w", err)
@@ -98,7 +99,7 @@ func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []g
 }
 
 // storeCheckpoints writes the checkpoints that are newer than the stored ones, and returns the matches as they are afterwards.
-func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []game.Checkpoint) (map[int64]match, error) {
+func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []store.Checkpoint) (map[int64]match, error) {
 	var ids []int64
 	for _, c := range checkpoints {
 		ids = append(ids, int64(c.Match))
@@ -142,14 +143,14 @@ func dropParts(tx *gorm.DB, matches ...match) error {
 	return tx.Where(surplus).Delete(&checkpointPart{}).Error
 }
 
-func (m match) checkpoint() game.Checkpoint {
-	return game.Checkpoint{
+func (m match) checkpoint() store.Checkpoint {
+	return store.Checkpoint{
 		Match: game.TableID(m.MatchID), Table: game.TableID(m.TableID), Changes: uint64(m.Changes), Saved: time.UnixMilli(m.SavedMs).UTC(), Spec: m.Spec,
 	}
 }
 
 // OpenMatches implements game.Checkpoints.
-func (s *Store) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) (open []game.Checkpoint, err error) {
+func (s *Store) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) (open []store.Checkpoint, err error) {
 	var rows []match
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("ended_ms = 0 AND match_id > ? AND cluster = ?", int64(after), cluster).Order("match_id").Limit(limit).Find(&rows).Error
@@ -164,7 +165,7 @@ func (s *Store) OpenMatches(ctx context.Context, cluster string, after game.Tabl
 }
 
 // Checkpoint implements game.Checkpoints. One statement reads all parts, so they belong to the same checkpoint.
-func (s *Store) Checkpoint(ctx context.Context, cluster string, id game.TableID) (game.Checkpoint, error) {
+func (s *Store) Checkpoint(ctx context.Context, cluster string, id game.TableID) (store.Checkpoint, error) {
 	var rows []struct {
 		Match match `gorm:"embedded"`
 		Part  int
@@ -178,12 +179,12 @@ func (s *Store) Checkpoint(ctx context.Context, cluster string, id game.TableID)
 	switch {
 	case err != nil:
 	case len(rows) == 0:
-		err = game.ErrNotFound
+		err = store.ErrNotFound
 	case len(rows) != rows[0].Match.Parts:
 		err = fmt.Errorf("the database has %d of its %d parts", len(rows), rows[0].Match.Parts)
 	}
 	if err != nil {
-		return game.Checkpoint{}, fmt.Errorf("gormstore: checkpoint of match %v: %w", id, err)
+		return store.Checkpoint{}, fmt.Errorf("gormstore: checkpoint of match %v: %w", id, err)
 	}
 	c := rows[0].Match.checkpoint()
 	for _, r := range rows {

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -26,7 +27,7 @@ type veteran struct {
 	db       database
 	id       game.PlayerID
 	opponent game.PlayerID
-	first    game.HandResult
+	first    store.HandResult
 	now      time.Time
 }
 
@@ -49,10 +50,10 @@ func newVeteran(t *testing.T, s *gormstore.Store, db database, id game.PlayerID)
 	ctx, players := t.Context(), []game.PlayerID{v.id, v.opponent}
 	v.first.Key.Table, v.first.Players, v.first.Names, v.first.Scores = game.MakeTableID(1, uint64(id)), players, []string{"Rude", "Ann"}, []int64{1, -1}
 	summary, err := proto.Marshal(&wirepb.Match{Seats: []*wirepb.SeatInfo{{Name: "Rude"}, {Name: "Ann"}}})
-	must(t, errors.Join(err, s.Register(ctx, game.Account{Player: id, Name: "Rude", Key: fmt.Sprint("rude", id), Created: v.now}), s.Settle(ctx, v.first)))
-	_, _, whispered := s.Whisper(ctx, game.Line{Player: id, To: v.opponent, At: v.now, Key: 1 << 63}) // the lowest key
-	_, _, said := s.SayInMatch(ctx, game.MatchLine{Match: game.TableID(id), Players: players, Hearers: players, Line: game.Line{Player: id, At: v.now, Key: 1<<63 + 1}})
-	must(t, errors.Join(whispered, said, s.FinishMatch(ctx, "c", game.MatchResult{Match: game.TableID(id), Ended: v.now, Players: players, Summary: summary})))
+	must(t, errors.Join(err, s.Register(ctx, store.Account{Player: id, Name: "Rude", Key: fmt.Sprint("rude", id), Created: v.now}), s.Settle(ctx, v.first)))
+	_, _, whispered := s.Whisper(ctx, store.Line{Player: id, To: v.opponent, At: v.now, Key: 1 << 63}) // the lowest key
+	_, _, said := s.SayInMatch(ctx, store.MatchLine{Match: game.TableID(id), Players: players, Hearers: players, Line: store.Line{Player: id, At: v.now, Key: 1<<63 + 1}})
+	must(t, errors.Join(whispered, said, s.FinishMatch(ctx, "c", store.MatchResult{Match: game.TableID(id), Ended: v.now, Players: players, Summary: summary})))
 	fill := func(table, format string) {
 		insertRows(t, db, table, longHistory, strings.NewReplacer("@id", fmt.Sprint(uint64(id)), "@n", "%[1]d").Replace(format))
 	}
@@ -131,7 +132,7 @@ func testCleanups(t *testing.T, dsn string) {
 	t.Run("Name", func(t *testing.T) {
 		v := newVeteran(t, s, db, 10)
 		must(t, s.WithdrawName(ctx, v.id, "Rude", "player-1", []string{"rude10"}))
-		_, err := s.Change(ctx, v.id, v.now, func(a *game.Account) error { a.Name, a.Key = "player-1", "player-1"; return nil })
+		_, err := s.Change(ctx, v.id, v.now, func(a *store.Account) error { a.Name, a.Key = "player-1", "player-1"; return nil })
 		must(t, err)
 		v.wantShown("player-1")
 		_, _, err = s.CleanUp(ctx, v.id)
@@ -165,7 +166,7 @@ func testCleanups(t *testing.T, dsn string) {
 	})
 
 	t.Run("AccountWithoutHistory", func(t *testing.T) {
-		must(t, errors.Join(s.Register(ctx, game.Account{Player: 25, Name: "Rude", Key: "rude25"}), s.WithdrawName(ctx, 25, "Rude", "player-1", nil)))
+		must(t, errors.Join(s.Register(ctx, store.Account{Player: 25, Name: "Rude", Key: "rude25"}), s.WithdrawName(ctx, 25, "Rude", "player-1", nil)))
 		must(t, s.Delete(ctx, 25, "deleted"))
 		if players, err := s.Cleanups(ctx, 10); len(players) > 0 || err != nil {
 			t.Errorf("the withdrawn name's cleanups would undo the deletion's: %v, %v", players, err)
@@ -176,8 +177,8 @@ func testCleanups(t *testing.T, dsn string) {
 		v := newVeteran(t, s, db, 30)
 		_, err := db.Exec("INSERT INTO erasures VALUES (30, 'deleted', ?, ?)", int64(math.MaxInt64), int64(math.MaxInt64))
 		must(t, err)
-		for out := (game.Expired{After: 29, More: true}); out.More; {
-			out, err = s.Expire(ctx, game.Expiry{What: game.OldAccounts, After: out.After, Limit: 300})
+		for out := (store.Expired{After: 29, More: true}); out.More; {
+			out, err = s.Expire(ctx, store.Expiry{What: store.OldAccounts, After: out.After, Limit: 300})
 			must(t, err)
 		}
 		if v.finish(); v.stored("deleted") != 2*longHistory+3 || v.quoted("deleted") != 2*longHistory { // that release has renamed the matches' seats
@@ -202,7 +203,7 @@ func testCleanups(t *testing.T, dsn string) {
 		must(t, upload(1))
 		insertRows(t, db, "settlements", 1000, "1000000 + %[1]d, 'old', %[1]d, 1, '', '', '', 1, 1, 1")
 		insertRows(t, db, "scores (settlement_id, seat, player, name, score)", 1000, "1000000 + %d, 0, 50, '', 0")
-		if err := upload(2); !errors.Is(err, game.ErrTooOften) {
+		if err := upload(2); !errors.Is(err, store.ErrTooOften) {
 			t.Errorf("an upload behind a page of other hands is not counted: %v", err)
 		}
 	})

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -108,7 +108,7 @@ func testCollations(t *testing.T, dsn string, by map[string]string) {
 	hand := handOf(6)
 	hand.Names[0] = "Ann"
 	must(t, node.Settle(ctx, hand))
-	must(t, node.Register(ctx, game.Account{Player: 500, Name: "Bö", Key: "bö"})) // must not collide with the existing name "bo"
+	must(t, node.Register(ctx, store.Account{Player: 500, Name: "Bö", Key: "bö"})) // must not collide with the existing name "bo"
 	if found, err := node.SearchPlayers(ctx, "", "AN", 9); err != nil || len(found) == 0 {
 		t.Errorf("a search in capitals: %v, %v", found, err)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -122,13 +123,13 @@ func testDeadlock(t *testing.T, dsn string) {
 	_, err = other.Exec("INSERT INTO names SELECT CONCAT('name', seq), 9, 1 << 62 FROM seq_1_to_1000") // the larger transaction survives
 	must(t, err)
 	before, done := db.rows(t), make(chan error, 1)
-	go func() { done <- s.Register(ctx, game.Account{Player: 1, Name: "Name1", Key: "name1"}) }()
+	go func() { done <- s.Register(ctx, store.Account{Player: 1, Name: "Name1", Key: "name1"}) }()
 	eventually(t, "the registration waits for the name", func() bool {
 		return len(db.strings(t, "SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND info LIKE 'INSERT INTO `names`%'")) > 0
 	})
 	_, err = other.Exec("DELETE FROM accounts WHERE player = 1")
 	must(t, errors.Join(err, other.Commit()))
-	if err := <-done; !errors.Is(err, game.ErrNameTaken) {
+	if err := <-done; !errors.Is(err, store.ErrNameTaken) {
 		t.Errorf("the registration ends with %v", err)
 	}
 	db.strings(t, "DELETE FROM names WHERE player = 9")
@@ -174,7 +175,7 @@ func testRevivedConversation(t *testing.T, dsn string) {
 	must(t, err)
 	done := make(chan error, 1)
 	go func() {
-		_, err := s.Expire(ctx, game.Expiry{What: game.OldTalks, Before: time.UnixMilli(5000), Limit: 10})
+		_, err := s.Expire(ctx, store.Expiry{What: store.OldTalks, Before: time.UnixMilli(5000), Limit: 10})
 		done <- err
 	}()
 	const waiting = "SELECT id FROM information_schema.processlist WHERE db = 'talks' AND info LIKE '%chat_talks%' AND time > 0 AND id <> CONNECTION_ID()"

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -66,7 +66,7 @@ func start(t *testing.T, dsn string) error {
 	defer s.Close()
 	must(t, s.Migrate(t.Context()))
 	_, err := s.Born(t.Context())
-	if err != nil && !errors.Is(err, game.ErrNotFound) {
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		if _, renewed := s.Renew(t.Context(), time.Now()); renewed == nil {
 			t.Errorf("renewed a database that a node refuses with %v", err)
 		}
@@ -235,12 +235,12 @@ func testCopyFaults(t *testing.T, target, other string) {
 	must(t, errors.Join(s.MigrateTo(ctx, 12), s.Close()))
 	inSQLite(t, old, "INSERT INTO players VALUES (1, 'Ann', 0, 5, 1)")
 	must(t, gormstore.Copy(ctx, old, other, io.Discard))
-	if p, err := open(t, other).Profile(ctx, 1); err != nil || p.Name != "Ann" || !errors.Is(start(t, other), game.ErrNotFound) {
+	if p, err := open(t, other).Profile(ctx, 1); err != nil || p.Name != "Ann" || !errors.Is(start(t, other), store.ErrNotFound) {
 		t.Errorf("%+v, %v", p, err)
 	}
 	wantError(t, "a node on the source", start(t, old), "was copied")
 	must(t, gormstore.UndoCopy(ctx, old))
-	if err := start(t, old); !errors.Is(err, game.ErrNotFound) {
+	if err := start(t, old); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("after the undo: %v", err)
 	}
 }

@@ -10,9 +10,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Dailies = (*Store)(nil)
+var _ store.Dailies = (*Store)(nil)
 
 // daily is the deal of a day.
 type daily struct {
@@ -38,8 +39,8 @@ type attempt struct {
 	Streak  int
 }
 
-func (a attempt) value() game.Attempt {
-	return game.Attempt{
+func (a attempt) value() store.Attempt {
+	return store.Attempt{
 		Day: a.Day, Player: game.PlayerID(a.Player), AtMs: a.AtMs, Answers: a.Answers, State: a.State, Done: a.Done, Points: a.Points, Streak: a.Streak,
 	}
 }
@@ -52,8 +53,8 @@ type dailyScore struct {
 }
 
 // Daily implements game.Dailies.
-func (s *Store) Daily(ctx context.Context, d game.Daily) (game.Daily, error) {
-	if known, err := s.Dealt(ctx, d.Day); !errors.Is(err, game.ErrNotFound) {
+func (s *Store) Daily(ctx context.Context, d store.Daily) (store.Daily, error) {
+	if known, err := s.Dealt(ctx, d.Day); !errors.Is(err, store.ErrNotFound) {
 		return known, err
 	}
 	var row daily
@@ -64,27 +65,27 @@ func (s *Store) Daily(ctx context.Context, d game.Daily) (game.Daily, error) {
 		return tx.Where("day = ?", d.Day).Take(&row).Error
 	})
 	if err != nil {
-		return game.Daily{}, fmt.Errorf("gormstore: hand of day %d: %w", d.Day, err)
+		return store.Daily{}, fmt.Errorf("gormstore: hand of day %d: %w", d.Day, err)
 	}
-	return game.Daily(row), nil
+	return store.Daily(row), nil
 }
 
 // Dealt implements game.Dailies.
-func (s *Store) Dealt(ctx context.Context, day int32) (game.Daily, error) {
+func (s *Store) Dealt(ctx context.Context, day int32) (store.Daily, error) {
 	var row daily
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("day = ?", day).Take(&row).Error })
 	if err != nil {
-		return game.Daily{}, fmt.Errorf("gormstore: hand of day %d: %w", day, notFound(err))
+		return store.Daily{}, fmt.Errorf("gormstore: hand of day %d: %w", day, notFound(err))
 	}
-	return game.Daily(row), nil
+	return store.Daily(row), nil
 }
 
 // Begin implements game.Dailies.
-func (s *Store) Begin(ctx context.Context, a game.Attempt) (game.Attempt, error) {
+func (s *Store) Begin(ctx context.Context, a store.Attempt) (store.Attempt, error) {
 	var row attempt
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if gone, err := s.anyDeleted(tx, a.Player); err != nil || gone {
-			return cmp.Or(err, game.ErrNotFound)
+			return cmp.Or(err, store.ErrNotFound)
 		}
 		err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&attempt{Player: int64(a.Player), Day: a.Day, AtMs: a.AtMs, State: a.State}).Error
 		if err != nil {
@@ -94,17 +95,17 @@ func (s *Store) Begin(ctx context.Context, a game.Attempt) (game.Attempt, error)
 		return attempted(tx, a.Day, int64(a.Player)).Take(&row).Error
 	})
 	if err != nil {
-		return game.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", a.Player, notFound(err))
+		return store.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", a.Player, notFound(err))
 	}
 	return row.value(), nil
 }
 
 // Attempt implements game.Dailies.
-func (s *Store) Attempt(ctx context.Context, day int32, player game.PlayerID) (game.Attempt, error) {
+func (s *Store) Attempt(ctx context.Context, day int32, player game.PlayerID) (store.Attempt, error) {
 	var row attempt
 	err := s.read(ctx, func(db *gorm.DB) error { return attempted(db, day, int64(player)).Take(&row).Error })
 	if err != nil {
-		return game.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", player, notFound(err))
+		return store.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", player, notFound(err))
 	}
 	return row.value(), nil
 }
@@ -114,7 +115,7 @@ func attempted(db *gorm.DB, day int32, player int64) *gorm.DB {
 }
 
 // Answer implements game.Dailies.
-func (s *Store) Answer(ctx context.Context, a game.Attempt) (game.Attempt, error) {
+func (s *Store) Answer(ctx context.Context, a store.Attempt) (store.Attempt, error) {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		values := map[string]any{"answers": a.Answers, "state": a.State}
 		if a.Done {
@@ -133,7 +134,7 @@ func (s *Store) Answer(ctx context.Context, a game.Attempt) (game.Attempt, error
 		case changed.Error != nil:
 			return changed.Error
 		case changed.RowsAffected == 0:
-			return game.ErrReplaced
+			return store.ErrReplaced
 		case !a.Done:
 			return nil
 		}
@@ -146,13 +147,13 @@ func (s *Store) Answer(ctx context.Context, a game.Attempt) (game.Attempt, error
 			Create(&dailyScore{a.Day, a.Points, 1}).Error
 	})
 	if err != nil {
-		return game.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", a.Player, err)
+		return store.Attempt{}, fmt.Errorf("gormstore: daily hand of player %d: %w", a.Player, err)
 	}
 	return a, nil
 }
 
 // Scores implements game.Dailies.
-func (s *Store) Scores(ctx context.Context, day int32) (all []game.Scored, err error) {
+func (s *Store) Scores(ctx context.Context, day int32) (all []store.Scored, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&dailyScore{}).Where("day = ?", day).Order("points").Find(&all).Error
 	})
@@ -163,7 +164,7 @@ func (s *Store) Scores(ctx context.Context, day int32) (all []game.Scored, err e
 }
 
 // Attempts implements game.Dailies.
-func (s *Store) Attempts(ctx context.Context, player game.PlayerID, most int) (all []game.Attempt, err error) {
+func (s *Store) Attempts(ctx context.Context, player game.PlayerID, most int) (all []store.Attempt, err error) {
 	var rows []attempt
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Omit("state").Where("player = ?", int64(player)).Order("day DESC").Limit(most).Find(&rows).Error

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // eraseAtOnce limits the rows of each table that are anonymized in the transaction that deletes an account. CleanUp does the rest.
@@ -105,7 +106,7 @@ func (s *Store) erase(tx *gorm.DB, player int64, anonymous string) error {
 }
 
 // expireErasures takes one step of the next erasure, and counts those that are done.
-func (s *Store) expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+func (s *Store) expireErasures(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	if e.DryRun {
 		ids, out, err := page(db, &erasure{}, e)
 		if err != nil || len(ids) == 0 {
@@ -116,21 +117,21 @@ func (s *Store) expireErasures(db *gorm.DB, e game.Expiry) (game.Expired, error)
 	}
 	var next []erasure
 	if err := unfinished(db).Where("player > ?", e.After).Order("player").Limit(1).Find(&next).Error; err != nil || len(next) == 0 {
-		return game.Expired{}, err
+		return store.Expired{}, err
 	}
 	erased := &next[0]
 	hands := cleanup{erased.Player, renameInHands, erased.Name, erased.SettlementID}
 	messages := cleanup{erased.Player, renameInMessages, erased.Name, erased.SayKey}
 	for _, c := range []*cleanup{&hands, &messages} {
 		if _, err := s.advance(db, c, e.Limit); err != nil {
-			return game.Expired{}, err
+			return store.Expired{}, err
 		}
 	}
 	erased.SettlementID, erased.SayKey = hands.UpTo, messages.UpTo
 	if err := upsert(db, next); err != nil || max(hands.UpTo, messages.UpTo) > math.MinInt64 {
-		return game.Expired{After: e.After, More: true}, err
+		return store.Expired{After: e.After, More: true}, err
 	}
 	// A node of an earlier release starts no cleanups when it deletes an account, and may leave the name in reports.
 	err := startCleanups(db, erased.Player, erased.Name, renameInOwnReports, renameInOthersReports)
-	return game.Expired{After: erased.Player, More: true, Gone: 1}, err
+	return store.Expired{After: erased.Player, More: true, Gone: 1}, err
 }

@@ -11,9 +11,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Retention = (*Store)(nil)
+var _ store.Retention = (*Store)(nil)
 
 // retention has one row: the highest Raft term of a leader that has deleted expired data.
 type retention struct {
@@ -46,7 +47,7 @@ func (s *Store) fenceTerm(tx *gorm.DB, term uint64) error {
 	case err != nil:
 		return err
 	case row.Term > int64(term):
-		return game.ErrReplaced
+		return store.ErrReplaced
 	case row.Term == int64(term):
 		return nil
 	}
@@ -54,26 +55,26 @@ func (s *Store) fenceTerm(tx *gorm.DB, term uint64) error {
 }
 
 // Expire implements game.Retention.
-func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, err error) {
-	find := map[string]func(*gorm.DB, game.Expiry) (game.Expired, error){
-		game.OldGuests:        s.expireGuests,
-		game.OldArchives:      byNumber("finished_ms", "JOIN settlements ON id = settlement_id", unneeded, numbered{&archive{}, "settlement_id"}),
-		game.OldHands:         byNumber("finished_ms", "", unlinked, handTables...),
-		game.OldDailies:       byNumber("at_ms", "", undailied, numbered{&attempt{}, "id"}),
-		game.OldDays:          expireDays,
-		game.OldLogins:        s.expireLogins,
-		game.OldNames:         byTime(&name{}, "until_ms"),
-		game.OldDeeds:         byNumber("at_ms", "", nil, numbered{&auditEntry{}, "id"}),
-		game.OldReports:       byTime(&report{}, "at_ms"),
-		game.OldLines:         byTime(&chatLine{}, "at_ms"),
-		game.OldTalks:         s.expireTalks,
-		game.OldAccounts:      s.expireErasures,
-		game.OldComplaints:    byTime(&chatReport{}, "at_ms"),
-		game.OldMatches:       expireMatches,
-		game.OldRevocations:   byTime(&revocation{}, "until_ms", exceptCreditedGuests("revocations")),
-		game.OldVisits:        byTime(&guest{}, "seen_ms", exceptCreditedGuests("guests")),
-		game.OldMutes:         byTime(&mute{}, "until_ms"),
-		game.OldAnnouncements: byTime(&announcement{}, "until_ms"),
+func (s *Store) Expire(ctx context.Context, e store.Expiry) (out store.Expired, err error) {
+	find := map[string]func(*gorm.DB, store.Expiry) (store.Expired, error){
+		store.OldGuests:        s.expireGuests,
+		store.OldArchives:      byNumber("finished_ms", "JOIN settlements ON id = settlement_id", unneeded, numbered{&archive{}, "settlement_id"}),
+		store.OldHands:         byNumber("finished_ms", "", unlinked, handTables...),
+		store.OldDailies:       byNumber("at_ms", "", undailied, numbered{&attempt{}, "id"}),
+		store.OldDays:          expireDays,
+		store.OldLogins:        s.expireLogins,
+		store.OldNames:         byTime(&name{}, "until_ms"),
+		store.OldDeeds:         byNumber("at_ms", "", nil, numbered{&auditEntry{}, "id"}),
+		store.OldReports:       byTime(&report{}, "at_ms"),
+		store.OldLines:         byTime(&chatLine{}, "at_ms"),
+		store.OldTalks:         s.expireTalks,
+		store.OldAccounts:      s.expireErasures,
+		store.OldComplaints:    byTime(&chatReport{}, "at_ms"),
+		store.OldMatches:       expireMatches,
+		store.OldRevocations:   byTime(&revocation{}, "until_ms", exceptCreditedGuests("revocations")),
+		store.OldVisits:        byTime(&guest{}, "seen_ms", exceptCreditedGuests("guests")),
+		store.OldMutes:         byTime(&mute{}, "until_ms"),
+		store.OldAnnouncements: byTime(&announcement{}, "until_ms"),
 	}[e.What]
 	switch {
 	case find == nil:
@@ -93,14 +94,14 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		})
 	}
 	if err != nil {
-		return game.Expired{}, fmt.Errorf("gormstore: delete expired %s: %w", e.What, err)
+		return store.Expired{}, fmt.Errorf("gormstore: delete expired %s: %w", e.What, err)
 	}
 	return out, nil
 }
 
 // byTime expires the rows of a table by an indexed time column. Rows that fail a condition stay, and are examined again each day.
-func byTime(row any, column string, conditions ...string) func(*gorm.DB, game.Expiry) (game.Expired, error) {
-	return func(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
+func byTime(row any, column string, conditions ...string) func(*gorm.DB, store.Expiry) (store.Expired, error) {
+	return func(db *gorm.DB, e store.Expiry) (out store.Expired, err error) {
 		var times []int64
 		err = db.Model(row).Where(column+" > ? AND "+column+" < ?", e.After, e.Before.UnixMilli()).Order(column).Limit(e.Limit).Pluck(column, &times).Error
 		if err != nil || len(times) == 0 {
@@ -136,8 +137,8 @@ type numbered struct {
 // byNumber expires rows whose numbers rise with time, oldest first. It scans the last of tables, with join supplying the time
 // column, and deletes the matching numbers from all tables. spare, if not nil, filters out the rows that must stay; they are
 // examined again each day.
-func byNumber(column, join string, spare func(*gorm.DB, []int64) ([]int64, error), tables ...numbered) func(*gorm.DB, game.Expiry) (game.Expired, error) {
-	return func(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
+func byNumber(column, join string, spare func(*gorm.DB, []int64) ([]int64, error), tables ...numbered) func(*gorm.DB, store.Expiry) (store.Expired, error) {
+	return func(db *gorm.DB, e store.Expiry) (out store.Expired, err error) {
 		type line struct{ Number, Time int64 }
 		var first []line
 		last := tables[len(tables)-1]
@@ -171,7 +172,7 @@ func byNumber(column, join string, spare func(*gorm.DB, []int64) ([]int64, error
 }
 
 // page returns the next batch of a table's player IDs after e.After.
-func page(db *gorm.DB, row any, e game.Expiry) (ids []int64, out game.Expired, err error) {
+func page(db *gorm.DB, row any, e store.Expiry) (ids []int64, out store.Expired, err error) {
 	err = db.Model(row).Where("player > ?", e.After).Order("player").Limit(e.Limit).Pluck("player", &ids).Error
 	if len(ids) > 0 {
 		out.After, out.More = ids[len(ids)-1], len(ids) == e.Limit
@@ -180,7 +181,7 @@ func page(db *gorm.DB, row any, e game.Expiry) (ids []int64, out game.Expired, e
 }
 
 // pageOfGuests is page for the players who have totals or an inventory.
-func pageOfGuests(db *gorm.DB, e game.Expiry) (ids []int64, out game.Expired, err error) {
+func pageOfGuests(db *gorm.DB, e store.Expiry) (ids []int64, out store.Expired, err error) {
 	ranked, _, err := page(db, &player{}, e)
 	if err != nil {
 		return nil, out, err
@@ -197,7 +198,7 @@ func pageOfGuests(db *gorm.DB, e game.Expiry) (ids []int64, out game.Expired, er
 
 // expireGuests deletes the data of guests who cannot return because their tokens expired long ago, and marks their
 // leaderboard entries as changed. It keeps those whom a backend has credited.
-func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+func (s *Store) expireGuests(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	ids, out, err := pageOfGuests(db, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
@@ -262,7 +263,7 @@ func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 }
 
 // expireDays deletes the players' winnings on days before the cutoff. Day 0 holds the all-time totals and stays.
-func expireDays(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+func expireDays(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	ids, out, err := page(db, &player{}, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
@@ -277,7 +278,7 @@ func expireDays(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 }
 
 // expireLogins removes the logins that began before the cutoff from a batch of accounts.
-func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+func (s *Store) expireLogins(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	ids, out, err := page(db, &account{}, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
@@ -293,7 +294,7 @@ func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	var changed []account
 	for _, a := range rows {
 		had := len(a.Logins)
-		a.Logins = slices.DeleteFunc(a.Logins, func(l game.Login) bool { return l.Since.Before(e.Before) })
+		a.Logins = slices.DeleteFunc(a.Logins, func(l store.Login) bool { return l.Since.Before(e.Before) })
 		if len(a.Logins) < had {
 			out.Gone += int64(had - len(a.Logins))
 			changed = append(changed, a)
@@ -307,7 +308,7 @@ func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 }
 
 // expireTalks deletes old private conversations that have no messages left; each has one row per player. The lobby's row stays.
-func (s *Store) expireTalks(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
+func (s *Store) expireTalks(db *gorm.DB, e store.Expiry) (out store.Expired, err error) {
 	before := e.Before.UnixMilli()
 	var times []int64
 	err = db.Model(&chatTalk{}).Where("at_ms > ? AND at_ms < ?", e.After, before).Order("at_ms").Limit(e.Limit).Pluck("at_ms", &times).Error
@@ -341,7 +342,7 @@ func bothSides(talks []chatTalk) clause.Expr {
 }
 
 // idleTalks returns those of some conversations that have no messages, and no activity since the cutoff on either side.
-func (s *Store) idleTalks(db *gorm.DB, talks []chatTalk, e game.Expiry) ([]chatTalk, error) {
+func (s *Store) idleTalks(db *gorm.DB, talks []chatTalk, e store.Expiry) ([]chatTalk, error) {
 	query := db
 	if !e.DryRun { // a concurrent message either commits first or restarts the conversation
 		query = s.held(db)

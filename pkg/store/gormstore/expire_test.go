@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
 // childDies is the environment variable that makes this test binary delete expired guests, and die during the transaction.
 const childDies = "GORMSTORE_TEST_CHILD_DIES"
 
-func oldGuests(term uint64) game.Expiry {
-	return game.Expiry{What: game.OldGuests, Before: time.Now(), Limit: 10, Term: term}
+func oldGuests(term uint64) store.Expiry {
+	return store.Expiry{What: store.OldGuests, Before: time.Now(), Limit: 10, Term: term}
 }
 
 func dieWhileDeleting(dsn string) int {

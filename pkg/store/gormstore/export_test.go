@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Table exposes an entry of tables.go to the external test package.
@@ -98,7 +99,7 @@ func (s *Store) LimitStatements(limit int, exceeded func(query string)) error {
 }
 
 // SettleTogether settles hands in one transaction, and returns the error of each.
-func (s *Store) SettleTogether(ctx context.Context, results []game.HandResult) (errs []error, err error) {
+func (s *Store) SettleTogether(ctx context.Context, results []store.HandResult) (errs []error, err error) {
 	var hands []*unsettled
 	for _, r := range results {
 		hands = append(hands, &unsettled{HandResult: r})

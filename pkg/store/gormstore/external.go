@@ -9,9 +9,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.ExternalLogins = (*Store)(nil)
+var _ store.ExternalLogins = (*Store)(nil)
 
 // externalLogin maps a user of an OIDC provider to an account, or an anonymous one to a guest.
 type externalLogin struct {
@@ -20,13 +21,13 @@ type externalLogin struct {
 	Issuer, Subject string
 }
 
-func externalKey(l game.ExternalLogin) []byte {
+func externalKey(l store.ExternalLogin) []byte {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s%s", len(l.Issuer), l.Issuer, l.Subject))
 	return sum[:]
 }
 
 // External implements game.ExternalLogins.
-func (s *Store) External(ctx context.Context, l game.ExternalLogin) (game.Account, error) {
+func (s *Store) External(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
 	var a account
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Joins("JOIN external_logins ON external_logins.player = accounts.player").
@@ -36,7 +37,7 @@ func (s *Store) External(ctx context.Context, l game.ExternalLogin) (game.Accoun
 }
 
 // RegisterExternal implements game.ExternalLogins. l replaces any anonymous user of the same issuer that was mapped to the guest.
-func (s *Store) RegisterExternal(ctx context.Context, a game.Account, l game.ExternalLogin) error {
+func (s *Store) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
 	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error {
 		var former []externalLogin // read first: deleting an empty range would lock its gap against other registrations
 		if err := tx.Where("player = ? AND issuer = ?", int64(a.Player), l.Issuer).Find(&former).Error; err != nil {
@@ -55,7 +56,7 @@ func (s *Store) RegisterExternal(ctx context.Context, a game.Account, l game.Ext
 }
 
 // LinkExternal implements game.ExternalLogins.
-func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l game.ExternalLogin) error {
+func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockAccount(tx, player, new(account)); err != nil { // the lock blocks a concurrent deletion of the account
 			return err
@@ -65,30 +66,30 @@ func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l game.E
 }
 
 // LinkGuest maps an anonymous user to a guest. The error is game.ErrLinked if either is mapped already.
-func (s *Store) LinkGuest(ctx context.Context, player game.PlayerID, l game.ExternalLogin) error {
+func (s *Store) LinkGuest(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error { return linkExternal(tx, player, l) }))
 }
 
 // ExternalGuest returns the guest that an OIDC user is mapped to, or game.ErrNotFound. It sets only Player, Banned and, if that is
 // still stored, Name.
-func (s *Store) ExternalGuest(ctx context.Context, l game.ExternalLogin) (game.Account, error) {
+func (s *Store) ExternalGuest(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
 	var row externalLogin
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("login_key = ?", externalKey(l)).
 			Where("NOT EXISTS (SELECT 1 FROM accounts WHERE accounts.player = external_logins.player)").Take(&row).Error
 	})
 	if err != nil {
-		return game.Account{}, accountError("look up", 0, err)
+		return store.Account{}, accountError("look up", 0, err)
 	}
 	player := game.PlayerID(row.Player)
 	names, banned, err := s.Identities(ctx, []game.PlayerID{player})
-	return game.Account{Player: player, Name: names[player], Banned: banned[player]}, err
+	return store.Account{Player: player, Name: names[player], Banned: banned[player]}, err
 }
 
-func linkExternal(tx *gorm.DB, player game.PlayerID, l game.ExternalLogin) error {
+func linkExternal(tx *gorm.DB, player game.PlayerID, l store.ExternalLogin) error {
 	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&externalLogin{externalKey(l), int64(player), l.Issuer, l.Subject})
 	if inserted.Error == nil && inserted.RowsAffected == 0 {
-		return game.ErrLinked
+		return store.ErrLinked
 	}
 	return inserted.Error
 }

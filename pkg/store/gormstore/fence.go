@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // FenceTable is VoidRound for a table that no player or backend was given. It sends no webhook. If a shard runs the table
@@ -19,7 +20,7 @@ func (s *Store) FenceTable(ctx context.Context, cluster string, table game.Table
 		if err != nil || !correspondence {
 			return err
 		}
-		return s.finishMatch(tx, cluster, game.MatchResult{Match: table, Ended: time.Now()}, nil)
+		return s.finishMatch(tx, cluster, store.MatchResult{Match: table, Ended: time.Now()}, nil)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: fence table %v: %w", table, err)

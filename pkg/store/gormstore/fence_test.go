@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -23,15 +24,15 @@ func TestFencedTableLeavesNoTrace(t *testing.T) {
 	}
 	check(s.FenceTable(ctx, "c", id, true))
 	check(s.FenceTable(ctx, "c", id, true))
-	_, err := s.SaveMatches(ctx, "c", []game.Checkpoint{{Match: id, Table: id, Changes: 1, State: []byte{1}}}, []game.Turn{{Match: id, Table: id, Player: 1}})
+	_, err := s.SaveMatches(ctx, "c", []store.Checkpoint{{Match: id, Table: id, Changes: 1, State: []byte{1}}}, []store.Turn{{Match: id, Table: id, Player: 1}})
 	check(err)
 	open, err := s.OpenMatches(ctx, "c", 0, 10)
 	check(err)
 	if err := s.Settle(ctx, hand); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_TABLE_GONE {
 		t.Errorf("settling its hand: %v", err)
 	}
-	check(s.VoidRound(ctx, game.VoidedRound{Cluster: "c", Table: id, BackendKey: "k"}))
-	check(s.FinishMatch(ctx, "c", game.MatchResult{Match: id, Ended: time.Now(), Players: []game.PlayerID{1}}))
+	check(s.VoidRound(ctx, store.VoidedRound{Cluster: "c", Table: id, BackendKey: "k"}))
+	check(s.FinishMatch(ctx, "c", store.MatchResult{Match: id, Ended: time.Now(), Players: []game.PlayerID{1}}))
 	results, err := s.UnseenMatches(ctx, 1, 10)
 	check(err)
 	events, err := s.DueWebhooks(ctx, time.Now().Add(time.Hour), 10)

@@ -9,6 +9,7 @@ import (
 
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -52,7 +53,7 @@ func testRevocations(t *testing.T, s *gormstore.Store) {
 	}
 	expect(1, 9, 10, 20)
 	expect(2)
-	_, err := s.Expire(ctx, game.Expiry{What: game.OldRevocations, Before: time.UnixMilli(2000), Limit: 10})
+	_, err := s.Expire(ctx, store.Expiry{What: store.OldRevocations, Before: time.UnixMilli(2000), Limit: 10})
 	must(t, err)
 	expect(1, 20)
 }
@@ -68,12 +69,12 @@ func testGuests(t *testing.T, s *gormstore.Store) {
 	visitors := map[game.PlayerID]string{11: "Mei", 12: "Gone", 13: "小明", 14: "Rude", 15: "Private"}
 	must(t, s.SaveVisits(ctx, visitors, then))
 	must(t, s.ReplaceName(ctx, 14, "Rude", "player-1", nil))
-	must(t, s.Register(ctx, game.Account{Player: 15, Name: "Ann", Key: "ann", Created: then}))
+	must(t, s.Register(ctx, store.Account{Player: 15, Name: "Ann", Key: "ann", Created: then}))
 	must(t, s.Delete(ctx, 15, "deleted"))
 	delete(visitors, 12)
 	must(t, s.SaveVisits(ctx, visitors, later))
-	for _, what := range []string{game.OldVisits, game.OldGuests} {
-		_, err := s.Expire(ctx, game.Expiry{What: what, Before: later.AddDate(0, 0, -32), Limit: 10})
+	for _, what := range []string{store.OldVisits, store.OldGuests} {
+		_, err := s.Expire(ctx, store.Expiry{What: what, Before: later.AddDate(0, 0, -32), Limit: 10})
 		must(t, err)
 	}
 	names, err := s.Names(ctx, []game.PlayerID{11, 12, 13, 14, 15})

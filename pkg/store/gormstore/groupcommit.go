@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"teahouse/pkg/base/panics"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // maxBatch limits the hands in one transaction, and so how long it holds its locks.
@@ -18,13 +18,13 @@ const maxBatch = 32
 
 // unsettled is a hand that is to be settled.
 type unsettled struct {
-	game.HandResult
+	store.HandResult
 	row  int64         // ID of the settlement row, once written
 	done chan struct{} // closed once err is known
 	err  error
 	gone bool // its caller has stopped waiting; guarded by queue.mu
 
-	ratings []*game.RatingChange // by seat, once its round is rated; nil for a bot
+	ratings []*store.RatingChange // by seat, once its round is rated; nil for a bot
 }
 
 // queue has the hands that wait for the next transaction.
@@ -65,7 +65,7 @@ func (q *queue) drop(h *unsettled) {
 // Settle implements game.Results with group commit. Hands that arrive during a transaction wait for it to finish. One of
 // their callers then settles them all in the next one, which costs little more than a single hand. That caller may return
 // up to Pool.Timeout after its ctx's deadline.
-func (s *Store) Settle(ctx context.Context, r game.HandResult) error {
+func (s *Store) Settle(ctx context.Context, r store.HandResult) error {
 	if err := valid(r); err != nil {
 		return fmt.Errorf("gormstore: settle %v: %w", r.Key, err)
 	}
@@ -168,6 +168,6 @@ func finish(hands []*unsettled, err error) {
 	}
 }
 
-func compareKeys(a, b game.HandKey) int {
+func compareKeys(a, b store.HandKey) int {
 	return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Table, b.Table), cmp.Compare(a.Hand, b.Hand))
 }

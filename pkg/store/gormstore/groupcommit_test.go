@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func openSettling(t *testing.T, path string) *Store {
@@ -27,9 +28,9 @@ func openSettling(t *testing.T, path string) *Store {
 	return s
 }
 
-func handAt(table uint64, hand uint32) game.HandResult {
-	return game.HandResult{
-		Key: game.HandKey{Cluster: "c", Table: game.MakeTableID(1, table), Hand: hand}, Hash: [32]byte{byte(hand)}, Mode: "m",
+func handAt(table uint64, hand uint32) store.HandResult {
+	return store.HandResult{
+		Key: store.HandKey{Cluster: "c", Table: game.MakeTableID(1, table), Hand: hand}, Hash: [32]byte{byte(hand)}, Mode: "m",
 		Players: []game.PlayerID{1, game.PlayerID(10 + table), 0}, Names: []string{"a", "b", ""}, Scores: []int64{2, -3, 1}, Archive: []byte{1},
 	}
 }
@@ -60,7 +61,7 @@ func TestSettledTogether(t *testing.T) {
 	}
 	alone = s.Stats().Queries - alone
 
-	together := func(hands ...game.HandResult) []error {
+	together := func(hands ...store.HandResult) []error {
 		errs := make([]error, len(hands))
 		var callers sync.WaitGroup
 		s.settling <- struct{}{}
@@ -77,7 +78,7 @@ func TestSettledTogether(t *testing.T) {
 	last.Last, last.Totals = true, []int64{5, -5, 0}
 	before := s.Stats().Queries
 	for i, err := range together(handAt(2, 1), handAt(1, 2), other, last, handAt(3, 1), handAt(4, 1), handAt(5, 1), handAt(6, 1)) {
-		if errors.Is(err, game.ErrResultConflict) != (i == 2) || err != nil && i != 2 {
+		if errors.Is(err, store.ErrResultConflict) != (i == 2) || err != nil && i != 2 {
 			t.Errorf("hand %d: %v", i, err)
 		}
 	}
@@ -100,7 +101,7 @@ func TestSettledTogether(t *testing.T) {
 	if err := s.db.Where("player = 1 AND day = 0 AND mode = 'm'").Take(&total).Error; err != nil || total.Score != 20 {
 		t.Errorf("%+v, %v", total, err)
 	}
-	if p, err = s.Profile(t.Context(), 18); !errors.Is(err, game.ErrNotFound) {
+	if p, err = s.Profile(t.Context(), 18); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a player of a void table has %+v, %v", p, err)
 	}
 }
@@ -240,7 +241,7 @@ func TestNoHandWaitsWithoutItsCaller(t *testing.T) {
 
 func TestResultNeedsAnInventoryChangeForEverySeatOrNone(t *testing.T) {
 	for changes, want := range []bool{true, false, true, false} {
-		r := game.HandResult{Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"}, Scores: []int64{1, -1}, InventoryChanges: make([][]byte, changes)}
+		r := store.HandResult{Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"}, Scores: []int64{1, -1}, InventoryChanges: make([][]byte, changes)}
 		if err := valid(r); (err == nil) != want {
 			t.Errorf("%d changes for 2 seats: %v", changes, err)
 		}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -81,7 +81,7 @@ func TestEvidence(t *testing.T) { testEvidence(t, sqliteDSN(t)) }
 
 func testEvidence(t *testing.T, dsn string) {
 	ctx, s := t.Context(), withWebhooks(t, dsn)
-	_, err := s.Bear(ctx, game.Birth{Cluster: "c", Created: time.UnixMilli(5)})
+	_, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: time.UnixMilli(5)})
 	must(t, err)
 	began := time.Now()
 	attest(t, s, gormstore.Attestation{Node: "a", Beacon: 7, Stamp: gormstore.Stamp{Disk: "a-0", Ms: 100}})
@@ -129,7 +129,7 @@ func testWitnessed(t *testing.T, dsn string) {
 		}
 	}
 	want("no cluster", "------")
-	_, err := s.Bear(ctx, game.Birth{Cluster: "c", Created: hour(1)})
+	_, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: hour(1)})
 	must(t, err)
 	want("a new cluster", "-+++++")
 	attest(t, s, gormstore.Attestation{Node: "a", Beacon: hour(1).UnixMilli()})

@@ -20,6 +20,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/store/storetest"
 )
@@ -292,7 +293,7 @@ func testDump(t *testing.T, server *daemon.MySQL, version daemon.MySQLVersion, b
 
 	// The node's own commands restore such a dump, and a snapshot.
 	service, snapshot := open(t, by[gormstore.Service]), filepath.Join(dir, "snapshot.db")
-	_, err = service.Bear(t.Context(), game.Birth{Cluster: "c"})
+	_, err = service.Bear(t.Context(), store.Birth{Cluster: "c"})
 	must(t, err)
 	run(commands[0])
 	must(t, service.Snapshot(t.Context(), snapshot, t.Output()))

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -65,7 +66,7 @@ func (s *Store) handsOfMatches(ctx context.Context, settlements []int64) (ids []
 }
 
 // placeIn returns a seat's final place in the round; 0 = the hand is not the round's last, or the place is unknown.
-func placeIn(r game.HandResult, seat int) (place uint32) {
+func placeIn(r store.HandResult, seat int) (place uint32) {
 	switch {
 	case !r.Last:
 		return 0
@@ -94,10 +95,10 @@ func ratingChanges(tx *gorm.DB, cluster string, table int64) (map[int64]*int64, 
 	return changes, err
 }
 
-var _ game.RatingHistory = (*Store)(nil)
+var _ store.RatingHistory = (*Store)(nil)
 
 // RatingChanges implements game.RatingHistory.
-func (s *Store) RatingChanges(ctx context.Context, key game.HandKey) ([]*game.RatingChange, error) {
+func (s *Store) RatingChanges(ctx context.Context, key store.HandKey) ([]*store.RatingChange, error) {
 	var seats []score
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return byKey(db.Table("settlements"), key).Joins("JOIN scores ON scores.settlement_id = settlements.id").
@@ -106,10 +107,10 @@ func (s *Store) RatingChanges(ctx context.Context, key game.HandKey) ([]*game.Ra
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: ratings of %v: %w", key, err)
 	}
-	changes := make([]*game.RatingChange, len(seats))
+	changes := make([]*store.RatingChange, len(seats))
 	for i, seat := range seats {
 		if seat.RatingChange != nil && seat.RatingAfter != nil {
-			changes[i] = &game.RatingChange{Before: *seat.RatingAfter - *seat.RatingChange, After: *seat.RatingAfter}
+			changes[i] = &store.RatingChange{Before: *seat.RatingAfter - *seat.RatingChange, After: *seat.RatingAfter}
 		}
 	}
 	return changes, nil

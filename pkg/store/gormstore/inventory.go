@@ -14,10 +14,11 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
-var _ game.Inventories = (*Store)(nil)
+var _ store.Inventories = (*Store)(nil)
 
 // inventory is a player's inventory in one game.
 type inventory struct {
@@ -64,13 +65,13 @@ func (s *Store) versionOf(row inventory) string {
 }
 
 // Inventory returns a player's inventory in a game. If none is stored, the result has only a version.
-func (s *Store) Inventory(ctx context.Context, player game.PlayerID, name string) (game.StoredInventory, error) {
+func (s *Store) Inventory(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error) {
 	var row inventory
 	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(inventoryOf(db, player, name).Take(&row).Error) })
 	if err != nil {
-		return game.StoredInventory{}, fmt.Errorf("gormstore: read the inventory of player %d: %w", player, err)
+		return store.StoredInventory{}, fmt.Errorf("gormstore: read the inventory of player %d: %w", player, err)
 	}
-	return game.StoredInventory{Player: player, Game: name, JSON: row.Data, Version: s.versionOf(row), Requests: row.Requests}, nil
+	return store.StoredInventory{Player: player, Game: name, JSON: row.Data, Version: s.versionOf(row), Requests: row.Requests}, nil
 }
 
 // InventoriesOf returns a player's stored inventories, by game.
@@ -116,7 +117,7 @@ var errInventoryChanged = game.Errorf(wirepb.Code_INVENTORY_CHANGED, "the invent
 
 // WriteInventory stores v if the inventory still has v.Version, and returns the new version. Otherwise the error has the code
 // INVENTORY_CHANGED, or NOT_FOUND for a deleted account.
-func (s *Store) WriteInventory(ctx context.Context, v game.StoredInventory) (version string, err error) {
+func (s *Store) WriteInventory(ctx context.Context, v store.StoredInventory) (version string, err error) {
 	var row inventory
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		deleted, err := s.anyDeleted(tx, v.Player)
@@ -155,7 +156,7 @@ func (s *Store) WriteInventory(ctx context.Context, v game.StoredInventory) (ver
 }
 
 // ConfirmInventory waits for a write that is in progress, and returns INVENTORY_CHANGED unless the inventory still has v.Version.
-func (s *Store) ConfirmInventory(ctx context.Context, v game.StoredInventory) error {
+func (s *Store) ConfirmInventory(ctx context.Context, v store.StoredInventory) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		row, err := s.lockInventory(tx, v.Player, v.Game)
 		if err == nil && s.versionOf(row) != v.Version {
@@ -234,7 +235,7 @@ func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identitie
 	}
 	type change struct {
 		key
-		hand game.HandKey
+		hand store.HandKey
 		json []byte
 	}
 	var changes []change

@@ -11,6 +11,7 @@ import (
 
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -30,7 +31,7 @@ func (s inventories) seat(players ...game.PlayerID) map[game.PlayerID][]byte {
 	return all
 }
 
-func (s inventories) read(player game.PlayerID) game.StoredInventory {
+func (s inventories) read(player game.PlayerID) store.StoredInventory {
 	v, err := s.Inventory(s.Context(), player, "duel")
 	must(s.T, err)
 	return v
@@ -43,7 +44,7 @@ func (s inventories) want(player game.PlayerID, text string) {
 	}
 }
 
-func (s inventories) write(v game.StoredInventory, text string, want game.Code) {
+func (s inventories) write(v store.StoredInventory, text string, want game.Code) {
 	s.Helper()
 	v.JSON = []byte(text)
 	version, err := s.WriteInventory(s.Context(), v)
@@ -53,7 +54,7 @@ func (s inventories) write(v game.StoredInventory, text string, want game.Code) 
 }
 
 // changing returns a hand of the players from first on, with a change for each.
-func changing(table uint64, first game.PlayerID, changes ...string) game.HandResult {
+func changing(table uint64, first game.PlayerID, changes ...string) store.HandResult {
 	r := handOf(1)
 	r.Key.Table, r.Game, r.Practice = game.MakeTableID(1, table), "duel", true
 	r.Players, r.InventoryChanges = []game.PlayerID{first, first + 1, first + 2, first + 3}, make([][]byte, 4)
@@ -64,8 +65,8 @@ func changing(table uint64, first game.PlayerID, changes ...string) game.HandRes
 }
 
 func testInventories(t *testing.T, dsn string) {
-	store, ctx := open(t, dsn), t.Context()
-	must(t, store.Migrate(ctx))
+	db, ctx := open(t, dsn), t.Context()
+	must(t, db.Migrate(ctx))
 	const coin = `{"add":{"coins":1}}`
 
 	t.Run("Settlement", func(t *testing.T) {
@@ -101,7 +102,7 @@ func testInventories(t *testing.T, dsn string) {
 		upgraded, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn, Inventory: func(string) *game.Inventory { return declared }})
 		must(t, err)
 		defer upgraded.Close()
-		old, s := inventories{t, store}, inventories{t, upgraded}
+		old, s := inventories{t, db}, inventories{t, upgraded}
 		const burn = `{"add":{"lamps":-1}}`
 		full := `{"a":"` + strings.Repeat("x", game.MaxInventory-8) + `"}`
 		old.seat(5, 6)
@@ -124,7 +125,7 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("SeatingStopsAnEarlierRequest", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		for range 2 { // without a row, and with one
 			before := s.read(10)
 			s.seat(10)
@@ -135,7 +136,7 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("Confirm", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		missing := s.read(9)
 		must(t, s.ConfirmInventory(ctx, missing))
 		s.write(missing, `{}`, wirepb.Code_OK)
@@ -145,7 +146,7 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("Versions", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		missing := s.read(11)
 		missing.Requests = []uint64{1 << 63, 2}
 		s.write(missing, `{"coins":1}`, wirepb.Code_OK)
@@ -159,7 +160,7 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("Concurrent", func(t *testing.T) {
-		s, other := inventories{t, store}, open(t, dsn)
+		s, other := inventories{t, db}, open(t, dsn)
 		s.seat(21, 22)
 		const each = 8
 		var all sync.WaitGroup
@@ -177,9 +178,9 @@ func testInventories(t *testing.T, dsn string) {
 		s.want(21, fmt.Sprintf(`{"coins":%d}`, 101*each))
 	})
 	t.Run("Deletion", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		s.write(s.read(31), `{"coins":9}`, wirepb.Code_OK)
-		must(t, s.Register(ctx, game.Account{Player: 31, Name: "Ann", Key: "ann"}))
+		must(t, s.Register(ctx, store.Account{Player: 31, Name: "Ann", Key: "ann"}))
 		s.want(31, `{"coins":9}`)
 		must(t, s.Delete(ctx, 31, "deleted"))
 		must(t, s.Settle(ctx, changing(3, 31, coin)))
@@ -190,7 +191,7 @@ func testInventories(t *testing.T, dsn string) {
 		s.want(31, "")
 	})
 	t.Run("Guests", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		const absent, ranked, registered, visiting, known, recentlyRanked = 41, 42, 43, 44, 45, 46
 		s.seat(absent, ranked, registered, visiting, known, recentlyRanked)
 		for player, finished := range map[game.PlayerID]time.Time{ranked: time.Unix(1e9, 0), recentlyRanked: time.Now().AddDate(0, 0, 9)} {
@@ -198,10 +199,10 @@ func testInventories(t *testing.T, dsn string) {
 			hand.Players, hand.Practice, hand.Finished = []game.PlayerID{player, 0, 0, 0}, false, finished
 			must(t, s.Settle(ctx, hand))
 		}
-		must(t, s.Register(ctx, game.Account{Player: registered, Name: "Bo", Key: "bo"}))
+		must(t, s.Register(ctx, store.Account{Player: registered, Name: "Bo", Key: "bo"}))
 		must(t, s.SaveVisits(ctx, map[game.PlayerID]string{visiting: "Cy"}, time.Now()))
 		expire := func(before time.Time) {
-			e := game.Expiry{What: game.OldGuests, Before: before, After: 40, Limit: 2, Known: func(p game.PlayerID) bool { return p == known }}
+			e := store.Expiry{What: store.OldGuests, Before: before, After: 40, Limit: 2, Known: func(p game.PlayerID) bool { return p == known }}
 			for more := true; more; {
 				out, err := s.Expire(ctx, e)
 				must(t, err)
@@ -217,7 +218,7 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("CreditedGuests", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		const unranked, ranked, byEarlierRelease, shopper = 51, 52, 53, 54
 		all := []game.PlayerID{unranked, ranked, byEarlierRelease, shopper}
 		s.seat(all[1:]...)
@@ -235,15 +236,15 @@ func testInventories(t *testing.T, dsn string) {
 			hand.Names = []string{"Di", "", "", ""}
 			must(t, s.Settle(ctx, hand))
 			must(t, s.SaveVisits(ctx, map[game.PlayerID]string{player: "Di"}, hand.Finished))
-			must(t, s.LinkGuest(ctx, player, game.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)}))
+			must(t, s.LinkGuest(ctx, player, store.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)}))
 			must(t, s.SaveRevocations(ctx, "revoked", []token.Revocation{{Number: 1, Player: uint64(player), Family: 8, Until: 1e12}}))
 		}
-		for _, what := range []string{game.OldVisits, game.OldRevocations, game.OldGuests} {
-			_, err := s.Expire(ctx, game.Expiry{What: what, Before: time.Now().Add(time.Hour), After: 50, Limit: 100})
+		for _, what := range []string{store.OldVisits, store.OldRevocations, store.OldGuests} {
+			_, err := s.Expire(ctx, store.Expiry{What: what, Before: time.Now().Add(time.Hour), After: 50, Limit: 100})
 			must(t, err)
 		}
 		for _, player := range all {
-			guest, _ := s.ExternalGuest(ctx, game.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)})
+			guest, _ := s.ExternalGuest(ctx, store.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)})
 			revoked, err := s.RevokedFamilies(ctx, player, []uint64{8})
 			must(t, err)
 			credited, err := s.Credited(ctx, player)
@@ -255,9 +256,9 @@ func testInventories(t *testing.T, dsn string) {
 		}
 	})
 	t.Run("Restore", func(t *testing.T) {
-		s := inventories{t, store}
+		s := inventories{t, db}
 		bear := func() {
-			_, err := s.Bear(ctx, game.Birth{Cluster: "c", Voters: []game.Server{{Name: "a", Level: 15}}, Created: time.Now()})
+			_, err := s.Bear(ctx, store.Birth{Cluster: "c", Voters: []store.Server{{Name: "a", Level: 15}}, Created: time.Now()})
 			must(t, err)
 		}
 		bear()

@@ -8,9 +8,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Ladder = (*Store)(nil)
+var _ store.Ladder = (*Store)(nil)
 
 // rung is a bot account's standing in the bot ranking (the ladder), with its current hand.
 type rung struct {
@@ -25,8 +26,8 @@ type rung struct {
 	Ranked bool
 }
 
-func (r rung) value() game.Rung {
-	v := game.Rung{
+func (r rung) value() store.Rung {
+	v := store.Rung{
 		Player: game.PlayerID(r.Player), Turn: uint64(r.Turn), Hand: r.Hand, Leads: r.Leads, Deals: uint64(r.Deals), Mean: r.Mean, Sure: r.Sure, Ranked: r.Ranked,
 	}
 	copy(v.Seed[:], r.Seed)
@@ -34,17 +35,17 @@ func (r rung) value() game.Rung {
 }
 
 // Rung implements game.Ladder.
-func (s *Store) Rung(ctx context.Context, player game.PlayerID) (game.Rung, error) {
+func (s *Store) Rung(ctx context.Context, player game.PlayerID) (store.Rung, error) {
 	var row rung
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("player = ?", int64(player)).Take(&row).Error })
 	if err != nil {
-		return game.Rung{}, fmt.Errorf("gormstore: ladder entry of player %d: %w", player, notFound(err))
+		return store.Rung{}, fmt.Errorf("gormstore: ladder entry of player %d: %w", player, notFound(err))
 	}
 	return row.value(), nil
 }
 
 // Climb implements game.Ladder.
-func (s *Store) Climb(ctx context.Context, r game.Rung) error {
+func (s *Store) Climb(ctx context.Context, r store.Rung) error {
 	leads := append([]int64{}, r.Leads...) // nil would be NULL
 	row := rung{int64(r.Player), int64(r.Turn), r.Seed[:], r.Hand, leads, int64(r.Deals), r.Mean, r.Sure, r.Ranked}
 	err := s.write(ctx, func(tx *gorm.DB) error {
@@ -58,7 +59,7 @@ func (s *Store) Climb(ctx context.Context, r game.Rung) error {
 			stored = tx.Select("*").Where("turn = ?", row.Turn-1).Updates(&row)
 		}
 		if stored.Error == nil && stored.RowsAffected == 0 {
-			return game.ErrReplaced
+			return store.ErrReplaced
 		}
 		return stored.Error
 	})
@@ -69,7 +70,7 @@ func (s *Store) Climb(ctx context.Context, r game.Rung) error {
 }
 
 // Rungs implements game.Ladder.
-func (s *Store) Rungs(ctx context.Context, limit int) (all []game.Rung, err error) {
+func (s *Store) Rungs(ctx context.Context, limit int) (all []store.Rung, err error) {
 	var rows []rung
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Omit("seed", "hand", "leads").Where("ranked = ?", true).

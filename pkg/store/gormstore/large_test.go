@@ -7,6 +7,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 )
 
 // Hands that are settled together exceed the server's default packet, and their bytes would double if they were escaped.
@@ -18,8 +19,8 @@ func testLargestRecords(t *testing.T, dsn string) {
 	var all sync.WaitGroup
 	for table := range uint64(3) {
 		all.Go(func() {
-			key := game.HandKey{Cluster: "c", Table: game.MakeTableID(1, table+1), Hand: 1}
-			r := game.HandResult{Key: key, Players: []game.PlayerID{1}, Names: []string{"a"}, Scores: []int64{0}, Archive: record, Last: true, Practice: true}
+			key := store.HandKey{Cluster: "c", Table: game.MakeTableID(1, table+1), Hand: 1}
+			r := store.HandResult{Key: key, Players: []game.PlayerID{1}, Names: []string{"a"}, Scores: []int64{0}, Archive: record, Last: true, Practice: true}
 			if err := s.Settle(t.Context(), r); err != nil {
 				t.Error(err)
 			}
@@ -30,8 +31,8 @@ func testLargestRecords(t *testing.T, dsn string) {
 	}
 	all.Wait()
 
-	c := game.Checkpoint{Match: 1, Table: 1, Changes: 1, State: bytes.Repeat(record, 3)} // an open hand and two unsettled ones
-	if _, err := s.SaveMatches(t.Context(), "c", []game.Checkpoint{c}, nil); err != nil {
+	c := store.Checkpoint{Match: 1, Table: 1, Changes: 1, State: bytes.Repeat(record, 3)} // an open hand and two unsettled ones
+	if _, err := s.SaveMatches(t.Context(), "c", []store.Checkpoint{c}, nil); err != nil {
 		t.Error(err)
 	}
 	if got, err := s.Checkpoint(t.Context(), "c", 1); err != nil || !bytes.Equal(got.State, c.State) {

@@ -12,9 +12,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Links = (*Store)(nil)
+var _ store.Links = (*Store)(nil)
 
 // link is a share link to a hand. It also keeps the hand from expiring.
 type link struct {
@@ -32,14 +33,14 @@ type nameless struct {
 func (nameless) TableName() string { return "nameless" }
 
 // Share implements game.Links.
-func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, had int, err error) {
+func (s *Store) Share(ctx context.Context, l store.Link, most int) (_ store.Link, had int, err error) {
 	stored := l
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockRetention(tx); err != nil {
 			return err
 		}
 		if gone, err := s.anyDeleted(tx, l.Player); err != nil || gone {
-			return cmp.Or(err, game.ErrNotFound)
+			return cmp.Or(err, store.ErrNotFound)
 		}
 		hand, err := shared(tx, l)
 		if err != nil {
@@ -68,7 +69,7 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 		return tx.Where("token IN ?", surplus).Delete(&link{}).Error
 	})
 	if err != nil {
-		return game.Link{}, 0, fmt.Errorf("gormstore: share %v: %w", l.Key, notFound(err))
+		return store.Link{}, 0, fmt.Errorf("gormstore: share %v: %w", l.Key, notFound(err))
 	}
 	return stored, had, nil
 }
@@ -82,12 +83,12 @@ func (s *Store) lockRetention(tx *gorm.DB) error {
 }
 
 // shared checks that the player may share the hand, and returns the value for link.SettlementID.
-func shared(tx *gorm.DB, l game.Link) (int64, error) {
-	if day, is := game.DailyOf(l.Key.Table); is {
+func shared(tx *gorm.DB, l store.Link) (int64, error) {
+	if day, is := store.DailyOf(l.Key.Table); is {
 		var a attempt
 		err := attempted(tx, day, int64(l.Player)).Select("id", "done").Take(&a).Error
 		if err == nil && !a.Done {
-			err = game.ErrNotOver
+			err = store.ErrNotOver
 		}
 		return -a.ID, err
 	}
@@ -99,25 +100,25 @@ func shared(tx *gorm.DB, l game.Link) (int64, error) {
 	}
 	over, err := roundOver(tx, l.Key)
 	if err == nil && !over {
-		err = game.ErrNotOver
+		err = store.ErrNotOver
 	}
 	return hand.ID, err
 }
 
 // Linked implements game.Links.
-func (s *Store) Linked(ctx context.Context, token string) (game.Link, error) {
+func (s *Store) Linked(ctx context.Context, token string) (store.Link, error) {
 	found, err := s.links(ctx, "links.token = ?", asciiKey(token))
 	if err == nil && len(found) == 0 {
-		err = game.ErrNotFound
+		err = store.ErrNotFound
 	}
 	if err != nil {
-		return game.Link{}, fmt.Errorf("gormstore: link: %w", err)
+		return store.Link{}, fmt.Errorf("gormstore: link: %w", err)
 	}
 	return found[0], nil
 }
 
 // Links implements game.Links.
-func (s *Store) Links(ctx context.Context, player game.PlayerID) ([]game.Link, error) {
+func (s *Store) Links(ctx context.Context, player game.PlayerID) ([]store.Link, error) {
 	found, err := s.links(ctx, "links.player = ?", int64(player))
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: links of player %d: %w", player, err)
@@ -126,7 +127,7 @@ func (s *Store) Links(ctx context.Context, player game.PlayerID) ([]game.Link, e
 }
 
 // links returns the matching links with their hands' keys, newest first.
-func (s *Store) links(ctx context.Context, where string, value any) (found []game.Link, err error) {
+func (s *Store) links(ctx context.Context, where string, value any) (found []store.Link, err error) {
 	var rows []struct {
 		Token, Cluster        string
 		Player, AtMs, TableID int64
@@ -139,12 +140,12 @@ func (s *Store) links(ctx context.Context, where string, value any) (found []gam
 			Where(where, value).Order("links.at_ms DESC, links.token").Scan(&rows).Error
 	})
 	for _, r := range rows {
-		key := game.HandKey{Cluster: r.Cluster, Table: game.TableID(r.TableID), Hand: r.Hand}
+		key := store.HandKey{Cluster: r.Cluster, Table: game.TableID(r.TableID), Hand: r.Hand}
 		if r.Day != nil {
-			key = game.HandKey{Table: game.DailyTable(*r.Day), Hand: 1}
+			key = store.HandKey{Table: store.DailyTable(*r.Day), Hand: 1}
 		}
 		if key.Hand != 0 {
-			found = append(found, game.Link{Token: r.Token, Key: key, Player: game.PlayerID(r.Player), Made: time.UnixMilli(r.AtMs).UTC()})
+			found = append(found, store.Link{Token: r.Token, Key: key, Player: game.PlayerID(r.Player), Made: time.UnixMilli(r.AtMs).UTC()})
 		}
 	}
 	return found, err
@@ -201,7 +202,7 @@ func (s *Store) Hidden(ctx context.Context, players []game.PlayerID) (hidden []g
 }
 
 // Called implements game.Links.
-func (s *Store) Called(ctx context.Context, key game.HandKey) (map[game.PlayerID]string, error) {
+func (s *Store) Called(ctx context.Context, key store.HandKey) (map[game.PlayerID]string, error) {
 	var seats []score
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return byKey(db.Model(&settlement{}), key).Joins("JOIN scores ON scores.settlement_id = settlements.id").

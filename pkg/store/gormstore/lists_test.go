@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestWholeLists(t *testing.T) { testWholeLists(t, sqliteDSN(t)) }
@@ -53,21 +54,21 @@ func testWholeLists(t *testing.T, dsn string) {
 
 	t.Run("Ladder", func(t *testing.T) {
 		insertRows(t, db, "rungs", 4, "%[1]d, 1, '', '', '[]', 1, 1, %[1]d, 1")
-		must(t, s.Register(ctx, game.Account{Player: 4, Name: "Cheat", Key: "cheat", Banned: true}))
+		must(t, s.Register(ctx, store.Account{Player: 4, Name: "Cheat", Key: "cheat", Banned: true}))
 		if best, err := s.Rungs(ctx, 2); err != nil || len(best) != 2 || best[0].Player != 3 || best[1].Player != 2 {
 			t.Errorf("a banned bot takes a place: %+v, %v", best, err)
 		}
 	})
 
 	t.Run("Search", func(t *testing.T) {
-		must(t, errors.Join(s.Register(ctx, game.Account{Player: 11, Name: "Kim", Key: "kim"}), s.Register(ctx, game.Account{Player: 12, Name: "Kiwi", Key: "kiwi"})))
+		must(t, errors.Join(s.Register(ctx, store.Account{Player: 11, Name: "Kim", Key: "kim"}), s.Register(ctx, store.Account{Player: 12, Name: "Kiwi", Key: "kiwi"})))
 		insertRows(t, db, "names", 20, "'kim%d', 11, 1")
 		insertRows(t, db, "players (player, name, score, hands)", 20, "100 + %[1]d, 'Leo%[1]d', 0, 1")
 		insertRows(t, db, "guests", 20, "200 + %[1]d, 'Mia%[1]d', 0")
-		must(t, errors.Join(s.SaveVisits(ctx, map[game.PlayerID]string{300: "leo", 301: "mia"}, time.Now()), s.Ban(ctx, game.Ban{Player: 302, Name: "Kid"})))
+		must(t, errors.Join(s.SaveVisits(ctx, map[game.PlayerID]string{300: "leo", 301: "mia"}, time.Now()), s.Ban(ctx, store.Ban{Player: 302, Name: "Kid"})))
 		for prefix, want := range map[string][]game.PlayerID{"ki": {11, 12}, "leo": {300, 101}, "mia": {301, 201}, "kid": nil} {
 			found, err := s.SearchPlayers(ctx, prefix, prefix, 2)
-			if err != nil || !slices.EqualFunc(found, want, func(l game.Listing, p game.PlayerID) bool { return l.Player == p }) {
+			if err != nil || !slices.EqualFunc(found, want, func(l store.Listing, p game.PlayerID) bool { return l.Player == p }) {
 				t.Errorf("%q finds %+v, %v; want %v", prefix, found, err, want)
 			}
 		}

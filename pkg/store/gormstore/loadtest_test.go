@@ -3,14 +3,14 @@ package gormstore_test
 import (
 	"testing"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestLoadTestsChangeNoInventory(t *testing.T) {
 	s := inventories{t, open(t, sqliteDSN(t))}
 	must(t, s.Migrate(t.Context()))
 	s.seat(1, 2, 3, 4)
-	for i, c := range []struct{ queue, want string }{{game.LoadTestQueue, noCoins}, {"standard", `{"coins":1}`}} {
+	for i, c := range []struct{ queue, want string }{{store.LoadTestQueue, noCoins}, {"standard", `{"coins":1}`}} {
 		r := changing(uint64(i+1), 1, `{"add":{"coins":1}}`)
 		r.Queue = c.queue
 		must(t, s.Settle(t.Context(), r))

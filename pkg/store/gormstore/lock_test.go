@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // A process waits for another one's migration beyond one attempt to take the lock.
@@ -53,8 +54,8 @@ func TestSQLiteBeginsImmediate(t *testing.T) {
 	if err := handles[0].Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	hand := game.HandResult{
-		Key:     game.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: 1},
+	hand := store.HandResult{
+		Key:     store.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: 1},
 		Players: []game.PlayerID{1}, Names: []string{"a"}, Scores: []int64{0},
 	}
 
@@ -155,7 +156,7 @@ func TestStartOnLockedSQLite(t *testing.T) {
 	}
 	defer s.Close()
 	bear := func() error {
-		_, err := s.Bear(ctx, game.Birth{Cluster: "c"})
+		_, err := s.Bear(ctx, store.Birth{Cluster: "c"})
 		return err
 	}
 	if err := locked(func() error { return s.MigrateTo(ctx, 1) }); err != nil {

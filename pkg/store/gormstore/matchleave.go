@@ -8,13 +8,14 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
-var _ game.MatchExits = (*Store)(nil)
+var _ store.MatchExits = (*Store)(nil)
 
 // LeaveMatch implements game.MatchExits.
-func (s *Store) LeaveMatch(ctx context.Context, cluster string, e game.MatchExit) error {
+func (s *Store) LeaveMatch(ctx context.Context, cluster string, e store.MatchExit) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		id := int64(e.Table)
 		stored, err := s.lockMatches(tx, cluster, []int64{id})
@@ -22,7 +23,7 @@ func (s *Store) LeaveMatch(ctx context.Context, cluster string, e game.MatchExit
 			return err
 		}
 		if s.webhooks.Load() {
-			if err := s.enqueueStays(tx, cluster, []game.StayEvent{e.StayEvent}); err != nil {
+			if err := s.enqueueStays(tx, cluster, []store.StayEvent{e.StayEvent}); err != nil {
 				return err
 			}
 		}

@@ -13,10 +13,11 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
-var _ game.MatchResults = (*Store)(nil)
+var _ store.MatchResults = (*Store)(nil)
 
 // matchSeat is a seat of a finished correspondence match. Names are kept here and not in the result's blobs, so that an UPDATE
 // can erase them. Player 0 is a bot.
@@ -39,7 +40,7 @@ func shownSeats(db *gorm.DB) *gorm.DB {
 }
 
 // swapNames returns a result whose seats have the given names, and their former names. Out and RatingChange come from own.
-func swapNames(r game.MatchResult, names []string, own matchSeat) (_ game.MatchResult, old []string, err error) {
+func swapNames(r store.MatchResult, names []string, own matchSeat) (_ store.MatchResult, old []string, err error) {
 	summary, view := new(wirepb.Match), new(wirepb.TableView)
 	if err := errors.Join(proto.Unmarshal(r.Summary, summary), proto.Unmarshal(r.View, view)); err != nil {
 		return r, nil, err
@@ -58,7 +59,7 @@ func swapNames(r game.MatchResult, names []string, own matchSeat) (_ game.MatchR
 }
 
 // FinishMatch implements game.Checkpoints.
-func (s *Store) FinishMatch(ctx context.Context, cluster string, r game.MatchResult) error {
+func (s *Store) FinishMatch(ctx context.Context, cluster string, r store.MatchResult) error {
 	r, names, err := swapNames(r, make([]string, len(r.Players)), matchSeat{})
 	if err == nil {
 		err = s.write(ctx, func(tx *gorm.DB) error { return s.finishMatch(tx, cluster, r, names) })
@@ -69,7 +70,7 @@ func (s *Store) FinishMatch(ctx context.Context, cluster string, r game.MatchRes
 	return nil
 }
 
-func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, names []string) error {
+func (s *Store) finishMatch(tx *gorm.DB, cluster string, r store.MatchResult, names []string) error {
 	who, err := s.identify(tx, r.Players...)
 	if err != nil {
 		return err
@@ -106,19 +107,19 @@ func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, nam
 }
 
 // UnseenMatches implements game.MatchResults.
-func (s *Store) UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]game.MatchResult, error) {
+func (s *Store) UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]store.MatchResult, error) {
 	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
 		return db.Where("s.unseen = ?", true).Order("s.ended_ms DESC").Limit(limit)
 	})
 }
 
 // UnseenMatch implements game.MatchResults.
-func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	return s.matchResult(ctx, player, "s.match_id = ? AND s.unseen = ?", int64(id), true)
 }
 
 // PastMatches lists a player's results, seen or not, newest first and without View. before is the last match of the previous page, or 0.
-func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error) {
+func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]store.MatchResult, error) {
 	ended := []int64{math.MaxInt64}
 	if before != 0 {
 		err := s.read(ctx, func(db *gorm.DB) error { // "+ 0" disables the indexes on player
@@ -139,21 +140,21 @@ func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before ga
 }
 
 // PastMatch returns one of a player's results, seen or not, with its View, or game.ErrNotFound.
-func (s *Store) PastMatch(ctx context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+func (s *Store) PastMatch(ctx context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	return s.matchResult(ctx, player, "s.match_id = ?", int64(id))
 }
 
 // matchResult reads the player's result that meets a condition, with its view.
-func (s *Store) matchResult(ctx context.Context, player game.PlayerID, condition string, args ...any) (game.MatchResult, error) {
+func (s *Store) matchResult(ctx context.Context, player game.PlayerID, condition string, args ...any) (store.MatchResult, error) {
 	found, err := s.matchResults(ctx, player, ", m.final_view", func(db *gorm.DB) *gorm.DB { return db.Where(condition, args...) })
 	if len(found) == 0 {
-		return game.MatchResult{}, cmp.Or(err, game.ErrNotFound)
+		return store.MatchResult{}, cmp.Or(err, store.ErrNotFound)
 	}
 	return found[0], nil
 }
 
 // matchResults reads the summaries and further columns of the player's results that pick selects, and restores their names.
-func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []game.MatchResult, err error) {
+func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []store.MatchResult, err error) {
 	if player == 0 { // player 0 marks the seats of bots, which have no results
 		return nil, nil
 	}
@@ -173,7 +174,7 @@ func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns 
 	})
 	for i := 0; err == nil && i < len(rows); i++ {
 		m := rows[i]
-		r := game.MatchResult{Match: game.TableID(m.MatchID), Ended: time.UnixMilli(m.EndedMs).UTC(), Summary: m.Summary, View: m.FinalView}
+		r := store.MatchResult{Match: game.TableID(m.MatchID), Ended: time.UnixMilli(m.EndedMs).UTC(), Summary: m.Summary, View: m.FinalView}
 		var names []string
 		var own matchSeat
 		for _, seat := range seats {
@@ -222,7 +223,7 @@ func (s *Store) SeeMatch(ctx context.Context, player game.PlayerID, id game.Tabl
 }
 
 // expireMatches deletes finished matches with their seats and chat. Open ones have ended_ms 0, which no batch includes.
-func expireMatches(db *gorm.DB, e game.Expiry) (game.Expired, error) {
+func expireMatches(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	counting := e
 	counting.DryRun = true
 	out, err := byTime(&match{}, "ended_ms")(db, counting)

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -20,9 +21,9 @@ func testPastMatches(t *testing.T, dsn string) {
 	board, err := proto.Marshal(&wirepb.TableView{FinalView: []byte("the board")})
 	must(t, err)
 	for id, hours := range map[game.TableID]time.Duration{1: 3, 2: 2, 3: 2, 4: 2, 5: 1} {
-		must(t, s.FinishMatch(ctx, "c", game.MatchResult{Match: id, Ended: now.Add(hours * time.Hour), Players: matchPlayers, View: board}))
+		must(t, s.FinishMatch(ctx, "c", store.MatchResult{Match: id, Ended: now.Add(hours * time.Hour), Players: matchPlayers, View: board}))
 	}
-	must(t, s.FinishMatch(ctx, "c", game.MatchResult{Match: 6, Ended: now.Add(4 * time.Hour), Players: []game.PlayerID{2, 9}}))
+	must(t, s.FinishMatch(ctx, "c", store.MatchResult{Match: 6, Ended: now.Add(4 * time.Hour), Players: []game.PlayerID{2, 9}}))
 	for _, player := range matchPlayers {
 		must(t, s.SeeMatch(ctx, player, 3))
 	}
@@ -41,14 +42,14 @@ func testPastMatches(t *testing.T, dsn string) {
 		t.Errorf("a result that all have seen is %v, %v", r, err)
 	}
 	for _, stranger := range []game.PlayerID{0, 9} {
-		if r, err := s.PastMatch(ctx, stranger, 3); !errors.Is(err, game.ErrNotFound) {
+		if r, err := s.PastMatch(ctx, stranger, 3); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("player %d reads %v, %v", stranger, r, err)
 		}
 	}
 
-	_, err = s.Expire(ctx, game.Expiry{What: game.OldMatches, Before: now.Add(time.Hour + time.Second), Limit: 10, Term: 1})
+	_, err = s.Expire(ctx, store.Expiry{What: store.OldMatches, Before: now.Add(time.Hour + time.Second), Limit: 10, Term: 1})
 	must(t, err)
-	if r, err := s.PastMatch(ctx, 1, 5); !errors.Is(err, game.ErrNotFound) {
+	if r, err := s.PastMatch(ctx, 1, 5); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("an expired result is %v, %v", r, err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -36,7 +37,7 @@ func linesOfMatch(db *gorm.DB, id game.TableID) *gorm.DB {
 
 // SayInMatch stores a message of a correspondence match. A repeated key returns the earlier message. told lists the other
 // players that receive a new message. The error is game.ErrMuted for a muted or banned player.
-func (s *Store) SayInMatch(ctx context.Context, l game.MatchLine) (said game.Line, told []game.PlayerID, err error) {
+func (s *Store) SayInMatch(ctx context.Context, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) (err error) {
 		said, told, err = s.sayInMatch(tx, l)
 		return err
@@ -47,7 +48,7 @@ func (s *Store) SayInMatch(ctx context.Context, l game.MatchLine) (said game.Lin
 	return said, told, nil
 }
 
-func (s *Store) sayInMatch(tx *gorm.DB, l game.MatchLine) (said game.Line, told []game.PlayerID, err error) {
+func (s *Store) sayInMatch(tx *gorm.DB, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
 	members, err := enrol(tx, l.Match, l.Players)
 	if err != nil {
 		return said, nil, err
@@ -71,13 +72,13 @@ func (s *Store) sayInMatch(tx *gorm.DB, l game.MatchLine) (said game.Line, told 
 			place.Withheld |= 1 << m.Seat
 		}
 	}
-	lines := []game.Line{l.Line}
+	lines := []store.Line{l.Line}
 	fresh, err := s.keep(tx, place, lines)
 	switch said = lines[0]; {
 	case err != nil:
 		return said, nil, err
 	case said.Number == 0:
-		return said, nil, game.ErrMuted
+		return said, nil, store.ErrMuted
 	case !fresh:
 		return said, nil, nil
 	}
@@ -106,7 +107,7 @@ func enrol(tx *gorm.DB, id game.TableID, players []game.PlayerID) (members []mat
 }
 
 // trimLines deletes the oldest messages of newest's author in a match, so that matchLines remain.
-func trimLines(tx *gorm.DB, id game.TableID, newest game.Line) error {
+func trimLines(tx *gorm.DB, id game.TableID, newest store.Line) error {
 	if newest.Number <= matchLines {
 		return nil
 	}
@@ -121,7 +122,7 @@ func trimLines(tx *gorm.DB, id game.TableID, newest game.Line) error {
 
 // ReadMatchLines returns the newest limit messages of a match that a player may see and whose numbers are above after, oldest first.
 // It marks all of the match's messages as read.
-func (s *Store) ReadMatchLines(ctx context.Context, player game.PlayerID, id game.TableID, after uint64, limit int) (lines []game.Line, err error) {
+func (s *Store) ReadMatchLines(ctx context.Context, player game.PlayerID, id game.TableID, after uint64, limit int) (lines []store.Line, err error) {
 	var member matchMember
 	var talk chatTalk
 	var rows []chatLine
@@ -179,10 +180,10 @@ func (s *Store) UnreadInMatches(ctx context.Context, player game.PlayerID, match
 }
 
 // SaidInMatches is Said for a player's messages in correspondence matches. It sets only Match and Line.
-func (s *Store) SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []game.MatchLine, next uint64, err error) {
+func (s *Store) SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.MatchLine, next uint64, err error) {
 	rows, next, err := s.said(ctx, player, "high = -1", from, limit)
 	for _, r := range rows {
-		lines = append(lines, game.MatchLine{Match: game.TableID(r.Low), Line: r.value(player)})
+		lines = append(lines, store.MatchLine{Match: game.TableID(r.Low), Line: r.value(player)})
 	}
 	return lines, next, err
 }

@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -27,14 +28,14 @@ type matchChat struct {
 
 var matchPlayers = []game.PlayerID{1, 0, 2, 3}
 
-func (c matchChat) line(from game.PlayerID, key uint64, hearers ...game.PlayerID) game.MatchLine {
+func (c matchChat) line(from game.PlayerID, key uint64, hearers ...game.PlayerID) store.MatchLine {
 	if hearers == nil {
 		hearers = matchPlayers
 	}
-	return game.MatchLine{Match: c.id, Players: matchPlayers, Hearers: hearers, Line: game.Line{Player: from, Name: "guest", Text: "你好", Key: key, At: c.now}}
+	return store.MatchLine{Match: c.id, Players: matchPlayers, Hearers: hearers, Line: store.Line{Player: from, Name: "guest", Text: "你好", Key: key, At: c.now}}
 }
 
-func (c matchChat) say(l game.MatchLine, number uint64, told ...game.PlayerID) {
+func (c matchChat) say(l store.MatchLine, number uint64, told ...game.PlayerID) {
 	c.Helper()
 	said, got, err := c.SayInMatch(c.Context(), l)
 	if err != nil || said.Number != number || !slices.Equal(got, told) {
@@ -65,7 +66,7 @@ func (c matchChat) wantUnread(want ...uint32) {
 func (c matchChat) result(player game.PlayerID) *wirepb.Match {
 	c.Helper()
 	r, err := c.UnseenMatch(c.Context(), player, c.id)
-	if errors.Is(err, game.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) {
 		return nil
 	}
 	m := new(wirepb.Match)
@@ -94,16 +95,16 @@ func testMatchChat(t *testing.T, dsn string) {
 		}
 	}
 	c.wantUnread(0, 0, 0)
-	if talks, err := s.Talks(ctx, game.PlayerID(c.id), game.Talk{}, 9); err != nil || talks != nil {
+	if talks, err := s.Talks(ctx, game.PlayerID(c.id), store.Talk{}, 9); err != nil || talks != nil {
 		t.Errorf("the match counts as a private conversation: %v, %v", talks, err)
 	}
 
 	apart := matchChat{t, s, game.MakeTableID(1, 99), now}
 	apart.say(apart.line(3, 1), 1, 2) // a block also withholds the messages of the player that has set it
 
-	must(t, errors.Join(s.Mute(ctx, 3, now.Add(time.Hour)), s.Ban(ctx, game.Ban{Player: 2, Guest: true})))
+	must(t, errors.Join(s.Mute(ctx, 3, now.Add(time.Hour)), s.Ban(ctx, store.Ban{Player: 2, Guest: true})))
 	for _, player := range []game.PlayerID{2, 3} {
-		if _, _, err := s.SayInMatch(ctx, c.line(player, 9)); !errors.Is(err, game.ErrMuted) {
+		if _, _, err := s.SayInMatch(ctx, c.line(player, 9)); !errors.Is(err, store.ErrMuted) {
 			t.Errorf("player %d: %v", player, err)
 		}
 	}
@@ -149,19 +150,19 @@ func testMatchChat(t *testing.T, dsn string) {
 	}
 	c.wantUnread(0, 0, 0)
 
-	must(t, errors.Join(s.Register(ctx, game.Account{Player: 1, Name: "Ann", Key: "ann", Created: now}), s.Delete(ctx, 1, "deleted")))
+	must(t, errors.Join(s.Register(ctx, store.Account{Player: 1, Name: "Ann", Key: "ann", Created: now}), s.Delete(ctx, 1, "deleted")))
 	if lines, err := s.ReadMatchLines(ctx, 2, c.id, 0, 1); err != nil || len(lines) != 1 || lines[0].Number != 3 || lines[0].Name != "deleted" {
 		t.Errorf("after the author's deletion: %v, %v", lines, err)
 	}
 
-	must(t, s.FinishMatch(ctx, "c", game.MatchResult{Match: c.id, Ended: now, Players: matchPlayers}))
+	must(t, s.FinishMatch(ctx, "c", store.MatchResult{Match: c.id, Ended: now, Players: matchPlayers}))
 	must(t, errors.Join(s.SeeMatch(ctx, 2, c.id), s.SeeMatch(ctx, 3, c.id)))
 	c.say(c.line(2, 5, 2, 3), 108, 3)
 	if players, err := s.MatchPlayers(ctx, c.id); err != nil || len(players) != 4 || c.result(3) == nil || c.result(2) != nil {
 		t.Errorf("a message after the end does not return the result to its reader alone: %v, %v", players, err)
 	}
 
-	_, err := s.Expire(ctx, game.Expiry{What: game.OldMatches, Before: now.Add(time.Second), Limit: 10, Term: 1})
+	_, err := s.Expire(ctx, store.Expiry{What: store.OldMatches, Before: now.Add(time.Second), Limit: 10, Term: 1})
 	must(t, err)
 	db := look(t, dsn)
 	for table, key := range map[string]string{"chat_lines": "low", "chat_talks": "player", "match_members": "match_id"} {
@@ -180,7 +181,7 @@ func testHistory(t *testing.T, dsn string) {
 	must(t, s.Migrate(ctx))
 	s.EnableWebhooks()
 	first, last := handOf(4), handOf(5)
-	for _, h := range []*game.HandResult{&first, &last} {
+	for _, h := range []*store.HandResult{&first, &last} {
 		h.Game, h.Mode, h.Players, h.Names, h.Finished = "relay", "fast", matchPlayers, []string{"Ann", "bot", "rude", "Cy"}, now
 	}
 	last.Totals, last.RoundTotals = []int64{-2, 0, 0, 2}, []int64{-2, 0, 0, 2}
@@ -191,7 +192,7 @@ func testHistory(t *testing.T, dsn string) {
 			t.Errorf("player 1 has left %v, %v; want %v", left, err, want)
 		}
 	}
-	exit := game.MatchExit{StayEvent: game.StayEvent{Type: game.PlayerLeft, Table: c.id, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}
+	exit := store.MatchExit{StayEvent: store.StayEvent{Type: store.PlayerLeft, Table: c.id, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}
 	must(t, s.Settle(ctx, first))
 	if lines, err := s.History(ctx, 1, 0, 9); err != nil || lines[0].Match != 0 {
 		t.Errorf("the hands of a table that is not a stored match are %v, %v", lines, err)
@@ -202,18 +203,18 @@ func testHistory(t *testing.T, dsn string) {
 	if err != nil || len(events) != 2 || events[1].Type != "player.left" {
 		t.Errorf("the events are %+v, %v", events, err)
 	}
-	if _, err := s.Archive(ctx, first.Key, 2); !errors.Is(err, game.ErrNotOver) {
+	if _, err := s.Archive(ctx, first.Key, 2); !errors.Is(err, store.ErrNotOver) {
 		t.Errorf("the archive of a running round: %v", err)
 	}
 	if data, seat, err := s.SeatArchive(ctx, first.Key, 3); err != nil || seat != 3 || len(data) == 0 {
 		t.Errorf("the archive for seat %d: %v", seat, err)
 	}
-	if _, _, err := s.SeatArchive(ctx, first.Key, 9); !errors.Is(err, game.ErrNotFound) {
+	if _, _, err := s.SeatArchive(ctx, first.Key, 9); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("the archive for a stranger: %v", err)
 	}
 
 	must(t, errors.Join(s.ReplaceName(ctx, 2, "rude", "player-2", nil), s.Settle(ctx, last)))
-	must(t, s.FinishMatch(ctx, "c", game.MatchResult{Match: c.id, Ended: now, Players: matchPlayers, Outs: []wirepb.Out{exit.Out, 0, 0, 0}}))
+	must(t, s.FinishMatch(ctx, "c", store.MatchResult{Match: c.id, Ended: now, Players: matchPlayers, Outs: []wirepb.Out{exit.Out, 0, 0, 0}}))
 	must(t, s.LeaveMatch(ctx, "c", exit)) // a late write by a former leader
 	wantLeft(nil)
 	ratings, err := s.Ratings(ctx, matchPlayers)
@@ -239,9 +240,9 @@ func testHistory(t *testing.T, dsn string) {
 	}
 
 	for player, until := range map[game.PlayerID]time.Time{1: now, 2: {}} {
-		must(t, s.Register(ctx, game.Account{Player: player, Name: fmt.Sprint("p", player), Key: fmt.Sprint("p", player), Banned: true}))
-		must(t, s.Register(ctx, game.Account{Player: 10 + player, Name: fmt.Sprint("b", player), Key: fmt.Sprint("b", player), Owner: player, Banned: true}))
-		must(t, s.Ban(ctx, game.Ban{Player: player, Until: until}))
+		must(t, s.Register(ctx, store.Account{Player: player, Name: fmt.Sprint("p", player), Key: fmt.Sprint("p", player), Banned: true}))
+		must(t, s.Register(ctx, store.Account{Player: 10 + player, Name: fmt.Sprint("b", player), Key: fmt.Sprint("b", player), Owner: player, Banned: true}))
+		must(t, s.Ban(ctx, store.Ban{Player: player, Until: until}))
 	}
 	if got, err := s.Suspended(ctx, []game.PlayerID{1, 2, 3, 11, 12}); err != nil || !slices.Equal(got, []game.PlayerID{1, 11}) {
 		t.Errorf("a timed ban applies to %v, %v", got, err)
@@ -253,7 +254,7 @@ func TestOldHistory(t *testing.T) {
 	ctx, s := t.Context(), open(t, sqliteDSN(t))
 	hand := handOf(5)
 	hand.Game, hand.Totals, hand.RoundTotals = "relay", hand.Scores, hand.Scores
-	must(t, errors.Join(s.Migrate(ctx), s.Settle(ctx, hand), s.FinishMatch(ctx, "c", game.MatchResult{Match: hand.Key.Table, Players: hand.Players})))
+	must(t, errors.Join(s.Migrate(ctx), s.Settle(ctx, hand), s.FinishMatch(ctx, "c", store.MatchResult{Match: hand.Key.Table, Players: hand.Players})))
 	must(t, errors.Join(s.MigrateTo(ctx, 26), s.Migrate(ctx)))
 	lines, err := s.History(ctx, 4, 0, 9)
 	if err != nil || len(lines) != 1 || lines[0].Game != "relay" || len(lines[0].Opponents) != 3 || lines[0].Place != 0 || lines[0].RatingChange != nil {

@@ -7,18 +7,19 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
 func TestModeration(t *testing.T) { testModeration(t, sqliteDSN(t)) }
 
 // moderated has one settled hand of a banned account and three guests.
-func moderated(t *testing.T, dsn string) (*gormstore.Store, game.HandResult) {
+func moderated(t *testing.T, dsn string) (*gormstore.Store, store.HandResult) {
 	s, ctx, now := open(t, dsn), t.Context(), time.Unix(1_700_000_000, 0).UTC()
 	must(t, s.Migrate(ctx))
 	hand := handOf(5)
 	hand.Names, hand.Totals, hand.Mode, hand.Finished = []string{"Bob", "bo_x", "Bonny", "小明"}, hand.Scores, "xuezhan", now
-	must(t, s.Register(ctx, game.Account{Player: 1, Name: "Bob", Key: "bob", Created: now, Banned: true}))
+	must(t, s.Register(ctx, store.Account{Player: 1, Name: "Bob", Key: "bob", Created: now, Banned: true}))
 	must(t, s.Settle(ctx, hand))
 	return s, hand
 }
@@ -41,19 +42,19 @@ func testModeration(t *testing.T, dsn string) {
 				t.Errorf("%q finds %v, want %v", prefix, got, want)
 			}
 		}
-		must(t, s.Register(ctx, game.Account{Player: 77, Name: "Bonny Two", Key: "bonny two", Created: now}))
+		must(t, s.Register(ctx, store.Account{Player: 77, Name: "Bonny Two", Key: "bonny two", Created: now}))
 		if found, err := s.SearchPlayers(ctx, "bonny", "bonny", 1); err != nil || len(found) != 1 || found[0].Player != 3 {
 			t.Errorf("a longer name displaces the whole one: %+v, %v", found, err)
 		}
 		seats, err := s.TableResults(ctx, "c", table)
-		if err != nil || len(seats) != 4 || seats[3] != (game.SeatResult{Hand: 5, Player: 4, Name: "小明", Score: 3, Finished: now}) {
+		if err != nil || len(seats) != 4 || seats[3] != (store.SeatResult{Hand: 5, Player: 4, Name: "小明", Score: 3, Finished: now}) {
 			t.Errorf("results: %+v, %v", seats, err)
 		}
 	})
 
 	t.Run("Sanctions", func(t *testing.T) {
 		for _, d := range [][2]string{{"mute 1 --for 1h0m0s", "OK"}, {"ban 12", "OK"}, {"ban 1", "UNAVAILABLE"}, {"unmute 1", "OK"}} {
-			must(t, s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: d[0], Outcome: d[1]}))
+			must(t, s.Note(ctx, store.Deed{Cluster: "c", At: now, Who: "op", What: d[0], Outcome: d[1]}))
 		}
 		if all, err := s.Sanctions(ctx, "c", 1, 10); err != nil || len(all) != 2 || all[0].What != "unmute 1" || all[1].What != "mute 1 --for 1h0m0s" {
 			t.Errorf("%+v, %v", all, err)
@@ -68,20 +69,20 @@ func testModeration(t *testing.T, dsn string) {
 	})
 
 	t.Run("Inbox", func(t *testing.T) {
-		lines := []game.Line{{Number: 70, Player: 3, Name: "Bonny", Text: "hello"}, {Number: 90, Player: 2, Name: "bo_x", Text: "rude"}}
+		lines := []store.Line{{Number: 70, Player: 3, Name: "Bonny", Text: "hello"}, {Number: 90, Player: 2, Name: "bo_x", Text: "rude"}}
 		for _, number := range []uint64{70, 80} { // the reporter's own message, and one that does not exist
-			if err := s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Room: 7, Number: number, Lines: lines}); !errors.Is(err, game.ErrNotFound) {
+			if err := s.ComplainNearby(ctx, store.NearbyComplaint{By: 3, Room: 7, Number: number, Lines: lines}); !errors.Is(err, store.ErrNotFound) {
 				t.Errorf("message %d: %v", number, err)
 			}
 		}
-		_, err := s.Say(ctx, []game.Line{{Player: 2, Text: "spam", At: now, Key: 1}})
+		_, err := s.Say(ctx, []store.Line{{Player: 2, Text: "spam", At: now, Key: 1}})
 		must(t, errors.Join(err,
-			s.Complain(ctx, game.Complaint{By: 3, Number: 1, At: now}),
-			s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Room: 7, Number: 90, Lines: lines, At: now.Add(time.Second)}),
-			s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Table: table, Number: 90, Lines: lines, At: now.Add(time.Second)}),
-			s.Report(ctx, game.Report{Cluster: "c", Table: table, By: 3, About: 4, Text: "slow", At: now.Add(time.Minute)}),
+			s.Complain(ctx, store.Complaint{By: 3, Number: 1, At: now}),
+			s.ComplainNearby(ctx, store.NearbyComplaint{By: 3, Room: 7, Number: 90, Lines: lines, At: now.Add(time.Second)}),
+			s.ComplainNearby(ctx, store.NearbyComplaint{By: 3, Table: table, Number: 90, Lines: lines, At: now.Add(time.Second)}),
+			s.Report(ctx, store.Report{Cluster: "c", Table: table, By: 3, About: 4, Text: "slow", At: now.Add(time.Minute)}),
 		))
-		list := func(q game.CaseQuery, want ...game.CaseKind) (all []game.Case) {
+		list := func(q store.CaseQuery, want ...store.CaseKind) (all []store.Case) {
 			t.Helper()
 			for q.Limit = 2; ; {
 				page, next, err := s.Cases(ctx, q)
@@ -90,27 +91,27 @@ func testModeration(t *testing.T, dsn string) {
 					break
 				}
 			}
-			if !slices.EqualFunc(all, want, func(c game.Case, k game.CaseKind) bool { return c.Kind == k }) {
+			if !slices.EqualFunc(all, want, func(c store.Case, k store.CaseKind) bool { return c.Kind == k }) {
 				t.Fatalf("%+v, want %v", all, want)
 			}
 			return all
 		}
-		all := list(game.CaseQuery{}, game.CasePlay, game.CaseTable, game.CaseRoom, game.CaseLobby)
+		all := list(store.CaseQuery{}, store.CasePlay, store.CaseTable, store.CaseRoom, store.CaseLobby)
 		if c := all[1]; c.Table != table || c.About != 2 || len(c.Lines) != 2 || c.Lines[1].Text != "rude" || all[2].Room != 7 {
 			t.Errorf("%+v, %+v", c, all[2])
 		}
-		for _, c := range []game.Case{all[0], all[2], all[2]} {
+		for _, c := range []store.Case{all[0], all[2], all[2]} {
 			must(t, s.Resolve(ctx, c.ID, "已禁言", now))
 		}
-		list(game.CaseQuery{}, game.CaseTable, game.CaseLobby)
-		if c := list(game.CaseQuery{Resolved: true}, game.CasePlay, game.CaseRoom)[1]; c.Resolution != "已禁言" || !c.Resolved.Equal(now) {
+		list(store.CaseQuery{}, store.CaseTable, store.CaseLobby)
+		if c := list(store.CaseQuery{Resolved: true}, store.CasePlay, store.CaseRoom)[1]; c.Resolution != "已禁言" || !c.Resolved.Equal(now) {
 			t.Errorf("%+v", c)
 		}
-		list(game.CaseQuery{About: 2}, game.CaseTable, game.CaseRoom, game.CaseLobby)
+		list(store.CaseQuery{About: 2}, store.CaseTable, store.CaseRoom, store.CaseLobby)
 		must(t, s.Resolve(ctx, all[0].ID, "", time.Time{}))
-		list(game.CaseQuery{Resolved: true}, game.CaseRoom)
+		list(store.CaseQuery{Resolved: true}, store.CaseRoom)
 		for _, id := range []string{"", "chat:1:2:3", all[1].ID + "x"} {
-			if err := s.Resolve(ctx, id, "", now); !errors.Is(err, game.ErrNotFound) {
+			if err := s.Resolve(ctx, id, "", now); !errors.Is(err, store.ErrNotFound) {
 				t.Errorf("resolving %q: %v", id, err)
 			}
 		}
@@ -122,13 +123,13 @@ func TestEnforcement(t *testing.T) { testEnforcement(t, sqliteDSN(t)) }
 func testEnforcement(t *testing.T, dsn string) {
 	s, hand := moderated(t, dsn)
 	ctx, now := t.Context(), hand.Finished
-	_, err := s.Say(ctx, []game.Line{{Player: 2, Text: "spam", At: now, Key: 1}})
-	must(t, errors.Join(err, s.Report(ctx, game.Report{Cluster: "c", Table: hand.Key.Table, By: 3, About: 4, At: now})))
+	_, err := s.Say(ctx, []store.Line{{Player: 2, Text: "spam", At: now, Key: 1}})
+	must(t, errors.Join(err, s.Report(ctx, store.Report{Cluster: "c", Table: hand.Key.Table, By: 3, About: 4, At: now})))
 
 	t.Run("AuditKeepsItsPast", func(t *testing.T) {
 		const batches, each = 11, 1000
 		for range batches {
-			must(t, s.Note(ctx, slices.Repeat([]game.Deed{{Cluster: "batches", At: now}}, each)...))
+			must(t, s.Note(ctx, slices.Repeat([]store.Deed{{Cluster: "batches", At: now}}, each)...))
 		}
 		kept, err := s.Noted(ctx, "batches", 0, 2*batches*each)
 		if len(kept) != batches*each || err != nil {
@@ -146,8 +147,8 @@ func testEnforcement(t *testing.T, dsn string) {
 			}
 		}
 		ranked(3) // Bob has no row in bans, like an account that an earlier release has banned
-		ban := game.Ban{Player: 2, Name: "bo_x", Guest: true, Until: now.Add(time.Hour)}
-		must(t, errors.Join(s.Ban(ctx, ban), s.Ban(ctx, game.Ban{Player: 9, Name: "Newcomer", Guest: true})))
+		ban := store.Ban{Player: 2, Name: "bo_x", Guest: true, Until: now.Add(time.Hour)}
+		must(t, errors.Join(s.Ban(ctx, ban), s.Ban(ctx, store.Ban{Player: 9, Name: "Newcomer", Guest: true})))
 		ranked(2)
 		if got, err := s.BanOf(ctx, 2); err != nil || got != ban {
 			t.Errorf("%+v, %v", got, err)
@@ -167,7 +168,7 @@ func testEnforcement(t *testing.T, dsn string) {
 		if found, err := s.SearchPlayers(ctx, "new", "new", 10); err != nil || len(found) != 1 || !found[0].Banned {
 			t.Errorf("a banned guest without a hand: %+v, %v", found, err)
 		}
-		if said, err := s.Say(ctx, []game.Line{{Player: 2, Text: "late", At: now, Key: 2}}); err != nil || said[0].Number != 0 {
+		if said, err := s.Say(ctx, []store.Line{{Player: 2, Text: "late", At: now, Key: 2}}); err != nil || said[0].Number != 0 {
 			t.Errorf("a banned guest posts: %+v, %v", said, err)
 		}
 		for at, want := range map[time.Time][]game.PlayerID{now: nil, ban.Until: {2}} {
@@ -180,7 +181,7 @@ func testEnforcement(t *testing.T, dsn string) {
 	})
 
 	t.Run("ChatLimit", func(t *testing.T) {
-		for limit, want := range map[game.ChatLimit][]game.PlayerID{game.ChatForEveryone: {1, 2, 9}, 1: {1, 2}, 2: {1}, game.ChatForAccounts: {1}} {
+		for limit, want := range map[store.ChatLimit][]game.PlayerID{store.ChatForEveryone: {1, 2, 9}, 1: {1, 2}, 2: {1}, store.ChatForAccounts: {1}} {
 			must(t, s.SetChatLimit(ctx, limit))
 			got, admitted, err := s.ChatLimit(ctx, 1, 2, 9)
 			if slices.Sort(admitted); err != nil || got != limit || !slices.Equal(admitted, want) {
@@ -190,7 +191,7 @@ func testEnforcement(t *testing.T, dsn string) {
 	})
 
 	t.Run("Takedowns", func(t *testing.T) {
-		_, err := s.Say(ctx, []game.Line{{Player: 3, Name: "Bonny", Text: "stays", At: now, Key: 1}, {Player: 3, Text: "goes", At: now, Key: 2}})
+		_, err := s.Say(ctx, []store.Line{{Player: 3, Name: "Bonny", Text: "stays", At: now, Key: 1}, {Player: 3, Text: "goes", At: now, Key: 2}})
 		must(t, errors.Join(err, s.RemoveMessage(ctx, 3), s.ReplaceName(ctx, 3, "Bonny", "player-3", nil)))
 		if n, err := s.RemoveMessages(ctx, 2); n != 1 || err != nil {
 			t.Errorf("%d removed, %v", n, err)
@@ -207,26 +208,26 @@ func testEnforcement(t *testing.T, dsn string) {
 		}
 
 		rename := func(name string) error {
-			_, err := s.Change(ctx, 1, now, func(a *game.Account) error { a.Name, a.Key = name, name; return nil })
+			_, err := s.Change(ctx, 1, now, func(a *store.Account) error { a.Name, a.Key = name, name; return nil })
 			return err
 		}
 		must(t, errors.Join(rename("player-1"), s.ReplaceName(ctx, 1, "Bob", "player-1", []string{"bob"})))
-		if a, err := s.Named(ctx, "bob"); err != nil || a.Name != "player-1" || !errors.Is(rename("bob"), game.ErrNameTaken) {
+		if a, err := s.Named(ctx, "bob"); err != nil || a.Name != "player-1" || !errors.Is(rename("bob"), store.ErrNameTaken) {
 			t.Errorf("a withdrawn name must log in, and must not be taken again: %+v, %v", a, err)
 		}
 
-		a, err := s.Announce(ctx, game.Announcement{En: "typo", At: now})
+		a, err := s.Announce(ctx, store.Announcement{En: "typo", At: now})
 		must(t, errors.Join(err, s.RemoveAnnouncement(ctx, a.ID)))
-		if err := s.RemoveAnnouncement(ctx, a.ID); !errors.Is(err, game.ErrNotFound) {
+		if err := s.RemoveAnnouncement(ctx, a.ID); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("removed twice: %v", err)
 		}
 	})
 
 	t.Run("Evidence", func(t *testing.T) {
-		open, _, err := s.Cases(ctx, game.CaseQuery{About: 4, Limit: 1})
+		open, _, err := s.Cases(ctx, store.CaseQuery{About: 4, Limit: 1})
 		must(t, err)
 		for _, want := range []int64{0, 2} { // while the report is open, and after it
-			if out, err := s.Expire(ctx, game.Expiry{What: game.OldArchives, Before: now.Add(time.Hour), Limit: 10}); err != nil || out.Gone != want {
+			if out, err := s.Expire(ctx, store.Expiry{What: store.OldArchives, Before: now.Add(time.Hour), Limit: 10}); err != nil || out.Gone != want {
 				t.Errorf("%+v, %v; want %d records expired", out, err, want)
 			}
 			must(t, s.Resolve(ctx, open[0].ID, "", now))

@@ -15,6 +15,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/store/storetest"
 )
@@ -155,7 +156,7 @@ func testUpgrade(t *testing.T, by map[string]string) {
 	if err := migration.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(node.Migrate(ctx), node.Register(ctx, game.Account{Player: 9, Name: "Cy", Key: "cy"})); err != nil {
+	if err := errors.Join(node.Migrate(ctx), node.Register(ctx, store.Account{Player: 9, Name: "Cy", Key: "cy"})); err != nil {
 		t.Error(err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	levels "teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -17,10 +18,10 @@ import (
 func useNumbers(t *testing.T, s *gormstore.Store, seen map[string]uint64) map[string]uint64 {
 	t.Helper()
 	ctx, match := t.Context(), game.MakeTableID(1, 9)
-	line := func(to game.PlayerID) game.Line {
-		return game.Line{Player: 1, To: to, Text: "tea", At: time.Now(), Key: rand.Uint64()}
+	line := func(to game.PlayerID) store.Line {
+		return store.Line{Player: 1, To: to, Text: "tea", At: time.Now(), Key: rand.Uint64()}
 	}
-	only := func(lines []game.Line, err error) uint64 {
+	only := func(lines []store.Line, err error) uint64 {
 		t.Helper()
 		if len(lines) != 1 || err != nil {
 			t.Fatalf("after %v, a client gets %+v, %v; want one message", seen, lines, err)
@@ -29,10 +30,10 @@ func useNumbers(t *testing.T, s *gormstore.Store, seen map[string]uint64) map[st
 	}
 	got := make(map[string]uint64)
 
-	_, _, err := s.SayInMatch(ctx, game.MatchLine{Line: line(0), Match: match, Players: []game.PlayerID{1, 2}, Hearers: []game.PlayerID{1, 2}})
+	_, _, err := s.SayInMatch(ctx, store.MatchLine{Line: line(0), Match: match, Players: []game.PlayerID{1, 2}, Hearers: []game.PlayerID{1, 2}})
 	must(t, err)
 	got["match"] = only(s.ReadMatchLines(ctx, 2, match, seen["match"], 9))
-	_, err = s.Say(ctx, []game.Line{line(0)})
+	_, err = s.Say(ctx, []store.Line{line(0)})
 	must(t, err)
 	lines, _, err := s.Lines(ctx, 2, 0, seen["lobby"], 0, 9)
 	got["lobby"] = only(lines, err)
@@ -41,10 +42,10 @@ func useNumbers(t *testing.T, s *gormstore.Store, seen map[string]uint64) map[st
 	lines, _, err = s.Lines(ctx, 2, 1, seen["private"], 0, 9)
 	got["private"] = only(lines, err)
 
-	news, err := s.Announce(ctx, game.Announcement{En: "tea", At: time.Now()})
+	news, err := s.Announce(ctx, store.Announcement{En: "tea", At: time.Now()})
 	must(t, err)
 	got["announcement"] = news.ID
-	must(t, s.Note(ctx, game.Deed{Cluster: "c", At: time.Now(), What: "hold on"}))
+	must(t, s.Note(ctx, store.Deed{Cluster: "c", At: time.Now(), What: "hold on"}))
 	deeds, err := s.Noted(ctx, "c", 0, 1)
 	must(t, err)
 	got["audit"] = deeds[0].ID
@@ -101,7 +102,7 @@ func TestRestoreSkipsNumbers(t *testing.T) { testRestoreSkipsNumbers(t, sqliteDS
 func testRestoreSkipsNumbers(t *testing.T, dsn string) {
 	ctx, s := t.Context(), withWebhooks(t, dsn)
 	bear := func() {
-		_, err := s.Bear(ctx, game.Birth{Cluster: "c", Created: time.Now(), Voters: []game.Server{{Name: "a", Level: levels.Growth.Level()}}})
+		_, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a", Level: levels.Growth.Level()}}})
 		must(t, err)
 	}
 	bear()

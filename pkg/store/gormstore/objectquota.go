@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -52,7 +52,7 @@ func refund(tx *gorm.DB, id int64) error {
 }
 
 // checkAllowance returns game.ErrAllowance if a new upload does not fit.
-func checkAllowance(tx *gorm.DB, upload object, most game.Allowance) error {
+func checkAllowance(tx *gorm.DB, upload object, most store.Allowance) error {
 	count, size, refunded := int64(1), upload.Size, int64(0)
 	// Query uploads and published objects separately, so that each query can use the index for the name prefix. Uploads come
 	// first, so that one published meanwhile is not missed.
@@ -72,7 +72,7 @@ func checkAllowance(tx *gorm.DB, upload object, most game.Allowance) error {
 	}
 	size += max(0, refunded-refundedAllowances*most.Bytes)
 	if count > most.Objects || size > most.Bytes {
-		return game.ErrAllowance
+		return store.ErrAllowance
 	}
 	return nil
 }

@@ -16,6 +16,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 type object struct {
@@ -29,8 +30,8 @@ type object struct {
 	AtMs, EndsMs   int64
 }
 
-func (o object) object() (out game.Object, err error) {
-	out = game.Object{
+func (o object) object() (out store.Object, err error) {
+	out = store.Object{
 		ID: uint64(o.ID), Bucket: uint64(o.Bucket), Upload: uint64(o.Upload), Name: string(o.Name), Size: o.Size, Tag: o.Tag, At: time.UnixMilli(o.AtMs).UTC(), Gone: o.Gone,
 	}
 	if o.EndsMs != 0 {
@@ -42,7 +43,7 @@ func (o object) object() (out game.Object, err error) {
 	return out, err
 }
 
-func objectRow(o game.Object) (object, error) {
+func objectRow(o store.Object) (object, error) {
 	row := object{
 		ID: int64(o.ID), Bucket: int64(o.Bucket), Upload: int64(o.Upload), Name: []byte(o.Name), Size: o.Size, Tag: o.Tag, Headers: []byte{}, AtMs: o.At.UnixMilli(), EndsMs: ends(o.Ends),
 	}
@@ -83,57 +84,57 @@ const errDuplicate = 1062
 func newUpload() int64 { return 1 + rand.Int64N(1<<62) }
 
 // Object implements game.Buckets.
-func (s *Store) Object(ctx context.Context, bucket uint64, name string) (game.Object, error) {
+func (s *Store) Object(ctx context.Context, bucket uint64, name string) (store.Object, error) {
 	return s.oneObject(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("bucket = ? AND upload = 0 AND name = ?", int64(bucket), []byte(name))
 	})
 }
 
 // OpenedUpload implements game.Buckets.
-func (s *Store) OpenedUpload(ctx context.Context, bucket, upload uint64) (game.Object, error) {
+func (s *Store) OpenedUpload(ctx context.Context, bucket, upload uint64) (store.Object, error) {
 	return s.oneObject(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("bucket = ? AND upload = ? AND upload > 0 AND parts AND NOT gone", int64(bucket), int64(upload))
 	})
 }
 
-func (s *Store) oneObject(ctx context.Context, where func(*gorm.DB) *gorm.DB) (game.Object, error) {
+func (s *Store) oneObject(ctx context.Context, where func(*gorm.DB) *gorm.DB) (store.Object, error) {
 	var row object
 	err := s.read(ctx, func(db *gorm.DB) error { return where(db).Take(&row).Error })
 	if err != nil {
-		return game.Object{}, fmt.Errorf("gormstore: object: %w", notFound(err))
+		return store.Object{}, fmt.Errorf("gormstore: object: %w", notFound(err))
 	}
 	return row.object()
 }
 
 // Objects implements game.Buckets.
-func (s *Store) Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]game.Object, error) {
+func (s *Store) Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return named(db.Where("bucket = ? AND upload = 0", int64(bucket)), prefix, from).Order("name").Limit(limit)
 	})
 }
 
 // OpenedUploads implements game.Buckets.
-func (s *Store) OpenedUploads(ctx context.Context, bucket uint64, prefix string, after uint64, limit int) ([]game.Object, error) {
+func (s *Store) OpenedUploads(ctx context.Context, bucket uint64, prefix string, after uint64, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return named(db.Where("bucket = ? AND upload > ? AND parts AND NOT gone", int64(bucket), int64(after)), prefix, "").Order("upload").Limit(limit)
 	})
 }
 
 // EndedObjects implements game.Buckets.
-func (s *Store) EndedObjects(ctx context.Context, now time.Time, limit int) ([]game.Object, error) {
+func (s *Store) EndedObjects(ctx context.Context, now time.Time, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("ends_ms > 0 AND ends_ms <= ? AND (upload = 0 OR gone)", now.UnixMilli()).Order("ends_ms").Limit(limit)
 	})
 }
 
 // EndedUploads implements game.Buckets.
-func (s *Store) EndedUploads(ctx context.Context, now time.Time, limit int) ([]game.Object, error) {
+func (s *Store) EndedUploads(ctx context.Context, now time.Time, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("ends_ms > 0 AND ends_ms <= ? AND upload <> 0 AND NOT gone", now.UnixMilli()).Order("ends_ms").Limit(limit)
 	})
 }
 
-func (s *Store) manyObjects(ctx context.Context, where func(*gorm.DB) *gorm.DB) (all []game.Object, err error) {
+func (s *Store) manyObjects(ctx context.Context, where func(*gorm.DB) *gorm.DB) (all []store.Object, err error) {
 	var rows []object
 	if err := s.read(ctx, func(db *gorm.DB) error { return where(db).Find(&rows).Error }); err != nil {
 		return nil, fmt.Errorf("gormstore: objects: %w", err)
@@ -173,7 +174,7 @@ func behind(prefix string) []byte {
 }
 
 // OpenUpload implements game.Buckets.
-func (s *Store) OpenUpload(ctx context.Context, o game.Object) (game.Object, error) {
+func (s *Store) OpenUpload(ctx context.Context, o store.Object) (store.Object, error) {
 	row, err := objectRow(o)
 	if err == nil {
 		row.Parts = true
@@ -189,7 +190,7 @@ func (s *Store) OpenUpload(ctx context.Context, o game.Object) (game.Object, err
 }
 
 // OpenWithin implements game.Buckets.
-func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowance) (game.Object, error) {
+func (s *Store) OpenWithin(ctx context.Context, o store.Object, most store.Allowance) (store.Object, error) {
 	row, err := objectRow(o)
 	if err != nil {
 		return o, err
@@ -200,7 +201,7 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 			return err
 		}
 		if in.Quota > 0 && in.Used+o.Size > in.Quota {
-			return game.ErrQuota
+			return store.ErrQuota
 		}
 		if err := checkAllowance(tx, row, most); err != nil {
 			return err
@@ -215,19 +216,19 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 }
 
 // refuseLateClip returns game.ErrNotFound for a clip whose uploader's account was deleted during the upload.
-func (s *Store) refuseLateClip(tx *gorm.DB, o game.Object) error {
+func (s *Store) refuseLateClip(tx *gorm.DB, o store.Object) error {
 	owner, _, _ := strings.Cut(o.Name, "-")
 	player, err := strconv.ParseUint(owner, 10, 64)
 	if err != nil {
 		return nil // not a clip's name
 	}
 	var clips int64
-	if err := tx.Model(&bucket{}).Where("id = ? AND name = ?", int64(o.Bucket), game.ClipsBucket).Count(&clips).Error; err != nil || clips == 0 {
+	if err := tx.Model(&bucket{}).Where("id = ? AND name = ?", int64(o.Bucket), store.ClipsBucket).Count(&clips).Error; err != nil || clips == 0 {
 		return err
 	}
 	deleted, err := s.anyDeleted(tx, game.PlayerID(player))
 	if deleted {
-		return game.ErrNotFound
+		return store.ErrNotFound
 	}
 	return err
 }
@@ -235,14 +236,14 @@ func (s *Store) refuseLateClip(tx *gorm.DB, o game.Object) error {
 // endClips expires all of a player's clips.
 func endClips(tx *gorm.DB, player game.PlayerID) error {
 	var in []int64
-	if err := tx.Model(&bucket{}).Where("name = ?", game.ClipsBucket).Pluck("id", &in).Error; err != nil || len(in) == 0 {
+	if err := tx.Model(&bucket{}).Where("name = ?", store.ClipsBucket).Pluck("id", &in).Error; err != nil || len(in) == 0 {
 		return err
 	}
-	return named(tx.Model(&object{}).Where("bucket = ? AND upload = 0", in[0]), game.ClipsOf(player), "").Update("ends_ms", 1).Error
+	return named(tx.Model(&object{}).Where("bucket = ? AND upload = 0", in[0]), store.ClipsOf(player), "").Update("ends_ms", 1).Error
 }
 
 // Reserve implements game.Buckets.
-func (s *Store) Reserve(ctx context.Context, o game.Object, p game.Part, piece game.Piece) (game.Object, game.Part, error) {
+func (s *Store) Reserve(ctx context.Context, o store.Object, p store.Part, piece store.Piece) (store.Object, store.Part, error) {
 	row, err := objectRow(o)
 	if err != nil {
 		return o, p, err
@@ -272,7 +273,7 @@ func (s *Store) Reserve(ctx context.Context, o game.Object, p game.Part, piece g
 		// Update the bucket last, because all uploads to it contend for this row.
 		room := tx.Model(&bucket{}).Where("id = ? AND (quota = 0 OR used + ? <= quota)", row.Bucket, piece.Size).Update("used", gorm.Expr("used + ?", piece.Size))
 		if room.Error == nil && room.RowsAffected == 0 {
-			return game.ErrQuota
+			return store.ErrQuota
 		}
 		return room.Error
 	})
@@ -300,7 +301,7 @@ func (s *Store) RenewUpload(ctx context.Context, id uint64, ends time.Time) erro
 }
 
 // FinishPart implements game.Buckets.
-func (s *Store) FinishPart(ctx context.Context, into game.Object, p game.Part, gone time.Time) error {
+func (s *Store) FinishPart(ctx context.Context, into store.Object, p store.Part, gone time.Time) error {
 	from, to := int64(p.Object), int64(into.ID)
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		for _, id := range []int64{to, from} {
@@ -349,7 +350,7 @@ func discardParts(tx *gorm.DB, of int64, parts []int64, gone time.Time) error {
 }
 
 // Parts implements game.Buckets.
-func (s *Store) Parts(ctx context.Context, of uint64) (all []game.Part, err error) {
+func (s *Store) Parts(ctx context.Context, of uint64) (all []store.Part, err error) {
 	var rows []objectPart
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("object = ? AND sum <> ?", int64(of), []byte{}).Order("number").Find(&rows).Error
@@ -358,22 +359,22 @@ func (s *Store) Parts(ctx context.Context, of uint64) (all []game.Part, err erro
 		return nil, fmt.Errorf("gormstore: parts: %w", err)
 	}
 	for _, r := range rows {
-		all = append(all, game.Part{ID: uint64(r.ID), Object: of, Number: r.Number, Size: r.Size, Sum: r.Sum, At: time.UnixMilli(r.AtMs).UTC()})
+		all = append(all, store.Part{ID: uint64(r.ID), Object: of, Number: r.Number, Size: r.Size, Sum: r.Sum, At: time.UnixMilli(r.AtMs).UTC()})
 	}
 	return all, nil
 }
 
 // Publish implements game.Buckets.
-func (s *Store) Publish(ctx context.Context, o game.Object, parts []uint64, gone time.Time) error {
+func (s *Store) Publish(ctx context.Context, o store.Object, parts []uint64, gone time.Time) error {
 	return s.publishObject(ctx, o, parts, gone, nil)
 }
 
 // PublishOver is Publish if the name still belongs to the object with the ID previous (0 = to none). Otherwise it returns game.ErrReplaced.
-func (s *Store) PublishOver(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous uint64) error {
+func (s *Store) PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error {
 	return s.publishObject(ctx, o, parts, gone, &previous)
 }
 
-func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous *uint64) error {
+func (s *Store) publishObject(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous *uint64) error {
 	row, err := objectRow(o)
 	if err != nil {
 		return err
@@ -395,7 +396,7 @@ func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64
 		}
 		left := slices.DeleteFunc(slices.Clone(all), func(id int64) bool { return wanted[id] })
 		if len(all)-len(left) != len(wanted) {
-			return game.ErrNotFound
+			return store.ErrNotFound
 		}
 		if err := discardParts(tx, row.ID, left, gone); err != nil {
 			return err
@@ -410,7 +411,7 @@ func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64
 			return err
 		}
 		if previous != nil && len(before) > 0 {
-			return game.ErrReplaced
+			return store.ErrReplaced
 		}
 		for _, id := range before {
 			if err := remove(tx, object{ID: id}, gone).Error; err != nil {
@@ -440,7 +441,7 @@ func remove(tx *gorm.DB, o object, gone time.Time) *gorm.DB {
 func removeCurrent(tx *gorm.DB, id uint64, gone time.Time) error {
 	done := remove(tx, object{ID: int64(id)}, gone)
 	if done.Error == nil && done.RowsAffected == 0 {
-		return game.ErrReplaced
+		return store.ErrReplaced
 	}
 	return done.Error
 }
@@ -454,7 +455,7 @@ func (s *Store) RemoveCurrent(ctx context.Context, id uint64, gone time.Time) er
 }
 
 // Remove implements game.Buckets.
-func (s *Store) Remove(ctx context.Context, o game.Object, gone time.Time) error {
+func (s *Store) Remove(ctx context.Context, o store.Object, gone time.Time) error {
 	row := object{ID: int64(o.ID), Upload: int64(o.Upload)}
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		done := remove(tx, row, gone)
@@ -470,17 +471,17 @@ func (s *Store) Remove(ctx context.Context, o game.Object, gone time.Time) error
 }
 
 // Pieces implements game.Buckets.
-func (s *Store) Pieces(ctx context.Context, of uint64) (all []game.Piece, err error) {
+func (s *Store) Pieces(ctx context.Context, of uint64) (all []store.Piece, err error) {
 	return s.piecesWhere(ctx, "object", of)
 }
 
 // PartPieces lists the pieces of one part in their order.
-func (s *Store) PartPieces(ctx context.Context, part uint64) ([]game.Piece, error) {
+func (s *Store) PartPieces(ctx context.Context, part uint64) ([]store.Piece, error) {
 	return s.piecesWhere(ctx, "id", part)
 }
 
 // piecesWhere lists the pieces of the parts that have a value in a column of object_parts.
-func (s *Store) piecesWhere(ctx context.Context, column string, of uint64) (all []game.Piece, err error) {
+func (s *Store) piecesWhere(ctx context.Context, column string, of uint64) (all []store.Piece, err error) {
 	var rows []objectPiece
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Select("object_pieces.*").Joins("JOIN object_parts ON object_parts.id = part").Where("object_parts."+column+" = ?", int64(of)).
@@ -490,13 +491,13 @@ func (s *Store) piecesWhere(ctx context.Context, column string, of uint64) (all 
 		return nil, fmt.Errorf("gormstore: pieces of parts with %s %d: %w", column, of, err)
 	}
 	for _, r := range rows {
-		all = append(all, game.Piece{Object: [32]byte(r.Object), Number: r.Number, Size: r.Size})
+		all = append(all, store.Piece{Object: [32]byte(r.Object), Number: r.Number, Size: r.Size})
 	}
 	return all, nil
 }
 
 // ForgetPieces implements game.Buckets.
-func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []game.Piece) error {
+func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []store.Piece) error {
 	size, names := int64(0), make([][]byte, 0, len(pieces))
 	for _, p := range pieces {
 		size += p.Size
@@ -513,7 +514,7 @@ func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []game.Piece
 				return done.Error
 			}
 			if done.RowsAffected != int64(len(names)) { // a concurrent call got some of them; do not subtract their size twice
-				return game.ErrReplaced
+				return store.ErrReplaced
 			}
 		}
 		var left []int64
@@ -536,7 +537,7 @@ func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []game.Piece
 }
 
 // KnownPieces implements game.Buckets.
-func (s *Store) KnownPieces(ctx context.Context, after [32]byte, limit int) (pieces []game.Piece, kept []bool, err error) {
+func (s *Store) KnownPieces(ctx context.Context, after [32]byte, limit int) (pieces []store.Piece, kept []bool, err error) {
 	var rows []struct {
 		Object []byte
 		Size   int64
@@ -551,7 +552,7 @@ func (s *Store) KnownPieces(ctx context.Context, after [32]byte, limit int) (pie
 		return nil, nil, fmt.Errorf("gormstore: pieces: %w", err)
 	}
 	for _, r := range rows {
-		pieces, kept = append(pieces, game.Piece{Object: [32]byte(r.Object), Size: r.Size}), append(kept, r.Kept)
+		pieces, kept = append(pieces, store.Piece{Object: [32]byte(r.Object), Size: r.Size}), append(kept, r.Kept)
 	}
 	return pieces, kept, nil
 }

@@ -9,10 +9,10 @@ import (
 
 	"gorm.io/gorm"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Packs = (*Store)(nil)
+var _ store.Packs = (*Store)(nil)
 
 // pack is an object in the archive store that holds hand records moved out of the database.
 type pack struct {
@@ -23,12 +23,12 @@ type pack struct {
 	MadeMs int64
 }
 
-func (p pack) pack() game.Pack {
-	return game.Pack{Object: [32]byte(p.Object), Size: p.Size, Place: p.Place, Made: time.UnixMilli(p.MadeMs).UTC()}
+func (p pack) pack() store.Pack {
+	return store.Pack{Object: [32]byte(p.Object), Size: p.Size, Place: p.Place, Made: time.UnixMilli(p.MadeMs).UTC()}
 }
 
 // Unpacked implements game.Packs.
-func (s *Store) Unpacked(ctx context.Context, limit int) (hands []game.Unpacked, err error) {
+func (s *Store) Unpacked(ctx context.Context, limit int) (hands []store.Unpacked, err error) {
 	var rows []settlement
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var ids []int64
@@ -41,7 +41,7 @@ func (s *Store) Unpacked(ctx context.Context, limit int) (hands []game.Unpacked,
 		return nil, fmt.Errorf("gormstore: unpacked archives: %w", err)
 	}
 	for _, r := range rows {
-		hands = append(hands, game.Unpacked{ID: uint64(r.ID), Finished: time.UnixMilli(r.FinishedMs).UTC()})
+		hands = append(hands, store.Unpacked{ID: uint64(r.ID), Finished: time.UnixMilli(r.FinishedMs).UTC()})
 	}
 	return hands, nil
 }
@@ -63,7 +63,7 @@ func (s *Store) Records(ctx context.Context, ids []uint64) (map[uint64][]byte, e
 }
 
 // Packed implements game.Packs.
-func (s *Store) Packed(ctx context.Context, term uint64, p game.Pack, at []game.InPack) error {
+func (s *Store) Packed(ctx context.Context, term uint64, p store.Pack, at []store.InPack) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.fenceTerm(tx, term); err != nil {
 			return err
@@ -80,8 +80,8 @@ func (s *Store) Packed(ctx context.Context, term uint64, p game.Pack, at []game.
 			// "+ 0" disables the index on pack, which would scan all waiting records.
 			err := tx.Model(&archive{}).Where("settlement_id IN ? AND pack + 0 = 0", ids).Updates(map[string]any{
 				"data": []byte{}, "pack": row.ID,
-				"start":  caseOf("settlement_id", some, func(a game.InPack) (int64, any) { return int64(a.ID), a.Start }),
-				"length": caseOf("settlement_id", some, func(a game.InPack) (int64, any) { return int64(a.ID), a.Length }),
+				"start":  caseOf("settlement_id", some, func(a store.InPack) (int64, any) { return int64(a.ID), a.Start }),
+				"length": caseOf("settlement_id", some, func(a store.InPack) (int64, any) { return int64(a.ID), a.Length }),
 			}).Error
 			if err != nil {
 				return err
@@ -96,7 +96,7 @@ func (s *Store) Packed(ctx context.Context, term uint64, p game.Pack, at []game.
 }
 
 // Packs implements game.Packs.
-func (s *Store) Packs(ctx context.Context, after [32]byte, limit int) (list []game.Pack, err error) {
+func (s *Store) Packs(ctx context.Context, after [32]byte, limit int) (list []store.Pack, err error) {
 	var rows []struct {
 		Pack pack `gorm:"embedded"`
 		Used bool
@@ -162,5 +162,5 @@ func (s *Store) packed(ctx context.Context, a archive, p pack) ([]byte, error) {
 	if s.cfg.Packed == nil {
 		return nil, fmt.Errorf("the record is in the archive store %s, which this process cannot read; check --archive", p.Place)
 	}
-	return s.cfg.Packed(ctx, p.pack(), game.InPack{ID: uint64(a.SettlementID), Start: int(a.Start), Length: int(a.Length)})
+	return s.cfg.Packed(ctx, p.pack(), store.InPack{ID: uint64(a.SettlementID), Start: int(a.Start), Length: int(a.Length)})
 }

@@ -12,18 +12,19 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 var (
-	_ game.People = (*Store)(nil)
-	_ game.News   = (*Store)(nil)
+	_ store.People = (*Store)(nil)
+	_ store.News   = (*Store)(nil)
 )
 
 // friend is Player's side of a friendship or friend request.
 type friend struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Other  int64 `gorm:"primaryKey;autoIncrement:false"`
-	State  game.FriendState
+	State  store.FriendState
 	AtMs   int64
 }
 
@@ -44,16 +45,16 @@ type announcement struct {
 }
 
 // Friends implements game.People.
-func (s *Store) Friends(ctx context.Context, player game.PlayerID) (all []game.Friendship, err error) {
+func (s *Store) Friends(ctx context.Context, player game.PlayerID) (all []store.Friendship, err error) {
 	var rows []friend
 	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("player = ? AND state <> ?", int64(player), game.NoFriend).Order("other").Find(&rows).Error
+		return db.Where("player = ? AND state <> ?", int64(player), store.NoFriend).Order("other").Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: friends of player %d: %w", player, err)
 	}
 	for _, r := range rows {
-		all = append(all, game.Friendship{Player: game.PlayerID(r.Other), State: r.State})
+		all = append(all, store.Friendship{Player: game.PlayerID(r.Other), State: r.State})
 	}
 	return all, nil
 }
@@ -66,7 +67,7 @@ func (s *Store) FriendsOf(ctx context.Context, players []game.PlayerID) (map[gam
 	}
 	var rows []friend
 	err := s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("player IN ? AND state = ?", ids, game.Friends).Order("player, other").Find(&rows).Error
+		return db.Where("player IN ? AND state = ?", ids, store.Friends).Order("player, other").Find(&rows).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: friends of %d players: %w", len(players), err)
@@ -86,13 +87,13 @@ type between struct {
 	now   int64
 }
 
-func lockPair(tx *gorm.DB, one, other game.PlayerID, now int64) (b between, own, others game.FriendState, err error) {
+func lockPair(tx *gorm.DB, one, other game.PlayerID, now int64) (b between, own, others store.FriendState, err error) {
 	b = between{tx, int64(one), int64(other), now}
 	low, high := pair(one, other)
 	err = tx.Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "player"}, {Name: "other"}},
 		DoUpdates: clause.Assignments(map[string]any{"state": gorm.Expr("friends.state")}), // a no-op update that locks the row
-	}).Create(&friend{low, high, game.NoFriend, now}).Error
+	}).Create(&friend{low, high, store.NoFriend, now}).Error
 	if err != nil {
 		return b, 0, 0, err
 	}
@@ -109,9 +110,9 @@ func lockPair(tx *gorm.DB, one, other game.PlayerID, now int64) (b between, own,
 }
 
 // set writes both sides of the friendship.
-func (b between) set(own, others game.FriendState) error {
-	write := func(player, other int64, state game.FriendState) error {
-		if state == game.NoFriend {
+func (b between) set(own, others store.FriendState) error {
+	write := func(player, other int64, state store.FriendState) error {
+		if state == store.NoFriend {
 			return b.tx.Where("player = ? AND other = ?", player, other).Delete(&friend{}).Error
 		}
 		return upsert(b.tx, []friend{{player, other, state, b.now}})
@@ -123,13 +124,13 @@ func (b between) set(own, others game.FriendState) error {
 }
 
 // Ask implements game.People.
-func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, now time.Time) (state game.FriendState, fresh bool, err error) {
+func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, now time.Time) (state store.FriendState, fresh bool, err error) {
 	if other == 0 || other == player {
-		return game.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d", player, other)
+		return store.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d", player, other)
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if gone, err := s.anyDeleted(tx, player, other); err != nil || gone {
-			state, fresh = game.AskedFriend, false // like a request that is never answered
+			state, fresh = store.AskedFriend, false // like a request that is never answered
 			return err
 		}
 		b, own, others, err := lockPair(tx, player, other, now.UnixMilli())
@@ -140,17 +141,17 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 		if err != nil {
 			return err
 		}
-		count := func(who game.PlayerID, states ...game.FriendState) (n int64, err error) {
+		count := func(who game.PlayerID, states ...store.FriendState) (n int64, err error) {
 			err = tx.Model(&friend{}).Where("player = ? AND state IN ?", int64(who), states).Count(&n).Error
 			return n, err
 		}
 		fresh = false
 		switch {
-		case own == game.Friends, own == game.AskedFriend && (blocked || others != game.AskedFriend):
+		case own == store.Friends, own == store.AskedFriend && (blocked || others != store.AskedFriend):
 			state = own
 			return b.set(own, others)
-		case own == game.NoFriend:
-			n, err := count(player, game.AskedFriend, game.AsksFriend, game.Friends)
+		case own == store.NoFriend:
+			n, err := count(player, store.AskedFriend, store.AsksFriend, store.Friends)
 			if err != nil {
 				return err
 			}
@@ -160,30 +161,30 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 				}
 			}
 		}
-		if !blocked && (own == game.AsksFriend || others == game.AskedFriend) {
-			state, fresh = game.Friends, true
-			return b.set(game.Friends, game.Friends)
+		if !blocked && (own == store.AsksFriend || others == store.AskedFriend) {
+			state, fresh = store.Friends, true
+			return b.set(store.Friends, store.Friends)
 		}
-		state = game.AskedFriend
+		state = store.AskedFriend
 		if !blocked {
 			// Incoming requests may fill at most a quarter of the recipient's list. The sender is not told when it is full.
-			waiting, err := count(other, game.AsksFriend)
+			waiting, err := count(other, store.AsksFriend)
 			if err != nil {
 				return err
 			}
-			all, err := count(other, game.AskedFriend, game.Friends)
+			all, err := count(other, store.AskedFriend, store.Friends)
 			if err != nil {
 				return err
 			}
 			fresh = waiting < int64(most)/4 && waiting+all < int64(most)
 		}
 		if fresh {
-			return b.set(game.AskedFriend, game.AsksFriend)
+			return b.set(store.AskedFriend, store.AsksFriend)
 		}
-		return b.set(game.AskedFriend, others)
+		return b.set(store.AskedFriend, others)
 	})
 	if err != nil {
-		return game.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d: %w", player, other, err)
+		return store.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d: %w", player, other, err)
 	}
 	return state, fresh, nil
 }
@@ -192,21 +193,21 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 // It returns ErrFull if there is none.
 func withdrawOldestRequest(tx *gorm.DB, player game.PlayerID, now int64) error {
 	var oldest []friend
-	err := tx.Where("player = ? AND state = ?", int64(player), game.AskedFriend).Order("at_ms, other").Limit(1).Find(&oldest).Error
+	err := tx.Where("player = ? AND state = ?", int64(player), store.AskedFriend).Order("at_ms, other").Limit(1).Find(&oldest).Error
 	if err != nil {
 		return err
 	}
 	if len(oldest) == 0 {
-		return game.ErrFull
+		return store.ErrFull
 	}
 	b, own, others, err := lockPair(tx, player, game.PlayerID(oldest[0].Other), now)
-	if err != nil || own != game.AskedFriend { // it was answered concurrently
+	if err != nil || own != store.AskedFriend { // it was answered concurrently
 		return err
 	}
-	if others == game.AsksFriend {
-		others = game.NoFriend
+	if others == store.AsksFriend {
+		others = store.NoFriend
 	}
-	return b.set(game.NoFriend, others)
+	return b.set(store.NoFriend, others)
 }
 
 // Drop implements game.People.
@@ -219,10 +220,10 @@ func (s *Store) Drop(ctx context.Context, player, other game.PlayerID) error {
 		if err != nil {
 			return err
 		}
-		if others == game.AskedFriend { // a declined request stays open for its sender, who is not told
-			return b.set(game.NoFriend, others)
+		if others == store.AskedFriend { // a declined request stays open for its sender, who is not told
+			return b.set(store.NoFriend, others)
 		}
-		return b.set(game.NoFriend, game.NoFriend)
+		return b.set(store.NoFriend, store.NoFriend)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: player %d unfriends %d: %w", player, other, err)
@@ -247,16 +248,16 @@ func (s *Store) Block(ctx context.Context, player, other game.PlayerID, on bool,
 			return err
 		}
 		if n >= int64(most) {
-			return game.ErrFull
+			return store.ErrFull
 		}
 		b, _, others, err := lockPair(tx, player, other, now.UnixMilli())
 		if err != nil {
 			return err
 		}
-		if others != game.AskedFriend {
-			others = game.NoFriend
+		if others != store.AskedFriend {
+			others = store.NoFriend
 		}
-		if err := b.set(game.NoFriend, others); err != nil {
+		if err := b.set(store.NoFriend, others); err != nil {
 			return err
 		}
 		return upsert(tx, []block{{int64(player), int64(other), now.UnixMilli()}})
@@ -284,7 +285,7 @@ func (s *Store) Blocked(ctx context.Context, player game.PlayerID) ([]game.Playe
 }
 
 // BlocksAfter returns up to limit blocks that follow after, in order of player and other.
-func (s *Store) BlocksAfter(ctx context.Context, after game.Block, limit int) ([]game.Block, error) {
+func (s *Store) BlocksAfter(ctx context.Context, after store.Block, limit int) ([]store.Block, error) {
 	var rest, later []block
 	err := s.read(ctx, func(db *gorm.DB) error { // two queries, so that each is one range of the primary key
 		err := db.Where("player = ? AND other > ?", int64(after.Player), int64(after.Other)).Order("other").Limit(limit).Find(&rest).Error
@@ -296,9 +297,9 @@ func (s *Store) BlocksAfter(ctx context.Context, after game.Block, limit int) ([
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: blocks: %w", err)
 	}
-	var all []game.Block
+	var all []store.Block
 	for _, row := range append(rest, later...) {
-		all = append(all, game.Block{Player: game.PlayerID(row.Player), Other: game.PlayerID(row.Other)})
+		all = append(all, store.Block{Player: game.PlayerID(row.Player), Other: game.PlayerID(row.Other)})
 	}
 	return all[:min(len(all), limit)], nil
 }
@@ -310,7 +311,7 @@ func checkBlocks(db *gorm.DB, sender, recipient game.PlayerID) (blocked bool, er
 	from, to := int64(sender), int64(recipient)
 	err = db.Model(&block{}).Where("player = ? AND other = ?", from, to).Or("player = ? AND other = ?", to, from).Pluck("player", &blockers).Error
 	if slices.Contains(blockers, from) {
-		return false, game.ErrBlocked
+		return false, store.ErrBlocked
 	}
 	return len(blockers) > 0, err
 }
@@ -328,7 +329,7 @@ func forget(tx *gorm.DB, player int64) error {
 }
 
 // Announce implements game.News.
-func (s *Store) Announce(ctx context.Context, a game.Announcement) (game.Announcement, error) {
+func (s *Store) Announce(ctx context.Context, a store.Announcement) (store.Announcement, error) {
 	row := announcement{En: a.En, Zh: a.Zh, AtMs: a.At.UnixMilli(), UntilMs: math.MaxInt64, AtLogin: a.AtLogin}
 	if !a.Until.IsZero() {
 		row.UntilMs = a.Until.UnixMilli()
@@ -345,7 +346,7 @@ func (s *Store) Announce(ctx context.Context, a game.Announcement) (game.Announc
 }
 
 // News implements game.News.
-func (s *Store) News(ctx context.Context, now time.Time, limit int) (all []game.Announcement, err error) {
+func (s *Store) News(ctx context.Context, now time.Time, limit int) (all []store.Announcement, err error) {
 	var rows []announcement
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("until_ms > ?", now.UnixMilli()).Order("id DESC").Limit(limit).Find(&rows).Error
@@ -354,7 +355,7 @@ func (s *Store) News(ctx context.Context, now time.Time, limit int) (all []game.
 		return nil, fmt.Errorf("gormstore: news: %w", err)
 	}
 	for _, r := range rows {
-		a := game.Announcement{ID: uint64(r.ID), En: r.En, Zh: r.Zh, At: time.UnixMilli(r.AtMs).UTC(), AtLogin: r.AtLogin}
+		a := store.Announcement{ID: uint64(r.ID), En: r.En, Zh: r.Zh, At: time.UnixMilli(r.AtMs).UTC(), AtLogin: r.AtLogin}
 		if r.UntilMs != math.MaxInt64 {
 			a.Until = time.UnixMilli(r.UntilMs).UTC()
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -14,14 +15,14 @@ func TestPoints(t *testing.T) { testPoints(t, "sqlite:"+filepath.Join(t.TempDir(
 
 func testPoints(t *testing.T, dsn string) {
 	opener(t, dsn) // migrates
-	store := open(t, dsn)
+	db := open(t, dsn)
 	now := time.Unix(1_000_000, 0)
 	has := func(id game.PlayerID, least, want int64) {
 		t.Helper()
-		if got, err := store.Points(t.Context(), id, least, now); err != nil || got != want {
+		if got, err := db.Points(t.Context(), id, least, now); err != nil || got != want {
 			t.Errorf("player %d has %d, %v, want %d", id, got, err, want)
 		}
-		all, err := store.Profiles(t.Context(), []game.PlayerID{id, 99})
+		all, err := db.Profiles(t.Context(), []game.PlayerID{id, 99})
 		if p, played := all[id]; err != nil || len(all) > 1 || played && p.Points != want || !played && want != game.StartPoints {
 			t.Errorf("in a batch player %d has %+v, %v, want %d", id, all, err, want)
 		}
@@ -30,8 +31,8 @@ func testPoints(t *testing.T, dsn string) {
 	plays := func(score int64, practice bool) {
 		t.Helper()
 		hand++
-		err := store.Settle(t.Context(), game.HandResult{
-			Key: game.HandKey{Cluster: "c", Table: 1, Hand: hand}, Players: []game.PlayerID{7, 8}, Names: []string{"", ""},
+		err := db.Settle(t.Context(), store.HandResult{
+			Key: store.HandKey{Cluster: "c", Table: 1, Hand: hand}, Players: []game.PlayerID{7, 8}, Names: []string{"", ""},
 			Scores: []int64{score, -score}, Finished: now, Practice: practice,
 		})
 		if err != nil {
@@ -52,7 +53,7 @@ func testPoints(t *testing.T, dsn string) {
 	has(7, 51, game.StartPoints)
 	plays(3, false)
 	has(7, 51, game.StartPoints+3)
-	if p, err := store.Profile(t.Context(), 7); err != nil || p.Points != game.StartPoints+3 || p.Score != -2957 {
+	if p, err := db.Profile(t.Context(), 7); err != nil || p.Points != game.StartPoints+3 || p.Score != -2957 {
 		t.Errorf("the profile is %+v, %v", p, err)
 	}
 }
@@ -69,8 +70,8 @@ func TestDaysOfAZone(t *testing.T) {
 	}
 	defer s.Close()
 	evening := time.Date(2026, 12, 22, 20, 0, 0, 0, time.UTC) // 04:00 on the next day in the store's time zone
-	err = s.Settle(t.Context(), game.HandResult{
-		Key: game.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: 1}, Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"},
+	err = s.Settle(t.Context(), store.HandResult{
+		Key: store.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: 1}, Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"},
 		Scores: []int64{3, -3}, Finished: evening, Mode: "m",
 	})
 	if err != nil {
@@ -78,7 +79,7 @@ func TestDaysOfAZone(t *testing.T) {
 	}
 	standings, err := s.Standings(t.Context(), []game.PlayerID{1}, 1)
 	want := int(evening.Unix()/86400) + 1
-	if err != nil || len(standings) != 1 || !slices.ContainsFunc(standings[0].Gains, func(g game.Gain) bool { return g.Day == want }) {
+	if err != nil || len(standings) != 1 || !slices.ContainsFunc(standings[0].Gains, func(g store.Gain) bool { return g.Day == want }) {
 		t.Errorf("%+v, %v; want a gain on day %d", standings, err, want)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -46,8 +47,8 @@ func testFullPool(t *testing.T, dsn string) {
 		t.Fatal(err)
 	}
 	settle := func(table uint64) error {
-		return s.Settle(ctx, game.HandResult{
-			Key:     game.HandKey{Cluster: "c", Table: game.MakeTableID(1, table), Hand: 1},
+		return s.Settle(ctx, store.HandResult{
+			Key:     store.HandKey{Cluster: "c", Table: game.MakeTableID(1, table), Hand: 1},
 			Players: []game.PlayerID{1, 2}, Names: []string{"", ""}, Scores: []int64{1, -1}, Archive: []byte{1},
 		})
 	}
@@ -74,7 +75,7 @@ func testFullPool(t *testing.T, dsn string) {
 			if i%2 == 0 {
 				_, err = s.Profile(ctx, 1)
 			} else {
-				err = s.Note(ctx, game.Deed{})
+				err = s.Note(ctx, store.Deed{})
 			}
 			if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_BUSY {
 				t.Errorf("with a full pool, a call ends with %v", err)
@@ -99,10 +100,10 @@ func testFullPool(t *testing.T, dsn string) {
 	for i := range 100 {
 		working.Go(func() {
 			for _, err := range []error{
-				s.Register(ctx, game.Account{Player: game.PlayerID(i + 1), Name: fmt.Sprint(i), Key: fmt.Sprint(i % 90)}),
-				s.Report(ctx, game.Report{Cluster: "c", By: 1, About: game.PlayerID(i)}),
+				s.Register(ctx, store.Account{Player: game.PlayerID(i + 1), Name: fmt.Sprint(i), Key: fmt.Sprint(i % 90)}),
+				s.Report(ctx, store.Report{Cluster: "c", By: 1, About: game.PlayerID(i)}),
 			} {
-				if err != nil && !errors.Is(err, game.ErrNameTaken) && game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_BUSY {
+				if err != nil && !errors.Is(err, store.ErrNameTaken) && game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_BUSY {
 					t.Errorf("in a crowd: %v", err)
 				}
 			}

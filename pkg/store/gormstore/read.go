@@ -10,14 +10,15 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Archive implements game.Results.
-func (s *Store) Archive(ctx context.Context, key game.HandKey, id game.PlayerID) ([]byte, error) {
+func (s *Store) Archive(ctx context.Context, key store.HandKey, id game.PlayerID) ([]byte, error) {
 	data, _, err := s.archive(ctx, key, id, func(db *gorm.DB) error {
 		over, err := roundOver(db, key)
 		if err == nil && !over {
-			return game.ErrNotOver
+			return store.ErrNotOver
 		}
 		return err
 	})
@@ -25,14 +26,14 @@ func (s *Store) Archive(ctx context.Context, key game.HandKey, id game.PlayerID)
 }
 
 // SeatArchive is Archive with the player's seat, also while the round runs. The caller must pass on only what that seat was told.
-func (s *Store) SeatArchive(ctx context.Context, key game.HandKey, id game.PlayerID) (data []byte, seat int, err error) {
+func (s *Store) SeatArchive(ctx context.Context, key store.HandKey, id game.PlayerID) (data []byte, seat int, err error) {
 	return s.archive(ctx, key, id, func(*gorm.DB) error { return nil })
 }
 
 // archive reads the record of a hand in which a player sat, unless allow returns an error.
-func (s *Store) archive(ctx context.Context, key game.HandKey, id game.PlayerID, allow func(*gorm.DB) error) (data []byte, seat int, err error) {
+func (s *Store) archive(ctx context.Context, key store.HandKey, id game.PlayerID, allow func(*gorm.DB) error) (data []byte, seat int, err error) {
 	if id == 0 { // bots sit at many tables and own nothing
-		return nil, 0, fmt.Errorf("gormstore: archive %v: %w", key, game.ErrNotFound)
+		return nil, 0, fmt.Errorf("gormstore: archive %v: %w", key, store.ErrNotFound)
 	}
 	var a archive
 	var elsewhere pack
@@ -64,7 +65,7 @@ func (s *Store) archive(ctx context.Context, key game.HandKey, id game.PlayerID,
 }
 
 // roundOver reports whether the round of key's table has ended, with its last hand or void.
-func roundOver(db *gorm.DB, key game.HandKey) (bool, error) {
+func roundOver(db *gorm.DB, key store.HandKey) (bool, error) {
 	table := db.Where("cluster = ? AND table_id = ?", key.Cluster, int64(key.Table)).Session(&gorm.Session{})
 	var last, voided int64
 	if err := table.Model(&settlement{}).Where("last = ?", true).Count(&last).Error; err != nil || last > 0 {
@@ -100,14 +101,14 @@ func (s *Store) playedHands(ctx context.Context, id game.PlayerID, before uint64
 }
 
 // Hands implements game.Results.
-func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limit int) ([]game.HandLine, error) {
+func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limit int) ([]store.HandLine, error) {
 	rows, err := s.playedHands(ctx, id, before, limit)
 	if err != nil {
 		return nil, err
 	}
-	lines := make([]game.HandLine, len(rows))
+	lines := make([]store.HandLine, len(rows))
 	for i, r := range rows {
-		lines[i] = game.HandLine{
+		lines[i] = store.HandLine{
 			ID: uint64(r.ID), Table: game.TableID(r.TableID), Hand: r.Hand, Seat: r.Seat, Score: r.Score, Queue: r.Queue,
 			Finished: time.UnixMilli(r.FinishedMs).UTC(),
 		}
@@ -116,19 +117,19 @@ func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limi
 }
 
 // Profile implements game.Results.
-func (s *Store) Profile(ctx context.Context, id game.PlayerID) (game.Profile, error) {
+func (s *Store) Profile(ctx context.Context, id game.PlayerID) (store.Profile, error) {
 	all, err := s.profiles(ctx, "= ?", int64(id))
 	if err == nil && len(all) == 0 {
-		err = game.ErrNotFound
+		err = store.ErrNotFound
 	}
 	if err != nil {
-		return game.Profile{}, fmt.Errorf("gormstore: profile of player %d: %w", id, err)
+		return store.Profile{}, fmt.Errorf("gormstore: profile of player %d: %w", id, err)
 	}
 	return all[id], nil
 }
 
 // Profiles reads several profiles in one query. Players without a settled hand are missing from the result.
-func (s *Store) Profiles(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]game.Profile, error) {
+func (s *Store) Profiles(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]store.Profile, error) {
 	ids := make([]int64, len(players))
 	for i, id := range players {
 		ids[i] = int64(id)
@@ -161,7 +162,7 @@ func (s *Store) Ratings(ctx context.Context, players []game.PlayerID) (map[game.
 	return all, nil
 }
 
-func (s *Store) profiles(ctx context.Context, condition string, ids any) (map[game.PlayerID]game.Profile, error) {
+func (s *Store) profiles(ctx context.Context, condition string, ids any) (map[game.PlayerID]store.Profile, error) {
 	var rows []struct {
 		Player    int64
 		Purse     purse `gorm:"embedded"`
@@ -174,10 +175,10 @@ func (s *Store) profiles(ctx context.Context, condition string, ids any) (map[ga
 		return db.Raw("SELECT p.player, "+purseColumns+", p.name, p.hands, s.mu, s.sigma, s.rounds FROM "+purseTables+
 			" LEFT JOIN skills s ON s.player = p.player AND s.mode = ? WHERE p.player "+condition, allModes, ids).Find(&rows).Error
 	})
-	all := make(map[game.PlayerID]game.Profile, len(rows))
+	all := make(map[game.PlayerID]store.Profile, len(rows))
 	for _, row := range rows {
 		id, shown := game.PlayerID(row.Player), skill{Mu: row.Mu, Sigma: row.Sigma, Rounds: row.Rounds}.rating().Shown()
-		all[id] = game.Profile{Player: id, Name: row.Name, Rating: shown, Score: row.Purse.Score, Hands: row.Hands, Points: row.Purse.points()}
+		all[id] = store.Profile{Player: id, Name: row.Name, Rating: shown, Score: row.Purse.Score, Hands: row.Hands, Points: row.Purse.points()}
 	}
 	return all, err
 }
@@ -185,7 +186,7 @@ func (s *Store) profiles(ctx context.Context, condition string, ids any) (map[ga
 // Settlement is a stored result, for tools that audit it.
 type Settlement struct {
 	ID      uint64 // order of settlement
-	Key     game.HandKey
+	Key     store.HandKey
 	Hash    [32]byte
 	Last    bool
 	Players []game.PlayerID // by seat
@@ -224,7 +225,7 @@ func (s *Store) settlements(ctx context.Context, limit int, where string, args .
 	for i, r := range rows {
 		list[i] = Settlement{
 			ID: uint64(r.ID), Last: r.Last, Hash: [32]byte(r.Hash),
-			Key: game.HandKey{Cluster: r.Cluster, Table: game.TableID(r.TableID), Hand: r.Hand},
+			Key: store.HandKey{Cluster: r.Cluster, Table: game.TableID(r.TableID), Hand: r.Hand},
 		}
 		index[r.ID] = &list[i]
 	}
@@ -254,7 +255,7 @@ func (s *Store) distinctTexts(ctx context.Context, row any, column string) (valu
 // notFound translates gorm's error into the contract's.
 func notFound(err error) error {
 	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return game.ErrNotFound
+		return store.ErrNotFound
 	}
 	return err
 }

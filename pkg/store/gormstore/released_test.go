@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -79,7 +79,7 @@ func opensWhole(t *testing.T, dsn string, forNodes func() string) {
 	}
 	furnished, next := handOf(5), handOf(6)
 	must(t, s.Settle(ctx, next))
-	for _, hand := range []game.HandResult{furnished, next} {
+	for _, hand := range []store.HandResult{furnished, next} {
 		record, _, err := s.SeatArchive(ctx, hand.Key, hand.Players[0])
 		if err != nil || !bytes.Equal(record, hand.Archive) {
 			t.Errorf("hand %v has the record %q, %v; want %q", hand.Key, record, err, hand.Archive)

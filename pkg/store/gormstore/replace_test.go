@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -47,7 +47,7 @@ func testRestores(t *testing.T, server *daemon.MariaDB) {
 				t.Errorf("%s: %s has %.300q, want %.300q", what, name, fmt.Sprint(got[name]), fmt.Sprint(want[name]))
 			}
 		}
-		if err := start(t, dsn); !errors.Is(err, game.ErrNotFound) || !strings.Contains(err.Error(), "waits for its new nodes") {
+		if err := start(t, dsn); !errors.Is(err, store.ErrNotFound) || !strings.Contains(err.Error(), "waits for its new nodes") {
 			t.Errorf("%s: a node gets %v", what, err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -21,7 +22,7 @@ const (
 )
 
 // Restores returns the restores that led to this database, as of the last call of Born or Bear.
-func (s *Store) Restores() game.Restores {
+func (s *Store) Restores() store.Restores {
 	if all := s.restores.Load(); all != nil {
 		return *all
 	}
@@ -50,14 +51,14 @@ func recordRestore(tx *gorm.DB, b *birth) error {
 	if len(recent) > maxLater {
 		until = max(until, recent[maxLater].storedMs())
 	}
-	r := game.Restore{Generation: b.LogMs, At: time.UnixMilli(b.CreatedMs).UTC(), To: time.UnixMilli(to).UTC(), Until: time.UnixMilli(until).UTC()}
+	r := store.Restore{Generation: b.LogMs, At: time.UnixMilli(b.CreatedMs).UTC(), To: time.UnixMilli(to).UTC(), Until: time.UnixMilli(until).UTC()}
 	for _, e := range recent {
 		if e.storedMs() > until {
 			r.Later = append(r.Later, e.EventID)
 		}
 	}
 	b.Restores = append(b.Restores, r)
-	event := newWebhook(game.ClusterRestored, b.Cluster, 0, fmt.Sprint("restored-", r.Generation), r.At)
+	event := newWebhook(store.ClusterRestored, b.Cluster, 0, fmt.Sprint("restored-", r.Generation), r.At)
 	event.Data.Generation = r.Generation
 	return tx.Create(&event).Error
 }
@@ -100,10 +101,10 @@ func recentEvents(tx *gorm.DB) (recent []webhook, err error) {
 
 // Lost returns the restore that has lost a table: the table is older than that restore, and the database has neither a match of that id
 // nor its last hand. Otherwise the error is game.ErrNotFound. A table that has expired, or never existed, can count as lost too.
-func (s *Store) Lost(ctx context.Context, table game.TableID) (game.Restore, error) {
+func (s *Store) Lost(ctx context.Context, table game.TableID) (store.Restore, error) {
 	r, older := s.Restores().After(table)
 	if !older {
-		return r, game.ErrNotFound
+		return r, store.ErrNotFound
 	}
 	var traces int64
 	err := s.read(ctx, func(db *gorm.DB) error {
@@ -115,7 +116,7 @@ func (s *Store) Lost(ctx context.Context, table game.TableID) (game.Restore, err
 	case err != nil:
 		return r, fmt.Errorf("gormstore: look for table %v: %w", table, s.unavailable(err))
 	case traces > 0:
-		return r, game.ErrNotFound
+		return r, store.ErrNotFound
 	}
 	return r, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	levels "teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -18,7 +19,7 @@ type timeline struct {
 	*gormstore.Store
 	t     *testing.T
 	file  string
-	birth game.Birth
+	birth store.Birth
 }
 
 func newTimeline(t *testing.T, at time.Time) *timeline {
@@ -31,7 +32,7 @@ func newTimeline(t *testing.T, at time.Time) *timeline {
 
 func (l *timeline) bear(at time.Time) {
 	var err error
-	l.birth, err = l.Bear(l.t.Context(), game.Birth{Cluster: "c", Created: at, Voters: []game.Server{{Name: "a", Level: levels.Growth.Level()}}})
+	l.birth, err = l.Bear(l.t.Context(), store.Birth{Cluster: "c", Created: at, Voters: []store.Server{{Name: "a", Level: levels.Growth.Level()}}})
 	must(l.t, err)
 	l.StoreEvents(true)
 }
@@ -54,7 +55,7 @@ func (l *timeline) restore(at time.Time) *timeline {
 	return next
 }
 
-func (l *timeline) finish(table game.TableID) game.Webhook {
+func (l *timeline) finish(table game.TableID) store.Webhook {
 	hand := handOf(5)
 	hand.Key.Table, hand.Finished = table, time.Now()
 	must(l.t, l.Settle(l.t.Context(), hand))
@@ -106,7 +107,7 @@ func TestResultsAfterARestore(t *testing.T) {
 		if _, err := l.Lost(t.Context(), reopened); err != nil {
 			t.Errorf("a table from after the dump is not lost: %v", err)
 		}
-		if _, err := l.Lost(t.Context(), kept); !errors.Is(err, game.ErrNotFound) {
+		if _, err := l.Lost(t.Context(), kept); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("a table in the dump is lost: %v", err)
 		}
 		if again := l.finish(kept); again.ID != inDump.ID || again.Generation != 0 {
@@ -131,7 +132,7 @@ func TestResultsAfterARestore(t *testing.T) {
 func TestARestoreKeepsResultsWhoseEventsHaveExpired(t *testing.T) {
 	l := newTimeline(t, time.Now().Add(-time.Hour))
 	expired := l.finish(game.MakeTableID(1, 1))
-	must(t, l.RecordWebhooks(t.Context(), time.Now(), []game.Webhook{expired})) // the hand's event stays
+	must(t, l.RecordWebhooks(t.Context(), time.Now(), []store.Webhook{expired})) // the hand's event stays
 	if n, err := l.ExpireWebhooks(t.Context(), time.Now().Add(time.Hour), 100); n != 1 {
 		t.Fatalf("%d events expired, %v", n, err)
 	}

@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/base/retry"
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 // RollCall reports whether a running node calls Attest within wait.
 func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool, err error) {
 	if _, err := s.Born(ctx); err != nil {
-		return false, ignore(err, game.ErrNotFound)
+		return false, ignore(err, store.ErrNotFound)
 	}
 	if schema, _, err := s.Version(ctx); err != nil || schema < rollCallSchema {
 		return false, err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 )
 
@@ -74,7 +75,7 @@ func testRoundTrips(t *testing.T, dsn string) {
 }
 
 // hands returns one hand for each player. The first player sits in all of them.
-func (b *batched) hands() (all []game.HandResult) {
+func (b *batched) hands() (all []store.HandResult) {
 	for _, p := range b.players {
 		h := handOf(5)
 		h.Key.Table, h.Players, h.Finished = game.MakeTableID(1, uint64(p)), []game.PlayerID{b.players[0], 0, 0, p + 1000}, b.now
@@ -84,7 +85,7 @@ func (b *batched) hands() (all []game.HandResult) {
 	return all
 }
 
-func (b *batched) settled() []game.HandResult {
+func (b *batched) settled() []store.HandResult {
 	hands := b.hands()
 	errs, err := b.s.SettleTogether(b.Context(), hands)
 	must(b.T, errors.Join(append(errs, err)...))
@@ -92,19 +93,19 @@ func (b *batched) settled() []game.HandResult {
 }
 
 // unpacked settles the hands, and returns a different place in a pack for each.
-func (b *batched) unpacked() (at []game.InPack) {
+func (b *batched) unpacked() (at []store.InPack) {
 	b.settled()
 	waiting, err := b.s.Unpacked(b.Context(), 100)
 	must(b.T, err)
 	for i, w := range waiting {
-		at = append(at, game.InPack{ID: w.ID, Start: 10 * i, Length: i + 1})
+		at = append(at, store.InPack{ID: w.ID, Start: 10 * i, Length: i + 1})
 	}
 	return at
 }
 
 func (b *batched) packs() {
 	for i, at := range b.unpacked() {
-		must(b.T, b.s.Packed(b.Context(), 1, game.Pack{Object: [32]byte{1, byte(b.players[i])}, Made: b.now}, []game.InPack{at}))
+		must(b.T, b.s.Packed(b.Context(), 1, store.Pack{Object: [32]byte{1, byte(b.players[i])}, Made: b.now}, []store.InPack{at}))
 	}
 	b.count(func() error {
 		_, err := b.s.Packs(b.Context(), [32]byte{}, 100)
@@ -115,7 +116,7 @@ func (b *batched) packs() {
 func (b *batched) packed() {
 	at := b.unpacked()
 	b.count(func() error {
-		return b.s.Packed(b.Context(), 1, game.Pack{Object: [32]byte{2, byte(b.players[0])}, Made: b.now}, at)
+		return b.s.Packed(b.Context(), 1, store.Pack{Object: [32]byte{2, byte(b.players[0])}, Made: b.now}, at)
 	})
 	if left, err := b.s.Unpacked(b.Context(), 100); len(left) > 0 || err != nil {
 		b.Errorf("%v are left, %v", left, err)
@@ -146,7 +147,7 @@ func (b *batched) settle() {
 	for i, err := range errs {
 		var want error
 		if slices.Contains(conflicting, i) {
-			want = game.ErrResultConflict
+			want = store.ErrResultConflict
 		}
 		if !errors.Is(err, want) {
 			b.Errorf("hand %d: %v, want %v", i, err, want)
@@ -176,7 +177,7 @@ func (b *batched) webhooks() {
 	}
 	b.count(func() error { return b.s.RecordWebhooks(ctx, b.now, events) })
 	for _, want := range events {
-		got, err := b.s.ListWebhooks(ctx, game.WebhookPending, want.Number+1, 1)
+		got, err := b.s.ListWebhooks(ctx, store.WebhookPending, want.Number+1, 1)
 		must(b.T, err)
 		if e := got[0]; e.Failure != want.Failure || !e.Due.Equal(want.Due) || e.Attempts != 1 {
 			b.Errorf("%+v, want %+v", e, want)
@@ -187,7 +188,7 @@ func (b *batched) webhooks() {
 func (b *batched) links() {
 	hands := b.settled()
 	share := func(i, most int) error {
-		l := game.Link{Token: fmt.Sprint("t", b.players[i]), Key: hands[i].Key, Player: b.players[0], Made: b.now.Add(time.Duration(i) * time.Second)}
+		l := store.Link{Token: fmt.Sprint("t", b.players[i]), Key: hands[i].Key, Player: b.players[0], Made: b.now.Add(time.Duration(i) * time.Second)}
 		_, _, err := b.s.Share(b.Context(), l, most)
 		return err
 	}
@@ -202,7 +203,7 @@ func (b *batched) links() {
 
 func (b *batched) expire(what string, want int) {
 	b.count(func() error {
-		out, err := b.s.Expire(b.Context(), game.Expiry{What: what, Before: b.now.Add(time.Hour), Limit: 200, Term: 1})
+		out, err := b.s.Expire(b.Context(), store.Expiry{What: what, Before: b.now.Add(time.Hour), Limit: 200, Term: 1})
 		if out.Gone != int64(want) {
 			b.Errorf("%d are gone, want %d", out.Gone, want)
 		}
@@ -214,9 +215,9 @@ func (b *batched) logins() {
 	recent := func(p game.PlayerID) time.Time { return b.now.Add(time.Duration(p) * time.Hour) }
 	for _, p := range b.players {
 		name := fmt.Sprint("n", p)
-		must(b.T, b.s.Register(b.Context(), game.Account{Player: p, Name: name, Key: name, Created: b.now, Logins: []game.Login{{Since: b.now}, {Since: recent(p)}}}))
+		must(b.T, b.s.Register(b.Context(), store.Account{Player: p, Name: name, Key: name, Created: b.now, Logins: []store.Login{{Since: b.now}, {Since: recent(p)}}}))
 	}
-	b.expire(game.OldLogins, len(b.players))
+	b.expire(store.OldLogins, len(b.players))
 	for _, p := range b.players {
 		if a, err := b.s.Account(b.Context(), p); err != nil || len(a.Logins) != 1 || !a.Logins[0].Since.Equal(recent(p)) || a.Name != fmt.Sprint("n", p) {
 			b.Errorf("%+v, %v", a, err)
@@ -228,19 +229,19 @@ func (b *batched) logins() {
 func (b *batched) talks() {
 	ctx := b.Context()
 	whisper := func(p game.PlayerID, at time.Time) {
-		_, _, err := b.s.Whisper(ctx, game.Line{Player: p, To: p + 1000, At: at, Key: uint64(at.Unix())})
+		_, _, err := b.s.Whisper(ctx, store.Line{Player: p, To: p + 1000, At: at, Key: uint64(at.Unix())})
 		must(b.T, err)
 	}
 	for _, p := range b.players {
 		whisper(p, b.now)
 	}
-	_, err := b.s.Expire(ctx, game.Expiry{What: game.OldLines, Before: b.now.Add(time.Second), Limit: 200, Term: 1})
+	_, err := b.s.Expire(ctx, store.Expiry{What: store.OldLines, Before: b.now.Add(time.Second), Limit: 200, Term: 1})
 	must(b.T, err)
 	whisper(b.players[0], b.now.Add(time.Minute))
 	whisper(b.players[1], b.now.Add(2*time.Hour))
-	b.expire(game.OldTalks, len(b.players)-2)
+	b.expire(store.OldTalks, len(b.players)-2)
 	for i, p := range b.players {
-		if talks, err := b.s.Talks(ctx, p+1000, game.Talk{}, 9); err != nil || (len(talks) == 1) != (i < 2) {
+		if talks, err := b.s.Talks(ctx, p+1000, store.Talk{}, 9); err != nil || (len(talks) == 1) != (i < 2) {
 			b.Errorf("conversation %d: %v, %v", i, talks, err)
 		}
 	}
@@ -248,10 +249,10 @@ func (b *batched) talks() {
 
 func (b *batched) reports() {
 	ctx, rude := b.Context(), b.players[0]
-	must(b.T, b.s.Register(ctx, game.Account{Player: rude, Name: "Rude", Key: "rude", Created: b.now}))
+	must(b.T, b.s.Register(ctx, store.Account{Player: rude, Name: "Rude", Key: "rude", Created: b.now}))
 	for _, p := range b.players {
-		lines := []game.Line{{Number: 1, Player: rude, Name: "Rude", Text: fmt.Sprint(p + 1000)}}
-		must(b.T, b.s.ComplainNearby(ctx, game.NearbyComplaint{By: p + 1000, Room: 7, Number: 1, Lines: lines, At: b.now}))
+		lines := []store.Line{{Number: 1, Player: rude, Name: "Rude", Text: fmt.Sprint(p + 1000)}}
+		must(b.T, b.s.ComplainNearby(ctx, store.NearbyComplaint{By: p + 1000, Room: 7, Number: 1, Lines: lines, At: b.now}))
 	}
 	b.count(func() error { return b.s.Delete(ctx, rude, "deleted") })
 	all, err := b.s.Complaints(ctx, rude, 100)
@@ -268,9 +269,9 @@ func (b *batched) reports() {
 // checkpoints saves states that need fewer parts than their predecessors.
 func (b *batched) checkpoints() {
 	save := func(changes uint64, state []byte) error {
-		var all []game.Checkpoint
+		var all []store.Checkpoint
 		for _, p := range b.players[:len(b.players)/4] {
-			all = append(all, game.Checkpoint{Match: game.TableID(p), Table: game.TableID(p), Changes: changes, Saved: b.now, State: state})
+			all = append(all, store.Checkpoint{Match: game.TableID(p), Table: game.TableID(p), Changes: changes, Saved: b.now, State: state})
 		}
 		_, err := b.s.SaveMatches(b.Context(), "c", all, nil)
 		return err

@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -152,45 +153,45 @@ func furnish(t *testing.T, s *gormstore.Store) {
 	s.EnableWebhooks()
 	hand := handOf(5)
 	hand.Totals, hand.Mode, hand.Scores, hand.Finished = []int64{-2000, 0, 0, 2000}, "xuezhan", []int64{-2000, 0, 0, 2000}, now
-	_, born := s.Bear(ctx, game.Birth{Cluster: "c", Created: now})
+	_, born := s.Bear(ctx, store.Birth{Cluster: "c", Created: now})
 	err := errors.Join(
 		born, s.Settle(ctx, hand), s.Void(ctx, "c", game.MakeTableID(1, 2)),
-		s.Register(ctx, game.Account{Player: 2, Name: "Bo", Key: "bo", Created: now}),
-		s.Report(ctx, game.Report{Cluster: "c", Table: hand.Key.Table, By: 1, About: 4, Text: "快点", At: now}),
-		s.Note(ctx, game.Deed{Cluster: "c", At: now, Who: "op", What: "ban 3"}),
+		s.Register(ctx, store.Account{Player: 2, Name: "Bo", Key: "bo", Created: now}),
+		s.Report(ctx, store.Report{Cluster: "c", Table: hand.Key.Table, By: 1, About: 4, Text: "快点", At: now}),
+		s.Note(ctx, store.Deed{Cluster: "c", At: now, Who: "op", What: "ban 3"}),
 		s.Block(ctx, 1, 4, true, 10, now), s.Mute(ctx, 9, now), s.Reign(ctx, 1),
-		s.Ban(ctx, game.Ban{Player: 9, Guest: true}), s.WithdrawName(ctx, 9, "rude", "player-9", nil), s.SetChatLimit(ctx, 5),
-		s.Packed(ctx, 1, game.Pack{Object: [32]byte{1}, Size: 9, Place: "folder", Made: now}, nil),
+		s.Ban(ctx, store.Ban{Player: 9, Guest: true}), s.WithdrawName(ctx, 9, "rude", "player-9", nil), s.SetChatLimit(ctx, 5),
+		s.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 9, Place: "folder", Made: now}, nil),
 	)
 	_, carried := s.ChangeCarried(ctx, 0, []gormstore.Carried{{CarriedKey: gormstore.CarriedKey{Kind: 1}, Data: []byte("s")}})
 	must(t, carried)
-	_, _, shared := s.Share(ctx, game.Link{Token: "AB", Key: hand.Key, Player: hand.Players[0], Made: now}, 9)
-	_, said := s.Say(ctx, []game.Line{{Player: 3, Text: "你好", At: now, Key: 1}})
+	_, _, shared := s.Share(ctx, store.Link{Token: "AB", Key: hand.Key, Player: hand.Players[0], Made: now}, 9)
+	_, said := s.Say(ctx, []store.Line{{Player: 3, Text: "你好", At: now, Key: 1}})
 	_, _, asked := s.Ask(ctx, 1, 2, 10, now)
-	_, told := s.Announce(ctx, game.Announcement{En: "hello", At: now, Until: now})
-	_, dealt := s.Daily(ctx, game.Daily{Day: 20_000, Secret: []byte("s"), Game: "mahjong", Version: 1, Rules: []byte("{}")})
-	_, begun := s.Begin(ctx, game.Attempt{Day: 20_000, Player: 1, State: []byte("s")})
-	if _, err := s.Answer(ctx, game.Attempt{Day: 20_000, Player: 1, Answers: 1, State: []byte("s"), Done: true}); err != nil && !errors.Is(err, game.ErrReplaced) {
+	_, told := s.Announce(ctx, store.Announcement{En: "hello", At: now, Until: now})
+	_, dealt := s.Daily(ctx, store.Daily{Day: 20_000, Secret: []byte("s"), Game: "mahjong", Version: 1, Rules: []byte("{}")})
+	_, begun := s.Begin(ctx, store.Attempt{Day: 20_000, Player: 1, State: []byte("s")})
+	if _, err := s.Answer(ctx, store.Attempt{Day: 20_000, Player: 1, Answers: 1, State: []byte("s"), Done: true}); err != nil && !errors.Is(err, store.ErrReplaced) {
 		t.Fatal(err) // ErrReplaced is tolerated, because the attempt may have survived a migration's rollback
 	}
-	err = errors.Join(err, shared, dealt, begun, s.Hide(ctx, 3, true), said, asked, told, s.Complain(ctx, game.Complaint{By: 2, Number: 1, At: now}))
-	err = errors.Join(err, s.ChangeBucket(ctx, game.Bucket{Name: "clips", Owner: "films", Made: now}, game.BucketChange{}), s.AddBucketKey(ctx, game.BucketKey{Access: "A", Made: now}))
-	err = errors.Join(err, s.LinkExternal(ctx, 2, game.ExternalLogin{Issuer: "https://id.example", Subject: "bo"}))
-	err = errors.Join(err, s.Register(ctx, game.Account{Player: 77, Name: "Cy", Key: "cy", Created: now}), s.Delete(ctx, 77, "deleted"))
-	if err := s.Climb(ctx, game.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, game.ErrReplaced) {
+	err = errors.Join(err, shared, dealt, begun, s.Hide(ctx, 3, true), said, asked, told, s.Complain(ctx, store.Complaint{By: 2, Number: 1, At: now}))
+	err = errors.Join(err, s.ChangeBucket(ctx, store.Bucket{Name: "clips", Owner: "films", Made: now}, store.BucketChange{}), s.AddBucketKey(ctx, store.BucketKey{Access: "A", Made: now}))
+	err = errors.Join(err, s.LinkExternal(ctx, 2, store.ExternalLogin{Issuer: "https://id.example", Subject: "bo"}))
+	err = errors.Join(err, s.Register(ctx, store.Account{Player: 77, Name: "Cy", Key: "cy", Created: now}), s.Delete(ctx, 77, "deleted"))
+	if err := s.Climb(ctx, store.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, store.ErrReplaced) {
 		t.Fatal(err)
 	}
-	_, saved := s.SaveMatches(ctx, "c", []game.Checkpoint{{Match: 8, Table: 8, Changes: 1, Saved: now, State: []byte("s")}}, nil)
-	err = errors.Join(err, saved, s.FinishMatch(ctx, "c", game.MatchResult{Match: 9, Ended: now, Players: []game.PlayerID{1}}))
-	err = errors.Join(err, s.LeaveMatch(ctx, "c", game.MatchExit{StayEvent: game.StayEvent{Type: game.PlayerLeft, Table: 8, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}))
-	err = errors.Join(err, s.SaveChallengeEvents(ctx, "c", []game.ChallengeEvent{{ID: 1, Players: []game.PlayerID{1}}}))
+	_, saved := s.SaveMatches(ctx, "c", []store.Checkpoint{{Match: 8, Table: 8, Changes: 1, Saved: now, State: []byte("s")}}, nil)
+	err = errors.Join(err, saved, s.FinishMatch(ctx, "c", store.MatchResult{Match: 9, Ended: now, Players: []game.PlayerID{1}}))
+	err = errors.Join(err, s.LeaveMatch(ctx, "c", store.MatchExit{StayEvent: store.StayEvent{Type: store.PlayerLeft, Table: 8, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}))
+	err = errors.Join(err, s.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1, Players: []game.PlayerID{1}}}))
 	err = errors.Join(err, s.SaveVisits(ctx, map[game.PlayerID]string{3: "小明"}, now), s.SaveRevocations(ctx, "saved", []token.Revocation{{Number: 1, Player: 2, Family: 3}}))
 	_, seated := s.SeatInventories(ctx, "duel", []game.PlayerID{1}, []byte(`{"hat":"斗笠"}`))
 	all, listed := s.Buckets(ctx)
 	if err = errors.Join(err, seated, listed); err != nil {
 		t.Fatal(err)
 	}
-	_, _, reserved := s.Reserve(ctx, game.Object{Bucket: all[0].ID, Name: "a", Ends: now}, game.Part{Number: 1}, game.Piece{Object: [32]byte{1}, Size: 1})
+	_, _, reserved := s.Reserve(ctx, store.Object{Bucket: all[0].ID, Name: "a", Ends: now}, store.Part{Number: 1}, store.Piece{Object: [32]byte{1}, Size: 1})
 	err = errors.Join(err, reserved)
 	if _, refill := s.Points(ctx, 1, 50, now); errors.Join(err, refill) != nil {
 		t.Fatal(err, refill)

@@ -10,11 +10,12 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // SearchPlayers lists accounts with a present or reserved name whose key starts with key, and then other players with a
 // stored name that starts with prefix. Players whose whole name is prefix come first.
-func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int) (all []game.Listing, err error) {
+func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int) (all []store.Listing, err error) {
 	var byKey []int64
 	var byName []player
 	var accounts []account
@@ -61,14 +62,14 @@ func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int
 		return nil, fmt.Errorf("gormstore: player search: %w", err)
 	}
 	for _, a := range accounts {
-		all = append(all, game.Listing{Player: game.PlayerID(a.Player), Name: a.Name, Account: true, Banned: a.Banned})
+		all = append(all, store.Listing{Player: game.PlayerID(a.Player), Name: a.Name, Account: true, Banned: a.Banned})
 	}
 	for _, p := range byName {
 		if !slices.ContainsFunc(accounts, func(a account) bool { return a.Player == p.Player }) {
-			all = append(all, game.Listing{Player: game.PlayerID(p.Player), Name: p.Name, Banned: slices.Contains(banned, p.Player)})
+			all = append(all, store.Listing{Player: game.PlayerID(p.Player), Name: p.Name, Banned: slices.Contains(banned, p.Player)})
 		}
 	}
-	var whole, longer []game.Listing
+	var whole, longer []store.Listing
 	for _, p := range all {
 		if strings.EqualFold(p.Name, prefix) {
 			whole = append(whole, p)
@@ -99,7 +100,7 @@ func holders(db *gorm.DB, prefix string, limit int) (players []int64, err error)
 }
 
 // TableResults lists the seats of a table's settled hands, by hand and seat.
-func (s *Store) TableResults(ctx context.Context, cluster string, table game.TableID) (all []game.SeatResult, err error) {
+func (s *Store) TableResults(ctx context.Context, cluster string, table game.TableID) (all []store.SeatResult, err error) {
 	var rows []struct {
 		Hand              uint32
 		Name, Queue       string
@@ -115,7 +116,7 @@ func (s *Store) TableResults(ctx context.Context, cluster string, table game.Tab
 		return nil, fmt.Errorf("gormstore: results of table %v: %w", table, err)
 	}
 	for _, r := range rows {
-		all = append(all, game.SeatResult{
+		all = append(all, store.SeatResult{
 			Hand: r.Hand, Player: game.PlayerID(r.Player), Name: r.Name, Score: r.Score, Queue: r.Queue, Finished: time.UnixMilli(r.FinishedMs).UTC(),
 		})
 	}
@@ -138,7 +139,7 @@ func (s *Store) MutedUntil(ctx context.Context, player game.PlayerID, now time.T
 }
 
 // Sanctions lists the audit log's successful actions on a player, newest first.
-func (s *Store) Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) (all []game.Deed, err error) {
+func (s *Store) Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) (all []store.Deed, err error) {
 	var actions []string
 	for _, verb := range []string{"ban", "unban", "kick", "mute", "unmute", "reset", "remove-name", "remove-messages"} {
 		actions = append(actions, fmt.Sprint(verb, " ", uint64(player)))
@@ -155,7 +156,7 @@ func (s *Store) Sanctions(ctx context.Context, cluster string, player game.Playe
 		return nil, fmt.Errorf("gormstore: sanctions of player %d: %w", player, err)
 	}
 	for _, r := range rows {
-		all = append(all, game.Deed{ID: uint64(r.ID), Cluster: r.Cluster, At: time.UnixMilli(r.AtMs).UTC(), Who: r.Who, From: r.Origin, What: r.What, Outcome: r.Outcome})
+		all = append(all, store.Deed{ID: uint64(r.ID), Cluster: r.Cluster, At: time.UnixMilli(r.AtMs).UTC(), Who: r.Who, From: r.Origin, What: r.What, Outcome: r.Outcome})
 	}
 	return all, nil
 }

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -67,7 +68,7 @@ type voidedTable struct {
 	TableID int64  `gorm:"primaryKey;autoIncrement:false"`
 }
 
-func valid(r game.HandResult) error {
+func valid(r store.HandResult) error {
 	if n := len(r.Players); n == 0 || len(r.Names) != n || len(r.Scores) != n || len(r.Totals) != n && len(r.Totals) != 0 {
 		return fmt.Errorf("%d players, %d names, %d scores, %d totals", n, len(r.Names), len(r.Scores), len(r.Totals))
 	}
@@ -101,7 +102,7 @@ func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
 
 // Rehearse makes all the writes of a hand's settlement under another key, and rolls them back. It shows whether this process could
 // settle such a hand.
-func (s *Store) Rehearse(ctx context.Context, r game.HandResult) error {
+func (s *Store) Rehearse(ctx context.Context, r store.HandResult) error {
 	if valid(r) != nil { // the database is not to blame
 		return nil
 	}
@@ -144,7 +145,7 @@ func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 			if h.Counts() {
 				counting = append(counting, h)
 			}
-			if h.Queue != game.LoadTestQueue { // not even for a test's guests, which could lose their items to a player elsewhere
+			if h.Queue != store.LoadTestQueue { // not even for a test's guests, which could lose their items to a player elsewhere
 				stocking = append(stocking, h)
 			}
 		}
@@ -207,7 +208,7 @@ func insertSettlements(tx *gorm.DB, hands []*unsettled) (fresh []*unsettled, err
 		case i < 0:
 			return nil, fmt.Errorf("the row of hand %v has just been deleted", h.Key)
 		case !bytes.Equal(stored[i].Row.Hash, h.Hash[:]):
-			h.err = game.ErrResultConflict
+			h.err = store.ErrResultConflict
 		case !stored[i].Scored && inserted.RowsAffected > 0:
 			stored[i].Scored = true // the batch may have the hand twice
 			h.row, fresh = stored[i].Row.ID, append(fresh, h)
@@ -259,11 +260,11 @@ var errVoid = game.Errorf(wirepb.Code_TABLE_GONE, "the table is void")
 // Void implements game.Results. It and Settle each write first and then look for what the other has written, which waits for transactions
 // under way: so of a table that was given up nothing is settled behind Void's back.
 func (s *Store) Void(ctx context.Context, cluster string, table game.TableID) error {
-	return s.VoidRound(ctx, game.VoidedRound{Cluster: cluster, Table: table})
+	return s.VoidRound(ctx, store.VoidedRound{Cluster: cluster, Table: table})
 }
 
 // VoidRound implements game.Rounds. It also ends the stays that the table has left open.
-func (s *Store) VoidRound(ctx context.Context, r game.VoidedRound) error {
+func (s *Store) VoidRound(ctx context.Context, r store.VoidedRound) error {
 	cluster, table := r.Cluster, r.Table
 	err := s.settle(ctx, func(tx *gorm.DB) error {
 		inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&voidedTable{cluster, int64(table)})
@@ -361,6 +362,6 @@ func upsert[Row any](tx *gorm.DB, rows []Row) error {
 }
 
 // byKey finds the settlement of key.
-func byKey(db *gorm.DB, key game.HandKey) *gorm.DB {
+func byKey(db *gorm.DB, key store.HandKey) *gorm.DB {
 	return db.Where("cluster = ? AND table_id = ? AND hand = ?", key.Cluster, int64(key.Table), key.Hand)
 }

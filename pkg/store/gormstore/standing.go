@@ -8,8 +8,8 @@ import (
 
 	"gorm.io/gorm"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 )
 
 // allModes is the mode key of the rating that covers all rounds. Other standings are per mode.
@@ -53,7 +53,7 @@ func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 	}
 	days, modes := []int32{0}, []string(nil)
 	for _, h := range hands {
-		days = append(days, dayOf(game.DayClock(h.Finished, s.cfg.TimeZone)))
+		days = append(days, dayOf(store.DayClock(h.Finished, s.cfg.TimeZone)))
 		modes = append(modes, h.pool())
 	}
 	var old []gain
@@ -90,7 +90,7 @@ func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 }
 
 // merits returns the values by which the seats of a rated round are ranked; higher is better.
-func merits(r game.HandResult) []int64 {
+func merits(r store.HandResult) []int64 {
 	places := r.Places
 	if r.SidePlaces != nil {
 		places = r.SidePlaces
@@ -107,7 +107,7 @@ func merits(r game.HandResult) []int64 {
 
 // ratingsAfter returns the seats' new ratings. Quitters and their defeated sides are rated in separate calculations, so that their
 // penalty raises no other seat's rating beyond an ordinary win.
-func ratingsAfter(r game.HandResult, before []rating.Rating) []rating.Rating {
+func ratingsAfter(r store.HandResult, before []rating.Rating) []rating.Rating {
 	after := rating.TeamRound(before, merits(r), r.Teams)
 	for _, seat := range r.Defeated {
 		after[seat] = rating.Last(before, r.Teams, seat)
@@ -156,7 +156,7 @@ func rate(tx *gorm.DB, hands []*unsettled) error {
 		if len(h.Totals) == 0 {
 			continue
 		}
-		h.ratings = make([]*game.RatingChange, len(h.Players))
+		h.ratings = make([]*store.RatingChange, len(h.Players))
 		for _, mode := range distinct([]string{allModes, h.pool()}) {
 			before := make([]rating.Rating, len(h.Players))
 			for seat, id := range h.Players {
@@ -171,7 +171,7 @@ func rate(tx *gorm.DB, hands []*unsettled) error {
 					continue
 				}
 				if mode == h.pool() {
-					h.ratings[seat] = &game.RatingChange{Before: before[seat].Shown(), After: after[seat].Shown()}
+					h.ratings[seat] = &store.RatingChange{Before: before[seat].Shown(), After: after[seat].Shown()}
 				}
 				k := key{int64(id), mode}
 				s := known[k]

@@ -12,12 +12,13 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Stays = (*Store)(nil)
+var _ store.Stays = (*Store)(nil)
 
 // RecordStays implements game.Stays. It discards the events of a void table, whose stays VoidRound has ended.
-func (s *Store) RecordStays(ctx context.Context, cluster string, events []game.StayEvent) error {
+func (s *Store) RecordStays(ctx context.Context, cluster string, events []store.StayEvent) error {
 	if !s.webhooks.Load() || len(events) == 0 {
 		return nil
 	}
@@ -42,17 +43,17 @@ func (s *Store) RecordStays(ctx context.Context, cluster string, events []game.S
 //
 // Unlike a result, a departure keeps its id after a restore, and lists that id in Supersedes. A receiver that only deduplicates by id then
 // pays each stay once.
-func (s *Store) enqueueStays(tx *gorm.DB, cluster string, events []game.StayEvent) error {
+func (s *Store) enqueueStays(tx *gorm.DB, cluster string, events []store.StayEvent) error {
 	var rows []webhook
 	var begun []unpairedEvent
 	for _, e := range events {
 		row := newWebhook(e.Type, cluster, e.Table, fmt.Sprint("dep", e.Stay.Number), time.Now())
 		row.Data.Generation = s.Restores().Last().Generation
-		row.Data.WebhookResult = game.WebhookResult{
+		row.Data.WebhookResult = store.WebhookResult{
 			Game: e.Game, Queue: e.Queue, Hand: e.Hand, BackendKey: e.BackendKey, Players: []game.PlayerID{e.Player}, Reason: e.Reason, Stay: &e.Stay,
 		}
 		switch {
-		case e.Type == game.PlayerArrived:
+		case e.Type == store.PlayerArrived:
 			begun = append(begun, unpairedEvent{row.EventID, row.TableID, row.Data})
 			row.EventID = eventID(cluster, e.Table, fmt.Sprint("arr", e.Stay.Number))
 		case e.Table.Seq() < row.Data.Generation:
@@ -80,7 +81,7 @@ func (s *Store) endStays(tx *gorm.DB, cluster string, table game.TableID) error 
 
 // arrivals returns a table's arrivals in order: all that are unpaired, and those that are still in the outbox. Only the outbox has
 // those that a node of release 0.5.0 has written.
-func (s *Store) arrivals(tx *gorm.DB, table game.TableID) ([]game.WebhookResult, error) {
+func (s *Store) arrivals(tx *gorm.DB, table game.TableID) ([]store.WebhookResult, error) {
 	const ofKind = "event_id BETWEEN ? AND ?"
 	prefix := eventPrefix(table)
 	query := tx.Where(ofKind, prefix+"dep", prefix+"dep~")
@@ -94,11 +95,11 @@ func (s *Store) arrivals(tx *gorm.DB, table game.TableID) ([]game.WebhookResult,
 	if err := tx.Table("webhooks").Select("data").Where(ofKind, prefix+"arr", prefix+"arr~").Find(&sent).Error; err != nil {
 		return nil, err
 	}
-	byNumber := make(map[uint64]game.WebhookResult)
+	byNumber := make(map[uint64]store.WebhookResult)
 	for _, e := range slices.Concat(unpaired, sent) {
 		byNumber[e.Data.Stay.Number] = e.Data.WebhookResult
 	}
-	var all []game.WebhookResult
+	var all []store.WebhookResult
 	for _, number := range slices.Sorted(maps.Keys(byNumber)) {
 		all = append(all, byNumber[number])
 	}
@@ -113,12 +114,12 @@ type handScore struct {
 }
 
 // departures ends the stays of ordered arrivals. A score belongs to the last stay of its player that began before the hand's deal.
-func departures(table game.TableID, arrivals []game.WebhookResult, scores []handScore) []game.StayEvent {
-	events := make([]game.StayEvent, len(arrivals))
+func departures(table game.TableID, arrivals []store.WebhookResult, scores []handScore) []store.StayEvent {
+	events := make([]store.StayEvent, len(arrivals))
 	ofPlayer := make(map[game.PlayerID][]int)
 	for i, a := range arrivals {
-		events[i] = game.StayEvent{
-			Type: game.PlayerLeft, Table: table, Game: a.Game, Queue: a.Queue, BackendKey: a.BackendKey, Hand: a.Hand,
+		events[i] = store.StayEvent{
+			Type: store.PlayerLeft, Table: table, Game: a.Game, Queue: a.Queue, BackendKey: a.BackendKey, Hand: a.Hand,
 			Player: a.Players[0], Reason: game.LeftClosed, Stay: *a.Stay,
 		}
 		ofPlayer[a.Players[0]] = append(ofPlayer[a.Players[0]], i)

@@ -32,13 +32,14 @@ import (
 
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 var (
-	_ game.Results  = (*Store)(nil)
-	_ game.Births   = (*Store)(nil)
-	_ game.Deeds    = (*Store)(nil)
-	_ game.Accounts = (*Store)(nil)
+	_ store.Results  = (*Store)(nil)
+	_ store.Births   = (*Store)(nil)
+	_ store.Deeds    = (*Store)(nil)
+	_ store.Accounts = (*Store)(nil)
 )
 
 // ErrUnreachable means that the database is down, overloaded, locked or read-only, so that a later call may succeed. Open, Migrate, Born and Bear wrap it.
@@ -60,7 +61,7 @@ type Config struct {
 	TimeZone *time.Location
 
 	// Packed reads an archive that has left the database; nil = nobody can here.
-	Packed func(context.Context, game.Pack, game.InPack) ([]byte, error)
+	Packed func(context.Context, store.Pack, store.InPack) ([]byte, error)
 
 	// Driver wraps the driver of a SQLite database, so that a simulation can put a network in front of it. May be nil.
 	Driver func(driver.Connector) driver.Connector
@@ -119,11 +120,11 @@ type Store struct {
 	unsettled                          queue
 	waited, waitedMS, refused, queries atomic.Int64
 	health                             health
-	webhooks                           atomic.Bool                   // see EnableWebhooks
-	turnsAfter                         atomic.Int64                  // see pendingTurns
-	restores                           atomic.Pointer[game.Restores] // see Restores
-	guard                              atomic.Pointer[Guard]         // nil = all calls may use the database
-	skipped                            atomic.Pointer[skippedChange] // the latest; nil = none
+	webhooks                           atomic.Bool                    // see EnableWebhooks
+	turnsAfter                         atomic.Int64                   // see pendingTurns
+	restores                           atomic.Pointer[store.Restores] // see Restores
+	guard                              atomic.Pointer[Guard]          // nil = all calls may use the database
+	skipped                            atomic.Pointer[skippedChange]  // the latest; nil = none
 
 	stopFollowing context.CancelFunc // ends followCredentials; nil = it does not run
 	following     sync.WaitGroup

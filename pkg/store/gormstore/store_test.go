@@ -19,6 +19,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/store/storetest"
 )
@@ -135,7 +136,7 @@ func testMigrateAtOnce(t *testing.T, dsn string) {
 			if err := s.Migrate(t.Context()); err != nil {
 				t.Error(err)
 			}
-			if _, err := s.Bear(t.Context(), game.Birth{Cluster: "c"}); err != nil {
+			if _, err := s.Bear(t.Context(), store.Birth{Cluster: "c"}); err != nil {
 				t.Error(err)
 			}
 		})
@@ -188,9 +189,9 @@ func testSettlements(t *testing.T, dsn string) {
 }
 
 // handOf is a small result of table 1-1.
-func handOf(hand uint32) game.HandResult {
-	return game.HandResult{
-		Key:     game.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: hand},
+func handOf(hand uint32) store.HandResult {
+	return store.HandResult{
+		Key:     store.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: hand},
 		Hash:    [32]byte{byte(hand)},
 		Players: []game.PlayerID{1, 2, 3, 4}, Names: make([]string, 4), Scores: []int64{-1, -1, -1, 3},
 		Archive: []byte{1}, Last: hand == 5,

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // replacedName maps a name that a moderator has withdrawn to its replacement, so that a round which began under the old name
@@ -79,7 +80,7 @@ func (s *Store) removeOne(ctx context.Context, what string, row any, where strin
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		deleted := tx.Where(where, int64(key)).Delete(row)
 		if deleted.Error == nil && deleted.RowsAffected == 0 {
-			return game.ErrNotFound
+			return store.ErrNotFound
 		}
 		return deleted.Error
 	})

@@ -14,9 +14,10 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Talks = (*Store)(nil)
+var _ store.Talks = (*Store)(nil)
 
 // chatLine is a message in the lobby (low and high are 0), between two players (low is the smaller id), or in a match (see inMatch).
 type chatLine struct {
@@ -72,7 +73,7 @@ func pair(a, b game.PlayerID) (low, high int64) {
 }
 
 // Say implements game.Talks.
-func (s *Store) Say(ctx context.Context, lines []game.Line) (said []game.Line, err error) {
+func (s *Store) Say(ctx context.Context, lines []store.Line) (said []store.Line, err error) {
 	if len(lines) == 0 {
 		return nil, nil
 	}
@@ -88,7 +89,7 @@ func (s *Store) Say(ctx context.Context, lines []game.Line) (said []game.Line, e
 }
 
 // Whisper implements game.Talks.
-func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard bool, err error) {
+func (s *Store) Whisper(ctx context.Context, l store.Line) (said store.Line, heard bool, err error) {
 	if l.To == 0 || l.To == l.Player {
 		return l, false, fmt.Errorf("gormstore: message from player %d to %d", l.Player, l.To)
 	}
@@ -99,13 +100,13 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 			return err
 		}
 		heard = !blocked
-		lines := []game.Line{l}
+		lines := []store.Line{l}
 		fresh, err := s.keep(tx, chatLine{Low: low, High: high, Hidden: blocked}, lines)
 		switch said = lines[0]; {
 		case err != nil:
 			return err
 		case said.Number == 0:
-			return game.ErrMuted
+			return store.ErrMuted
 		case !fresh:
 			return nil
 		}
@@ -132,7 +133,7 @@ func (s *Store) Whisper(ctx context.Context, l game.Line) (said game.Line, heard
 // keep numbers and stores the messages of one conversation, except those of muted and banned players. It locks the conversation's
 // row, so that numbers become visible in order. fresh reports whether any message is new. place has the conversation's key, and
 // says who receives the messages.
-func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool, err error) {
+func (s *Store) keep(tx *gorm.DB, place chatLine, lines []store.Line) (fresh bool, err error) {
 	low, high := place.Low, place.High
 	row := chatTalk{Player: low, Other: high, AtMs: lines[0].At.UnixMilli()}
 	err = tx.Clauses(clause.OnConflict{
@@ -208,8 +209,8 @@ func shownLines(db *gorm.DB) *gorm.DB {
 }
 
 // value converts the row to a game.Line.
-func (r chatLine) value(player game.PlayerID) game.Line {
-	l := game.Line{
+func (r chatLine) value(player game.PlayerID) store.Line {
+	l := store.Line{
 		Number: uint64(r.Number), Player: game.PlayerID(r.Player), Name: r.Name, Text: r.Text, Emote: r.Emote,
 		At: time.UnixMilli(r.AtMs).UTC(), Key: uint64(r.SayKey),
 	}
@@ -220,7 +221,7 @@ func (r chatLine) value(player game.PlayerID) game.Line {
 }
 
 // Lines implements game.Talks.
-func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) (lines []game.Line, last uint64, err error) {
+func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) (lines []store.Line, last uint64, err error) {
 	low, high := pair(player, with)
 	var talk chatTalk
 	var rows []chatLine
@@ -255,7 +256,7 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 }
 
 // Said implements game.Talks.
-func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []game.Line, next uint64, err error) {
+func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.Line, next uint64, err error) {
 	// Only lobby messages have high = 0. Adding low = 0 would let the database scan the whole lobby by its primary key.
 	rows, next, err := s.said(ctx, player, "high = 0", from, limit)
 	for _, r := range rows {
@@ -303,7 +304,7 @@ func (s *Store) said(ctx context.Context, player game.PlayerID, condition string
 }
 
 // Talks implements game.Talks.
-func (s *Store) Talks(ctx context.Context, player game.PlayerID, behind game.Talk, limit int) (talks []game.Talk, err error) {
+func (s *Store) Talks(ctx context.Context, player game.PlayerID, behind store.Talk, limit int) (talks []store.Talk, err error) {
 	var rows []chatTalk
 	err = s.read(ctx, func(db *gorm.DB) error {
 		if at := behind.At.UnixMilli(); behind.With != 0 {
@@ -315,7 +316,7 @@ func (s *Store) Talks(ctx context.Context, player game.PlayerID, behind game.Tal
 		return nil, fmt.Errorf("gormstore: conversations of player %d: %w", player, err)
 	}
 	for _, r := range rows {
-		talks = append(talks, game.Talk{With: game.PlayerID(r.Other), Last: uint64(r.Last), Unread: r.Unread, At: time.UnixMilli(r.AtMs).UTC()})
+		talks = append(talks, store.Talk{With: game.PlayerID(r.Other), Last: uint64(r.Last), Unread: r.Unread, At: time.UnixMilli(r.AtMs).UTC()})
 	}
 	return talks, nil
 }
@@ -384,7 +385,7 @@ func (s *Store) MutedAfter(ctx context.Context, now time.Time, after game.Player
 const linesAround = 10
 
 // Complain implements game.Talks.
-func (s *Store) Complain(ctx context.Context, c game.Complaint) error {
+func (s *Store) Complain(ctx context.Context, c store.Complaint) error {
 	low, high := pair(c.By, c.With)
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var rows []chatLine
@@ -406,7 +407,7 @@ func (s *Store) Complain(ctx context.Context, c game.Complaint) error {
 func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) error {
 	i := slices.IndexFunc(rows, func(r chatLine) bool { return r.Number == report.Number && r.Player != report.Player })
 	if i < 0 {
-		return game.ErrNotFound
+		return store.ErrNotFound
 	}
 	report.About, rows = rows[i].Player, rows[max(0, i-linesAround):min(len(rows), i+linesAround+1)]
 	var speakers []game.PlayerID
@@ -417,7 +418,7 @@ func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) erro
 	if err != nil {
 		return err
 	}
-	var around []game.Line
+	var around []store.Line
 	for _, r := range rows {
 		// Deleting an account erases its name only from reports by or about it, so store other accounts' messages without names.
 		if r.Player != report.Player && r.Player != report.About && who.current[r.Player] != "" {
@@ -435,13 +436,13 @@ func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) erro
 }
 
 // Complaints lists at most limit complaints about a player, newest first.
-func (s *Store) Complaints(ctx context.Context, about game.PlayerID, limit int) (all []game.Complaint, err error) {
+func (s *Store) Complaints(ctx context.Context, about game.PlayerID, limit int) (all []store.Complaint, err error) {
 	var rows []chatReport
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("about = ?", int64(about)).Order("at_ms DESC").Limit(limit).Find(&rows).Error
 	})
 	for _, r := range rows {
-		c := game.Complaint{
+		c := store.Complaint{
 			By: game.PlayerID(r.Player), With: game.PlayerID(r.Other), Number: uint64(r.Number), About: about, Text: r.Text, At: time.UnixMilli(r.AtMs).UTC(),
 		}
 		err = errors.Join(err, json.Unmarshal([]byte(r.Around), &c.Lines))

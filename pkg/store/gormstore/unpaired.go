@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // unpairedEvent is a stay or a challenge that has begun and not ended. It lets the database send the end if the shard or the cluster
@@ -35,7 +36,7 @@ func enqueuePaired(tx *gorm.DB, events []webhook, begun []unpairedEvent) error {
 	}
 	var ended []string
 	for _, e := range events {
-		if e.Type == game.PlayerLeft || e.Type == game.ChallengeEnded {
+		if e.Type == store.PlayerLeft || e.Type == store.ChallengeEnded {
 			ended = append(ended, e.EventID)
 		}
 	}
@@ -82,7 +83,7 @@ func (s *Store) EndInterrupted(ctx context.Context, cluster string, continuing m
 
 // endUnpaired writes end events: for each challenge in rows, and for all stays at each table that has a stay in rows. rows is sorted.
 func (s *Store) endUnpaired(ctx context.Context, cluster string, rows []unpairedEvent) error {
-	var challenges []game.ChallengeEvent
+	var challenges []store.ChallengeEvent
 	var tables []game.TableID
 	for _, row := range rows {
 		if c := row.Data.Challenge; c != nil {

@@ -10,12 +10,13 @@ import (
 	"gorm.io/gorm"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Uploads = (*Store)(nil)
+var _ store.Uploads = (*Store)(nil)
 
 // Upload implements game.Uploads. Two concurrent calls may both take the last free place; the next call removes the excess.
-func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) error {
+func (s *Store) Upload(ctx context.Context, r store.HandResult, often, most int) error {
 	earlier, err := s.uploads(ctx, r.Players[0])
 	if err != nil {
 		return err
@@ -35,7 +36,7 @@ func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) 
 		}
 	}
 	if known == 0 && lately >= often {
-		return game.ErrTooOften
+		return store.ErrTooOften
 	}
 	r.Practice, r.Totals, r.Last = true, nil, true
 	if known > 0 || len(surplus) == 0 {
@@ -48,7 +49,7 @@ func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) 
 }
 
 // settleOver settles a hand, and in the same transaction deletes those of the older hands that have no share link.
-func (s *Store) settleOver(ctx context.Context, r game.HandResult, older []int64) error {
+func (s *Store) settleOver(ctx context.Context, r store.HandResult, older []int64) error {
 	if err := valid(r); err != nil {
 		return err
 	}

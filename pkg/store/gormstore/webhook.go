@@ -15,12 +15,13 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 var (
-	_ game.Webhooks = (*Store)(nil)
-	_ game.Rounds   = (*Store)(nil)
+	_ store.Webhooks = (*Store)(nil)
+	_ store.Rounds   = (*Store)(nil)
 )
 
 // webhook is an event in the outbox.
@@ -31,7 +32,7 @@ type webhook struct {
 	TableID   int64
 	Data      webhookData `gorm:"serializer:json"`
 	CreatedMs int64
-	State     game.WebhookState
+	State     store.WebhookState
 	DueMs     int64
 	Attempts  uint32
 	Failure   string
@@ -40,7 +41,7 @@ type webhook struct {
 
 // webhookData is the JSON of an event. Earlier releases wrote only the result.
 type webhookData struct {
-	game.WebhookResult
+	store.WebhookResult
 	StoredMs   int64    `json:",omitempty"`
 	Generation uint64   `json:",omitempty"`
 	Supersedes []string `json:",omitempty"`
@@ -50,7 +51,7 @@ func (e webhook) storedMs() int64 { return cmp.Or(e.Data.StoredMs, e.CreatedMs) 
 
 // isRecord reports whether a receiver needs to know if the event survived a restore.
 func (e webhook) isRecord() bool {
-	return e.Type != game.TurnStarted && e.Type != game.DrawOffered && e.Type != game.ClusterRestored
+	return e.Type != store.TurnStarted && e.Type != store.DrawOffered && e.Type != store.ClusterRestored
 }
 
 // webhookBatch limits the rows that one statement changes.
@@ -78,11 +79,11 @@ func eventID(cluster string, table game.TableID, which string) string {
 
 // newResult makes the event of a hand or a round. A table that is older than the last restore may have had that result before, in a
 // generation that the database has lost. Its event therefore gets another id, and lists the original ids in Supersedes.
-func (s *Store) newResult(kind, cluster string, table game.TableID, which string, at time.Time, r game.WebhookResult) webhook {
+func (s *Store) newResult(kind, cluster string, table game.TableID, which string, at time.Time, r store.WebhookResult) webhook {
 	data := webhookData{WebhookResult: r, StoredMs: time.Now().UnixMilli(), Generation: s.Restores().Last().Generation}
 	if table.Seq() < data.Generation {
 		data.Supersedes = []string{eventID(cluster, table, which)}
-		if kind != game.HandSettled {
+		if kind != store.HandSettled {
 			data.Supersedes = []string{eventID(cluster, table, "end"), eventID(cluster, table, "void")}
 		}
 		which = fmt.Sprintf("%s-%d", which, data.Generation)
@@ -104,12 +105,12 @@ func (s *Store) conclude(e *webhook, ending wirepb.Ending, view []byte, isJSON b
 		e.Data.Ending = strings.ToLower(strings.TrimPrefix(ending.String(), "ENDING_"))
 	}
 	if len(view) > 0 {
-		if e.FinalView, e.Data.ViewFormat = view, game.ViewBinary; isJSON {
-			e.Data.ViewFormat = game.ViewJSON
+		if e.FinalView, e.Data.ViewFormat = view, store.ViewBinary; isJSON {
+			e.Data.ViewFormat = store.ViewJSON
 		}
 	}
 	if !s.webhooks.Load() {
-		e.State, e.DueMs = game.WebhookKept, e.CreatedMs
+		e.State, e.DueMs = store.WebhookKept, e.CreatedMs
 	}
 }
 
@@ -121,18 +122,18 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 		if !enabled && h.BackendKey == "" {
 			continue
 		}
-		result := game.WebhookResult{
+		result := store.WebhookResult{
 			Game: h.Game, Mode: h.Mode, Queue: h.Queue, Stake: h.Stake, Hand: h.Key.Hand, Players: h.Players, Scores: h.Scores,
 			Teams: h.Teams, BackendKey: h.BackendKey, Drawn: h.Drawn, Rated: h.Counts() && !h.Unrated,
 			Pool: h.pool(), CountsForPoints: new(h.Counts()), UnratedReason: h.UnratedReason,
 		}
 		if enabled {
-			rows = append(rows, s.newResult(game.HandSettled, h.Key.Cluster, h.Key.Table, fmt.Sprint(h.Key.Hand), h.Finished, result))
+			rows = append(rows, s.newResult(store.HandSettled, h.Key.Cluster, h.Key.Table, fmt.Sprint(h.Key.Hand), h.Finished, result))
 		}
 		if h.Last {
 			result.Scores, result.Places, result.LostOnTime = h.RoundTotals, h.Places, h.LostOnTime
 			result.Resigned, result.Forfeited, result.Moves, result.Ratings = h.Resigned, h.Forfeited, h.Moves, h.ratings
-			round := s.newResult(game.RoundEnded, h.Key.Cluster, h.Key.Table, "end", h.Finished, result)
+			round := s.newResult(store.RoundEnded, h.Key.Cluster, h.Key.Table, "end", h.Finished, result)
 			s.conclude(&round, h.Ending, h.View, h.JSON)
 			rows, largest = append(rows, round), max(largest, len(h.View))
 		}
@@ -147,7 +148,7 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 
 // enqueueVoid writes the event of a table that tx voids or closes. It writes none if the round's last hand is already settled, which
 // can happen because the loss of a shard voids its finished tables too.
-func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
+func (s *Store) enqueueVoid(tx *gorm.DB, r store.VoidedRound) error {
 	if !s.webhooks.Load() && r.BackendKey == "" {
 		return nil
 	}
@@ -156,9 +157,9 @@ func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 	if err != nil || ended > 0 {
 		return err
 	}
-	kind, which, result := game.RoundVoided, "void", game.WebhookResult{BackendKey: r.BackendKey, Reason: r.Reason, Aborted: r.Aborted}
+	kind, which, result := store.RoundVoided, "void", store.WebhookResult{BackendKey: r.BackendKey, Reason: r.Reason, Aborted: r.Aborted}
 	if r.Closed != nil {
-		kind, which, result = game.RoundEnded, "end", *r.Closed
+		kind, which, result = store.RoundEnded, "end", *r.Closed
 	}
 	row := s.newResult(kind, r.Cluster, r.Table, which, time.Now(), result)
 	s.conclude(&row, cmp.Or(r.Ending, wirepb.Ending_ENDING_VOIDED), r.View, r.JSON)
@@ -167,19 +168,19 @@ func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 
 // enqueueTurns writes the events of turns, unless they exist. An event's id begins with the match's id and sorts before that of the
 // round's last event. It also includes a hash of the table's id, because prompt numbers may repeat at a restored match's new table.
-func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []game.Turn) error {
+func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []store.Turn) error {
 	if !s.webhooks.Load() {
 		return nil
 	}
 	for some := range slices.Chunk(turns, statementRows) {
 		rows := make([]webhook, len(some))
 		for i, t := range some {
-			kind, which := game.TurnStarted, fmt.Sprintf("act%d-%d", t.Seat, t.Prompt)
-			data := game.WebhookResult{Game: t.Game, Queue: t.Queue, Hand: t.Hand, BackendKey: t.BackendKey, Players: []game.PlayerID{t.Player}, Seat: t.Seat}
+			kind, which := store.TurnStarted, fmt.Sprintf("act%d-%d", t.Seat, t.Prompt)
+			data := store.WebhookResult{Game: t.Game, Queue: t.Queue, Hand: t.Hand, BackendKey: t.BackendKey, Players: []game.PlayerID{t.Player}, Seat: t.Seat}
 			if t.OfferedBy == 0 {
 				data.DeadlineMs = t.Deadline.UnixMilli()
 			} else {
-				kind, which, data.Players = game.DrawOffered, which+"-draw", append(data.Players, t.OfferedBy)
+				kind, which, data.Players = store.DrawOffered, which+"-draw", append(data.Players, t.OfferedBy)
 			}
 			rows[i] = newWebhook(kind, fmt.Sprintf("%s/%d", cluster, t.Table), t.Match, which, time.Now())
 			rows[i].Data.Generation = s.Restores().Last().Generation
@@ -193,27 +194,27 @@ func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []game.Turn) err
 }
 
 // RoundEvent implements game.Rounds.
-func (s *Store) RoundEvent(ctx context.Context, table game.TableID) (game.Webhook, error) {
+func (s *Store) RoundEvent(ctx context.Context, table game.TableID) (store.Webhook, error) {
 	all, err := s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB { // the IDs of hand and turn events sort before "end" and "void"
 		return db.Where("event_id BETWEEN ? AND ?", eventPrefix(table)+"end", eventPrefix(table)+"~").Order("event_id").Limit(1)
 	})
 	if len(all) == 0 {
-		return game.Webhook{}, cmp.Or(err, game.ErrNotFound)
+		return store.Webhook{}, cmp.Or(err, store.ErrNotFound)
 	}
 	return all[0], err
 }
 
-func (s *Store) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB) (all []game.Webhook, err error) {
+func (s *Store) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB) (all []store.Webhook, err error) {
 	var rows []webhook
 	err = s.read(ctx, func(db *gorm.DB) error { return query(db).Find(&rows).Error })
 	for _, r := range rows {
-		e := game.Webhook{
+		e := store.Webhook{
 			Number: uint64(r.ID), ID: r.EventID, Type: r.Type, Table: game.TableID(r.TableID), Result: r.Data.WebhookResult, View: r.FinalView,
 			Created: time.UnixMilli(r.CreatedMs).UTC(), State: r.State, Due: time.UnixMilli(r.DueMs).UTC(), Attempts: r.Attempts, Failure: r.Failure,
 			Stored: time.UnixMilli(r.storedMs()).UTC(), Generation: r.Data.Generation, Supersedes: r.Data.Supersedes,
 		}
-		if r.Type == game.ClusterRestored {
-			e.Restores = slices.DeleteFunc(slices.Clone(s.Restores()), func(r game.Restore) bool { return r.Generation > e.Generation })
+		if r.Type == store.ClusterRestored {
+			e.Restores = slices.DeleteFunc(slices.Clone(s.Restores()), func(r store.Restore) bool { return r.Generation > e.Generation })
 		}
 		all = append(all, e)
 	}
@@ -221,14 +222,14 @@ func (s *Store) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB)
 }
 
 // DueWebhooks implements game.Webhooks.
-func (s *Store) DueWebhooks(ctx context.Context, now time.Time, limit int) ([]game.Webhook, error) {
+func (s *Store) DueWebhooks(ctx context.Context, now time.Time, limit int) ([]store.Webhook, error) {
 	return s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB {
-		return db.Omit("final_view").Where("state = ? AND due_ms <= ?", game.WebhookPending, now.UnixMilli()).Order("due_ms, id").Limit(limit)
+		return db.Omit("final_view").Where("state = ? AND due_ms <= ?", store.WebhookPending, now.UnixMilli()).Order("due_ms, id").Limit(limit)
 	})
 }
 
 // ListWebhooks implements game.Webhooks.
-func (s *Store) ListWebhooks(ctx context.Context, state game.WebhookState, before uint64, limit int) ([]game.Webhook, error) {
+func (s *Store) ListWebhooks(ctx context.Context, state store.WebhookState, before uint64, limit int) ([]store.Webhook, error) {
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}
@@ -238,9 +239,9 @@ func (s *Store) ListWebhooks(ctx context.Context, state game.WebhookState, befor
 }
 
 // RecordWebhooks implements game.Webhooks.
-func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []game.Webhook) error {
+func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []store.Webhook) error {
 	var delivered []int64
-	var failed []game.Webhook
+	var failed []store.Webhook
 	for _, a := range attempts {
 		if a.Failure == "" {
 			delivered = append(delivered, int64(a.Number))
@@ -256,10 +257,10 @@ func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []ga
 				ids[i] = int64(a.Number)
 			}
 			// "+ 0" disables the indexes on state, which would scan all pending events.
-			err := tx.Model(&webhook{}).Where("id IN ? AND state + 0 = ?", ids, game.WebhookPending).Updates(map[string]any{
+			err := tx.Model(&webhook{}).Where("id IN ? AND state + 0 = ?", ids, store.WebhookPending).Updates(map[string]any{
 				"attempts": counted,
-				"due_ms":   caseOf("id", some, func(a game.Webhook) (int64, any) { return int64(a.Number), a.Due.UnixMilli() }),
-				"failure":  caseOf("id", some, func(a game.Webhook) (int64, any) { return int64(a.Number), cut(a.Failure) }),
+				"due_ms":   caseOf("id", some, func(a store.Webhook) (int64, any) { return int64(a.Number), a.Due.UnixMilli() }),
+				"failure":  caseOf("id", some, func(a store.Webhook) (int64, any) { return int64(a.Number), cut(a.Failure) }),
 			}).Error
 			if err != nil {
 				return err
@@ -269,30 +270,30 @@ func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []ga
 			return nil
 		}
 		return tx.Model(&webhook{}).Where("id IN ?", delivered).
-			Updates(map[string]any{"state": game.WebhookDelivered, "due_ms": now.UnixMilli(), "attempts": counted, "failure": ""}).Error
+			Updates(map[string]any{"state": store.WebhookDelivered, "due_ms": now.UnixMilli(), "attempts": counted, "failure": ""}).Error
 	}))
 }
 
 // WebhookBacklog implements game.Webhooks.
-func (s *Store) WebhookBacklog(ctx context.Context) (b game.WebhookBacklog, err error) {
+func (s *Store) WebhookBacklog(ctx context.Context) (b store.WebhookBacklog, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var oldest []int64
-		if err := inState(db, game.WebhookPending).Order("id").Limit(1).Pluck("created_ms", &oldest).Error; err != nil {
+		if err := inState(db, store.WebhookPending).Order("id").Limit(1).Pluck("created_ms", &oldest).Error; err != nil {
 			return err
 		}
 		if len(oldest) > 0 {
 			b.Oldest = time.UnixMilli(oldest[0]).UTC()
 		}
-		if err := inState(db, game.WebhookPending).Count(&b.Pending).Error; err != nil {
+		if err := inState(db, store.WebhookPending).Count(&b.Pending).Error; err != nil {
 			return err
 		}
-		dropped := inState(db, game.WebhookDropped).Select("id").Limit(maxDroppedCounted)
+		dropped := inState(db, store.WebhookDropped).Select("id").Limit(maxDroppedCounted)
 		return db.Table("(?) AS dropped", dropped).Count(&b.Dropped).Error
 	})
 	return b, webhookError(err)
 }
 
-func inState(db *gorm.DB, state game.WebhookState) *gorm.DB {
+func inState(db *gorm.DB, state store.WebhookState) *gorm.DB {
 	return db.Model(&webhook{}).Where("state = ?", state)
 }
 
@@ -303,13 +304,13 @@ func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped
 		if ids, err = s.pendingTurns(db, min(n, webhookBatch)); err != nil || len(ids) > 0 {
 			return err
 		}
-		return inState(db, game.WebhookPending).Where("type <> ?", game.ClusterRestored).Order("id").Limit(min(n, webhookBatch)).Pluck("id", &ids).Error
+		return inState(db, store.WebhookPending).Where("type <> ?", store.ClusterRestored).Order("id").Limit(min(n, webhookBatch)).Pluck("id", &ids).Error
 	})
 	if err != nil || len(ids) == 0 {
 		return 0, webhookError(err)
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
-		done := inState(tx, game.WebhookPending).Where("id IN ?", ids).Updates(map[string]any{"state": game.WebhookDropped, "due_ms": now.UnixMilli()})
+		done := inState(tx, store.WebhookPending).Where("id IN ?", ids).Updates(map[string]any{"state": store.WebhookDropped, "due_ms": now.UnixMilli()})
 		dropped = int(done.RowsAffected)
 		return done.Error
 	})
@@ -318,7 +319,7 @@ func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped
 
 // isReminder reports whether an event only notifies players of a turn, a draw offer or a challenge. These are dropped before any result.
 func isReminder(kind string) bool {
-	return kind == game.TurnStarted || kind == game.DrawOffered || kind == game.ChallengeCreated || kind == game.ChallengeEnded
+	return kind == store.TurnStarted || kind == store.DrawOffered || kind == store.ChallengeCreated || kind == store.ChallengeEnded
 }
 
 // pendingTurns returns up to limit of the oldest pending reminders (see isReminder). No index has the type, so it scans in pages, and
@@ -326,7 +327,7 @@ func isReminder(kind string) bool {
 func (s *Store) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
 	for {
 		var rows []webhook
-		err := inState(db, game.WebhookPending).Select("id, type").Where("id > ?", s.turnsAfter.Load()).Order("id").Limit(webhookBatch).Find(&rows).Error
+		err := inState(db, store.WebhookPending).Select("id, type").Where("id > ?", s.turnsAfter.Load()).Order("id").Limit(webhookBatch).Find(&rows).Error
 		for _, r := range rows {
 			if isReminder(r.Type) && len(ids) < limit {
 				ids = append(ids, r.ID)
@@ -348,7 +349,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 		if err := db.Model(&webhook{}).Order("id DESC").Limit(1).Pluck("id", &newest).Error; err != nil || len(newest) == 0 {
 			return err
 		}
-		for _, state := range []game.WebhookState{game.WebhookDelivered, game.WebhookKept} {
+		for _, state := range []store.WebhookState{store.WebhookDelivered, store.WebhookKept} {
 			for _, old := range []*gorm.DB{
 				inState(db, state).Where("due_ms < ?", before.UnixMilli()), inState(db, state).Where("id <= ?", newest[0]-int64(keep)),
 			} {
@@ -357,11 +358,13 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 				}
 			}
 		}
-		return inState(db, game.WebhookDropped).Where("due_ms < ?", before.Add(-keepDropped).UnixMilli()).Limit(webhookBatch).Pluck("id", &ids).Error
+		return inState(db, store.WebhookDropped).Where("due_ms < ?", before.Add(-keepDropped).UnixMilli()).Limit(webhookBatch).Pluck("id", &ids).Error
 	})
 	if err == nil && len(ids) > 0 {
 		err = s.write(ctx, func(tx *gorm.DB) error {
-			old := func() *gorm.DB { return tx.Model(&webhook{}).Where("id IN ? AND state <> ?", ids, game.WebhookPending) }
+			old := func() *gorm.DB {
+				return tx.Model(&webhook{}).Where("id IN ? AND state <> ?", ids, store.WebhookPending)
+			}
 			var finished int64
 			if err := old().Select("COALESCE(MAX(due_ms), 0)").Scan(&finished).Error; err != nil {
 				return err
@@ -370,7 +373,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 				return err
 			}
 			var ended []string // release 0.5.0 writes end events without deleting their rows in unpaired_events, so delete those here
-			if err := old().Where("type IN ?", []string{game.PlayerLeft, game.ChallengeEnded}).Pluck("event_id", &ended).Error; err != nil {
+			if err := old().Where("type IN ?", []string{store.PlayerLeft, store.ChallengeEnded}).Pluck("event_id", &ended).Error; err != nil {
 				return err
 			}
 			if err := forgetUnpaired(tx, ended); err != nil {
@@ -385,7 +388,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 }
 
 // RedeliverWebhooks implements game.Webhooks.
-func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.WebhookFilter, after uint64) (queued int, next uint64, err error) {
+func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f store.WebhookFilter, after uint64) (queued int, next uint64, err error) {
 	limit := min(cmp.Or(f.Limit, webhookBatch), webhookBatch)
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		query, id := tx.Select("id, created_ms"), "id"
@@ -418,7 +421,7 @@ func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.Web
 		if len(ids) == 0 {
 			return nil
 		}
-		return tx.Model(&webhook{}).Where("id IN ?", ids).Updates(map[string]any{"state": game.WebhookPending, "due_ms": now.UnixMilli(), "attempts": 0, "failure": ""}).Error
+		return tx.Model(&webhook{}).Where("id IN ?", ids).Updates(map[string]any{"state": store.WebhookPending, "due_ms": now.UnixMilli(), "attempts": 0, "failure": ""}).Error
 	})
 	return queued, next, webhookError(err)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // BenchmarkBoard measures batched updates and reads of a leaderboard with a million players, on a real Redis server.
@@ -14,20 +15,20 @@ func BenchmarkBoard(b *testing.B) {
 	const players, batch = 1_000_000, 500
 	s := open(b, "redis://"+startRedis(b))
 	ctx, random, write := b.Context(), rand.New(rand.NewPCG(1, 2)), 0
-	put := func(b *testing.B, updates []game.BoardUpdate) {
+	put := func(b *testing.B, updates []store.BoardUpdate) {
 		write++
 		if err := s.Write(ctx, fmt.Sprint(write-1), fmt.Sprint(write), updates); err != nil {
 			b.Fatal(err)
 		}
 	}
-	update := func(player int) game.BoardUpdate {
-		return game.BoardUpdate{Board: "rating/", Player: game.PlayerID(player + 1), Value: random.Int64N(3000), Reached: time.Unix(1_800_000_000+random.Int64N(1e6), 0)}
+	update := func(player int) store.BoardUpdate {
+		return store.BoardUpdate{Board: "rating/", Player: game.PlayerID(player + 1), Value: random.Int64N(3000), Reached: time.Unix(1_800_000_000+random.Int64N(1e6), 0)}
 	}
 	if err := s.Clear(ctx, "0"); err != nil {
 		b.Fatal(err)
 	}
 	for from := 0; from < players; from += batch {
-		var updates []game.BoardUpdate
+		var updates []store.BoardUpdate
 		for i := range batch {
 			updates = append(updates, update(from+i))
 		}
@@ -36,7 +37,7 @@ func BenchmarkBoard(b *testing.B) {
 	for _, n := range []int{1, batch} {
 		b.Run(fmt.Sprintf("update=%d", n), func(b *testing.B) {
 			for b.Loop() {
-				var updates []game.BoardUpdate
+				var updates []store.BoardUpdate
 				for range n {
 					updates = append(updates, update(random.IntN(players)))
 				}

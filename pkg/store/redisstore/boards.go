@@ -13,6 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Key names. mark identifies the last write, names lists all leaderboards with their expiry times, and board: prefixes each one.
@@ -45,7 +46,7 @@ func (s *connection) Mark(ctx context.Context) (string, error) {
 }
 
 // Write implements game.Boards.
-func (s *connection) Write(ctx context.Context, was, mark string, updates []game.BoardUpdate) error {
+func (s *connection) Write(ctx context.Context, was, mark string, updates []store.BoardUpdate) error {
 	type board struct {
 		until   time.Time
 		members []redis.Z
@@ -68,7 +69,7 @@ func (s *connection) Write(ctx context.Context, was, mark string, updates []game
 		if found, err := tx.Get(ctx, s.prefix+markKey).Result(); err != nil && !errors.Is(err, redis.Nil) {
 			return err
 		} else if found != was {
-			return game.ErrMark
+			return store.ErrMark
 		}
 		var all []string
 		if len(gone) > 0 {
@@ -97,7 +98,7 @@ func (s *connection) Write(ctx context.Context, was, mark string, updates []game
 		return err
 	}, s.prefix+markKey)
 	if errors.Is(err, redis.TxFailedErr) {
-		err = game.ErrMark
+		err = store.ErrMark
 	}
 	if err != nil {
 		return s.failed(err)
@@ -126,7 +127,7 @@ func (s *connection) Clear(ctx context.Context, mark string) error {
 }
 
 // Page implements game.Boards.
-func (s *connection) Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page game.BoardPage, err error) {
+func (s *connection) Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page store.BoardPage, err error) {
 	key, member := s.prefix+boardKey+board, strconv.FormatUint(uint64(player), 10)
 	var mark *redis.StringCmd
 	var names *redis.StringSliceCmd
@@ -143,9 +144,9 @@ func (s *connection) Page(ctx context.Context, board string, player game.PlayerI
 	if err != nil && !errors.Is(err, redis.Nil) {
 		return page, s.failed(err)
 	}
-	page = game.BoardPage{Players: players.Val(), Boards: names.Val(), Mark: mark.Val()}
+	page = store.BoardPage{Players: players.Val(), Boards: names.Val(), Mark: mark.Val()}
 	if rank.Err() == nil && weight.Err() == nil {
-		page.Own = game.Place{Number: rank.Val() + 1, Player: player, Value: valueOf(weight.Val())}
+		page.Own = store.Place{Number: rank.Val() + 1, Player: player, Value: valueOf(weight.Val())}
 		if around > 0 {
 			from = max(1, page.Own.Number-around)
 			listed = s.client().ZRevRangeWithScores(ctx, key, from-1, page.Own.Number+around-1)
@@ -160,13 +161,13 @@ func (s *connection) Page(ctx context.Context, board string, player game.PlayerI
 		if err != nil {
 			return page, fmt.Errorf("redisstore: board %s: %w", board, err)
 		}
-		page.Places = append(page.Places, game.Place{Number: from + int64(i), Player: game.PlayerID(id), Value: valueOf(z.Score)})
+		page.Places = append(page.Places, store.Place{Number: from + int64(i), Player: game.PlayerID(id), Value: valueOf(z.Score)})
 	}
 	return page, nil
 }
 
 // Among implements game.Boards.
-func (s *connection) Among(ctx context.Context, board string, players []game.PlayerID) (places []game.Place, err error) {
+func (s *connection) Among(ctx context.Context, board string, players []game.PlayerID) (places []store.Place, err error) {
 	key := s.prefix + boardKey + board
 	ranks, weights := make([]*redis.IntCmd, len(players)), make([]*redis.FloatCmd, len(players))
 	_, err = s.client().Pipelined(ctx, func(p redis.Pipeliner) error {
@@ -181,9 +182,9 @@ func (s *connection) Among(ctx context.Context, board string, players []game.Pla
 	}
 	for i, player := range players {
 		if ranks[i].Err() == nil && weights[i].Err() == nil {
-			places = append(places, game.Place{Number: ranks[i].Val() + 1, Player: player, Value: valueOf(weights[i].Val())})
+			places = append(places, store.Place{Number: ranks[i].Val() + 1, Player: player, Value: valueOf(weights[i].Val())})
 		}
 	}
-	slices.SortFunc(places, func(a, b game.Place) int { return cmp.Compare(a.Number, b.Number) })
+	slices.SortFunc(places, func(a, b store.Place) int { return cmp.Compare(a.Number, b.Number) })
 	return places, nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 const (
@@ -32,7 +33,7 @@ func (s *connection) boards(ctx context.Context) ([]string, error) {
 }
 
 // Entries returns the board, player and value of every entry that the players have on any leaderboard.
-func (s *connection) Entries(ctx context.Context, players []game.PlayerID) (entries []game.BoardUpdate, err error) {
+func (s *connection) Entries(ctx context.Context, players []game.PlayerID) (entries []store.BoardUpdate, err error) {
 	names, err := s.boards(ctx)
 	if err != nil || len(players) == 0 {
 		return nil, err
@@ -59,7 +60,7 @@ func (s *connection) Entries(ctx context.Context, players []game.PlayerID) (entr
 		if err != nil {
 			return nil, s.failed(err)
 		}
-		entries = append(entries, game.BoardUpdate{Board: names[i/len(players)], Player: players[i%len(players)], Value: valueOf(weight)})
+		entries = append(entries, store.BoardUpdate{Board: names[i/len(players)], Player: players[i%len(players)], Value: valueOf(weight)})
 	}
 	return entries, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/alicebob/miniredis/v2/server"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 func TestEntriesCostOneCommandPerBoard(t *testing.T) {
@@ -21,9 +22,9 @@ func TestEntriesCostOneCommandPerBoard(t *testing.T) {
 	for p := range game.PlayerID(players) {
 		ids = append(ids, p)
 	}
-	var want, updates []game.BoardUpdate
+	var want, updates []store.BoardUpdate
 	for i := range boards {
-		u := game.BoardUpdate{Board: fmt.Sprintf("board/%02d", i), Player: ids[3*i], Value: int64(i-1) << 40}
+		u := store.BoardUpdate{Board: fmt.Sprintf("board/%02d", i), Player: ids[3*i], Value: int64(i-1) << 40}
 		want = append(want, u)
 		u.Reached = time.Unix(lastSecond, 0) // the value 0 then has the Redis score 0, which must not read as an absent member
 		updates = append(updates, u)

@@ -18,6 +18,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 )
 
 func must(t *testing.T, err error) {
@@ -319,19 +320,19 @@ func testInspect(t *testing.T, s *Store) {
 			t.Errorf("attempt %d: %v, %v", i, ok, err)
 		}
 	}
-	var updates []game.BoardUpdate
+	var updates []store.BoardUpdate
 	var all []game.PlayerID
 	for p := range game.PlayerID(400) { // one large board, and more small ones than one call scans
 		board := "large/"
 		if p < 2*maxScans {
 			board = fmt.Sprint("small/mode ", uint64(p))
 		}
-		updates, all = append(updates, game.BoardUpdate{Board: board, Player: p, Value: -int64(p)}), append(all, p)
+		updates, all = append(updates, store.BoardUpdate{Board: board, Player: p, Value: -int64(p)}), append(all, p)
 	}
 	must(t, s.Clear(ctx, "m"))
 	must(t, s.Write(ctx, "m", "m", updates))
 	entries, err := s.Entries(ctx, []game.PlayerID{399, 1000, 3})
-	if want := []game.BoardUpdate{updates[399], updates[3]}; err != nil || !slices.Equal(entries, want) {
+	if want := []store.BoardUpdate{updates[399], updates[3]}; err != nil || !slices.Equal(entries, want) {
 		t.Errorf("entries = %v, %v; want %v", entries, err, want)
 	}
 	must(t, inner(s).client().Del(ctx, inner(s).prefix+boardKey+"small/mode 0").Err())

@@ -30,9 +30,10 @@ import (
 	"github.com/redis/go-redis/v9/maintnotifications"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-var _ game.Boards = (*Store)(nil)
+var _ store.Boards = (*Store)(nil)
 
 // quiet disables the library's own logging to standard error. It must run before the first client is created.
 var quiet = sync.OnceFunc(logging.Disable)
@@ -57,11 +58,11 @@ type Store struct{ commands }
 // would otherwise instantiate that library's generics again in every package that can reach a Store, at seconds each.
 type commands interface {
 	Mark(ctx context.Context) (string, error)
-	Write(ctx context.Context, was, mark string, updates []game.BoardUpdate) error
+	Write(ctx context.Context, was, mark string, updates []store.BoardUpdate) error
 	Clear(ctx context.Context, mark string) error
-	Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page game.BoardPage, err error)
-	Among(ctx context.Context, board string, players []game.PlayerID) (places []game.Place, err error)
-	Entries(ctx context.Context, players []game.PlayerID) (entries []game.BoardUpdate, err error)
+	Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page store.BoardPage, err error)
+	Among(ctx context.Context, board string, players []game.PlayerID) (places []store.Place, err error)
+	Entries(ctx context.Context, players []game.PlayerID) (entries []store.BoardUpdate, err error)
 	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
 	Monitor(log *slog.Logger)
 	Close() error

@@ -17,6 +17,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/daemon"
+	"teahouse/pkg/store"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -119,7 +120,7 @@ func testBoards(t *testing.T, s *Store) {
 		t.Errorf("tries are forgotten after %v", left)
 	}
 	at := time.Unix(1_800_000_000, 0)
-	page := func(board string, player game.PlayerID, from, limit, around int64) (numbers []int64, players []game.PlayerID, p game.BoardPage) {
+	page := func(board string, player game.PlayerID, from, limit, around int64) (numbers []int64, players []game.PlayerID, p store.BoardPage) {
 		t.Helper()
 		p, err := s.Page(ctx, board, player, from, limit, around)
 		if err != nil {
@@ -136,16 +137,16 @@ func testBoards(t *testing.T, s *Store) {
 	if _, players, p := page("a/", 1, 1, 10, 0); len(players) != 0 || p.Players != 0 || p.Own.Number != 0 {
 		t.Errorf("a board that is not there: %+v", p)
 	}
-	var updates []game.BoardUpdate
+	var updates []store.BoardUpdate
 	for i := range 9 { // players tie in pairs (1 and 2, 3 and 4, …), and the second of each reached the value earlier
-		updates = append(updates, game.BoardUpdate{Board: "a/", Player: game.PlayerID(i + 1), Value: int64(-(i / 2) * 1000), Reached: at.Add(-time.Duration(i) * time.Second)})
+		updates = append(updates, store.BoardUpdate{Board: "a/", Player: game.PlayerID(i + 1), Value: int64(-(i / 2) * 1000), Reached: at.Add(-time.Duration(i) * time.Second)})
 	}
-	updates = append(updates, game.BoardUpdate{Board: "b/x", Player: 1<<64 - 1, Value: 1 << 40, Reached: at, Until: time.Now().Add(time.Hour)})
+	updates = append(updates, store.BoardUpdate{Board: "b/x", Player: 1<<64 - 1, Value: 1 << 40, Reached: at, Until: time.Now().Add(time.Hour)})
 	if err := s.Write(ctx, "", "m1", updates); err != nil {
 		t.Fatal(err)
 	}
 	if numbers, players, p := page("a/", 5, 3, 4, 0); !slices.Equal(numbers, []int64{3, 4, 5, 6}) || !slices.Equal(players, []game.PlayerID{4, 3, 6, 5}) ||
-		p.Players != 9 || p.Own != (game.Place{Number: 6, Player: 5, Value: -2000}) || p.Places[0].Value != -1000 || p.Mark != "m1" || !slices.Equal(p.Boards, []string{"b/x", "a/"}) {
+		p.Players != 9 || p.Own != (store.Place{Number: 6, Player: 5, Value: -2000}) || p.Places[0].Value != -1000 || p.Mark != "m1" || !slices.Equal(p.Boards, []string{"b/x", "a/"}) {
 		t.Errorf("the third place to the sixth: %v %v %+v", numbers, players, p)
 	}
 	for around, want := range map[int64][]int64{1: {5, 6, 7}, 4: {2, 3, 4, 5, 6, 7, 8, 9}, 49: {1, 2, 3, 4, 5, 6, 7, 8, 9}} {
@@ -157,7 +158,7 @@ func testBoards(t *testing.T, s *Store) {
 		t.Errorf("around who has no place: %v", numbers)
 	}
 	among, err := s.Among(ctx, "a/", []game.PlayerID{5, 77, 4})
-	if want := []game.Place{{Number: 3, Player: 4, Value: -1000}, {Number: 6, Player: 5, Value: -2000}}; err != nil || !slices.Equal(among, want) {
+	if want := []store.Place{{Number: 3, Player: 4, Value: -1000}, {Number: 6, Player: 5, Value: -2000}}; err != nil || !slices.Equal(among, want) {
 		t.Errorf("among some are %+v, %v", among, err)
 	}
 	if _, players, p := page("b/x", 0, 1, 10, 0); !slices.Equal(players, []game.PlayerID{1<<64 - 1}) || p.Places[0].Value != 1<<40 {
@@ -165,8 +166,8 @@ func testBoards(t *testing.T, s *Store) {
 	}
 
 	// A write with a stale mark is rejected and changes nothing.
-	lower := []game.BoardUpdate{{Board: "a/", Player: 2, Value: -9000, Reached: at}}
-	if err := s.Write(ctx, "m0", "m2", lower); !errors.Is(err, game.ErrMark) {
+	lower := []store.BoardUpdate{{Board: "a/", Player: 2, Value: -9000, Reached: at}}
+	if err := s.Write(ctx, "m0", "m2", lower); !errors.Is(err, store.ErrMark) {
 		t.Errorf("another mark: %v", err)
 	}
 	if _, players, _ := page("a/", 0, 1, 1, 0); players[0] != 2 {
@@ -178,14 +179,14 @@ func testBoards(t *testing.T, s *Store) {
 	if _, players, p := page("a/", 2, 1, 1, 0); players[0] != 1 || p.Own.Number != 9 {
 		t.Errorf("after another write: %+v", p)
 	}
-	past := []game.BoardUpdate{{Board: "old/", Player: 1, Reached: at, Until: time.Now().Add(-time.Hour)}}
+	past := []store.BoardUpdate{{Board: "old/", Player: 1, Reached: at, Until: time.Now().Add(-time.Hour)}}
 	if err := s.Write(ctx, "m2", "m3", past); err != nil {
 		t.Fatal(err)
 	}
 	if _, players, p := page("old/", 1, 1, 1, 0); len(players) != 0 || len(p.Boards) != 2 || inner(s).client().ZCard(ctx, inner(s).prefix+namesKey).Val() != 2 {
 		t.Errorf("a board whose time is over: %+v", p)
 	}
-	if err := s.Write(ctx, "m3", "m3", []game.BoardUpdate{{Player: 1, Gone: true}, {Player: 1<<64 - 1, Gone: true}}); err != nil {
+	if err := s.Write(ctx, "m3", "m3", []store.BoardUpdate{{Player: 1, Gone: true}, {Player: 1<<64 - 1, Gone: true}}); err != nil {
 		t.Fatal(err)
 	}
 	if _, players, p := page("a/", 1, 1, 2, 0); players[0] == 1 || p.Players != 8 || p.Own.Number != 0 {

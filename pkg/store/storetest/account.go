@@ -11,25 +11,26 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-func someone(player game.PlayerID, name string) game.Account {
-	return game.Account{Player: player, Name: name, Key: "key of " + name, Password: "$argon2id$v=19$", Created: finished}
+func someone(player game.PlayerID, name string) store.Account {
+	return store.Account{Player: player, Name: name, Key: "key of " + name, Password: "$argon2id$v=19$", Created: finished}
 }
 
 func testAccounts(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	ann := someone(1<<63+7, "Ann 安")
-	ann.Logins = []game.Login{{Family: 1<<63 + 9, Device: "Chrome", Origin: 1<<64 - 1, Since: finished}}
+	ann.Logins = []store.Login{{Family: 1<<63 + 9, Device: "Chrome", Origin: 1<<64 - 1, Since: finished}}
 	ann.Codes = [][]byte{{0, 255}, {1}}
-	ann.Look, ann.Origins, ann.Reset = "key of Arn", []uint64{1<<64 - 1}, game.Reset{Code: []byte{7}, Until: finished}
+	ann.Look, ann.Origins, ann.Reset = "key of Arn", []uint64{1<<64 - 1}, store.Reset{Code: []byte{7}, Until: finished}
 	if err := s.Register(ctx, ann); err != nil {
 		t.Fatal(err)
 	}
 	other := open()
-	for name, look := range map[string]func() (game.Account, error){
-		"by name":   func() (game.Account, error) { return other.Named(ctx, ann.Key) },
-		"by player": func() (game.Account, error) { return other.Account(ctx, ann.Player) },
+	for name, look := range map[string]func() (store.Account, error){
+		"by name":   func() (store.Account, error) { return other.Named(ctx, ann.Key) },
+		"by player": func() (store.Account, error) { return other.Account(ctx, ann.Player) },
 	} {
 		if a, err := look(); err != nil || !reflect.DeepEqual(a, ann) {
 			t.Errorf("%s: %+v, %v; want %+v", name, a, err, ann)
@@ -39,19 +40,19 @@ func testAccounts(t *testing.T, open Opener) {
 		"a taken name":     s.Register(ctx, someone(8, ann.Name)),
 		"a second account": s.Register(ctx, someone(ann.Player, "Bo")),
 	} {
-		want := map[string]error{"a taken name": game.ErrNameTaken, "a second account": game.ErrHasAccount}[what]
+		want := map[string]error{"a taken name": store.ErrNameTaken, "a second account": store.ErrHasAccount}[what]
 		if !errors.Is(err, want) {
 			t.Errorf("%s: %v, want %v", what, err, want)
 		}
 	}
 	double := someone(8, "Cy")
 	double.Look = ann.Key
-	wantError(t, "a name that looks like a taken one", s.Register(ctx, double), game.ErrNameTaken)
-	wantError(t, "a name that a taken one looks like", s.Register(ctx, someone(8, "Arn")), game.ErrNameTaken)
-	if _, err := s.Account(ctx, 8); !errors.Is(err, game.ErrNotFound) {
+	wantError(t, "a name that looks like a taken one", s.Register(ctx, double), store.ErrNameTaken)
+	wantError(t, "a name that a taken one looks like", s.Register(ctx, someone(8, "Arn")), store.ErrNameTaken)
+	if _, err := s.Account(ctx, 8); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("who could not register has an account: %v", err)
 	}
-	if _, err := s.Named(ctx, "key of Bo"); !errors.Is(err, game.ErrNotFound) {
+	if _, err := s.Named(ctx, "key of Bo"); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a refused name leads somewhere: %v", err)
 	}
 	bot := someone(ann.Player+1, "bot-1")
@@ -59,20 +60,20 @@ func testAccounts(t *testing.T, open Opener) {
 	if err := s.Register(ctx, bot); err != nil {
 		t.Fatal(err)
 	}
-	if bots, err := other.Owned(ctx, ann.Player); err != nil || !reflect.DeepEqual(bots, []game.Account{bot}) {
+	if bots, err := other.Owned(ctx, ann.Player); err != nil || !reflect.DeepEqual(bots, []store.Account{bot}) {
 		t.Errorf("bots are %+v, %v", bots, err)
 	}
 	if bots, err := s.Owned(ctx, bot.Player); err != nil || len(bots) != 0 {
 		t.Errorf("a bot's bots are %+v, %v", bots, err)
 	}
 	refused := errors.New("no")
-	if _, err := s.Change(ctx, ann.Player, finished, func(a *game.Account) error { a.Banned = true; return refused }); !errors.Is(err, refused) {
+	if _, err := s.Change(ctx, ann.Player, finished, func(a *store.Account) error { a.Banned = true; return refused }); !errors.Is(err, refused) {
 		t.Errorf("a refused change: %v", err)
 	}
 	if a, err := s.Account(ctx, ann.Player); err != nil || a.Banned {
 		t.Errorf("a refused change was made: %+v, %v", a, err)
 	}
-	if _, err := s.Change(ctx, 8, finished, func(*game.Account) error { return nil }); !errors.Is(err, game.ErrNotFound) {
+	if _, err := s.Change(ctx, 8, finished, func(*store.Account) error { return nil }); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a change of nobody: %v", err)
 	}
 }
@@ -84,26 +85,26 @@ func testRename(t *testing.T, open Opener) {
 		t.Fatal(err)
 	}
 	rename := func(player game.PlayerID, name string, at time.Time) error {
-		_, err := s.Change(ctx, player, at, func(a *game.Account) error {
+		_, err := s.Change(ctx, player, at, func(a *store.Account) error {
 			a.Name, a.Key, a.Renamed = name, someone(0, name).Key, at
 			return nil
 		})
 		return err
 	}
-	soon, late := finished.Add(game.NameKept-time.Millisecond), finished.Add(game.NameKept)
+	soon, late := finished.Add(store.NameKept-time.Millisecond), finished.Add(store.NameKept)
 	for _, step := range []struct {
 		player game.PlayerID
 		name   string
 		at     time.Time
 		want   error
 	}{
-		{7, "Bo", finished, game.ErrNameTaken},
+		{7, "Bo", finished, store.ErrNameTaken},
 		{7, "Cy", finished, nil},
-		{8, "Ann", soon, game.ErrNameTaken},
+		{8, "Ann", soon, store.ErrNameTaken},
 		{7, "Ann", finished, nil},
 		{7, "Cy", finished, nil},
 		{8, "Ann", late, nil},
-		{7, "Ann", late, game.ErrNameTaken},
+		{7, "Ann", late, store.ErrNameTaken},
 	} {
 		if err := rename(step.player, step.name, step.at); !errors.Is(err, step.want) {
 			t.Errorf("%+v: %v", step, err)
@@ -114,7 +115,7 @@ func testRename(t *testing.T, open Opener) {
 			t.Errorf("%s is %+v, %v", name, a, err)
 		}
 	}
-	if _, err := s.Named(ctx, someone(0, "Bo").Key); !errors.Is(err, game.ErrNotFound) {
+	if _, err := s.Named(ctx, someone(0, "Bo").Key); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a name that was given up leads somewhere: %v", err)
 	}
 }
@@ -133,7 +134,7 @@ func testDeleteAccount(t *testing.T, open Opener) {
 	if err := s.Delete(ctx, 7, "deleted"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Account(ctx, 7); !errors.Is(err, game.ErrNotFound) {
+	if _, err := s.Account(ctx, 7); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("the account is there: %v", err)
 	}
 	if p, err := s.Profile(ctx, 7); err != nil || p.Name != "deleted" || p.Score != 6 {
@@ -160,7 +161,7 @@ func testAccountsAtOnce(t *testing.T, open Opener) {
 			switch {
 			case err == nil && !got.CompareAndSwap(0, int64(player)):
 				t.Errorf("players %d and %d have one name", player, got.Load())
-			case err != nil && !errors.Is(err, game.ErrNameTaken):
+			case err != nil && !errors.Is(err, store.ErrNameTaken):
 				t.Error(err)
 			}
 		})
@@ -169,8 +170,8 @@ func testAccountsAtOnce(t *testing.T, open Opener) {
 	player := game.PlayerID(got.Load())
 	for i := range n {
 		all.Go(func() {
-			_, err := stores[i%2].Change(ctx, player, finished, func(a *game.Account) error {
-				a.Logins = append(a.Logins, game.Login{Family: uint64(i + 1), Device: fmt.Sprint(i)})
+			_, err := stores[i%2].Change(ctx, player, finished, func(a *store.Account) error {
+				a.Logins = append(a.Logins, store.Login{Family: uint64(i + 1), Device: fmt.Sprint(i)})
 				return nil
 			})
 			if err != nil {
@@ -191,20 +192,20 @@ func testBotsAtOnce(t *testing.T, open Opener) {
 		b.Owner = 1
 		return s.Register(ctx, b)
 	}
-	wantError(t, "a bot of nobody", bot(0), game.ErrNotFound)
+	wantError(t, "a bot of nobody", bot(0), store.ErrNotFound)
 	if err := s.Register(ctx, someone(1, "Ann")); err != nil {
 		t.Fatal(err)
 	}
 	var making sync.WaitGroup
-	for i := range 2 * game.MaxBots {
+	for i := range 2 * store.MaxBots {
 		making.Go(func() {
-			if err := bot(i); err != nil && !errors.Is(err, game.ErrBotsFull) {
+			if err := bot(i); err != nil && !errors.Is(err, store.ErrBotsFull) {
 				t.Error(err)
 			}
 		})
 	}
 	making.Wait()
-	if bots, err := s.Owned(ctx, 1); err != nil || len(bots) != game.MaxBots {
+	if bots, err := s.Owned(ctx, 1); err != nil || len(bots) != store.MaxBots {
 		t.Errorf("%d bots, %v", len(bots), err)
 	}
 }
@@ -220,12 +221,12 @@ func testNameHeld(t *testing.T, open Opener) {
 	}
 	a := someone(1, "Ann")
 	a.Key, a.Look = "former", "former"
-	rename := func(a *game.Account) error { a.Key, a.Look = "key", "look"; return nil }
+	rename := func(a *store.Account) error { a.Key, a.Look = "key", "look"; return nil }
 	if err := errors.Join(s.Register(ctx, a), second(s.Change(ctx, 1, finished, rename))); err != nil {
 		t.Fatal(err)
 	}
 	for key, want := range map[string][2]bool{"key": {true, true}, "look": {true, true}, "former": {true, false}, "free": {}} {
-		for i, at := range []time.Time{finished, finished.Add(game.NameKept)} {
+		for i, at := range []time.Time{finished, finished.Add(store.NameKept)} {
 			if held, err := names.NameHeld(ctx, []string{"other", key}, at); err != nil || held != want[i] {
 				t.Errorf("%q at %v: held = %v, %v", key, at, held, err)
 			}

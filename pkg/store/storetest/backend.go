@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -28,12 +29,12 @@ func optional[Contract any](t *testing.T, s Store) Contract {
 
 func testExternalLogins(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
-	logins := optional[game.ExternalLogins](t, s)
-	user := func(subject string) game.ExternalLogin {
-		return game.ExternalLogin{Issuer: "https://id.example", Subject: subject}
+	logins := optional[store.ExternalLogins](t, s)
+	user := func(subject string) store.ExternalLogin {
+		return store.ExternalLogin{Issuer: "https://id.example", Subject: subject}
 	}
-	account := func(id game.PlayerID) game.Account {
-		return game.Account{Player: id, Name: fmt.Sprint("P", id), Key: fmt.Sprint("p", id), Created: finished}
+	account := func(id game.PlayerID) store.Account {
+		return store.Account{Player: id, Name: fmt.Sprint("P", id), Key: fmt.Sprint("p", id), Created: finished}
 	}
 	expect := func(what string, err, want error) {
 		t.Helper()
@@ -41,7 +42,7 @@ func testExternalLogins(t *testing.T, open Opener) {
 			t.Fatalf("%s: got %v, want %v", what, err, want)
 		}
 	}
-	users := []game.ExternalLogin{user("ann"), user("Ann"), user("ann "), {Issuer: "https://id.examplea", Subject: "nn"}}
+	users := []store.ExternalLogin{user("ann"), user("Ann"), user("ann "), {Issuer: "https://id.examplea", Subject: "nn"}}
 	for i, u := range users {
 		expect("register", logins.RegisterExternal(ctx, account(game.PlayerID(i+1)), u), nil)
 	}
@@ -51,14 +52,14 @@ func testExternalLogins(t *testing.T, open Opener) {
 		}
 	}
 
-	expect("a second account for a subject", logins.RegisterExternal(ctx, account(5), user("ann")), game.ErrLinked)
+	expect("a second account for a subject", logins.RegisterExternal(ctx, account(5), user("ann")), store.ErrLinked)
 	_, err := s.Account(ctx, 5)
-	expect("the account of a failed registration", err, game.ErrNotFound)
+	expect("the account of a failed registration", err, store.ErrNotFound)
 	taken := account(5)
 	taken.Key = "p1"
-	expect("a taken name", logins.RegisterExternal(ctx, taken, user("bo")), game.ErrNameTaken)
-	expect("linking a missing account", logins.LinkExternal(ctx, 5, user("bo")), game.ErrNotFound)
-	expect("a second subject for an account", logins.LinkExternal(ctx, 1, user("bo")), game.ErrLinked)
+	expect("a taken name", logins.RegisterExternal(ctx, taken, user("bo")), store.ErrNameTaken)
+	expect("linking a missing account", logins.LinkExternal(ctx, 5, user("bo")), store.ErrNotFound)
+	expect("a second subject for an account", logins.LinkExternal(ctx, 1, user("bo")), store.ErrLinked)
 	expect("a subject of another issuer", logins.LinkExternal(ctx, 4, user("bo")), nil)
 
 	expect("delete", s.Delete(ctx, 2, "deleted"), nil)
@@ -69,21 +70,21 @@ func testExternalLogins(t *testing.T, open Opener) {
 	expect("registering after deletion", logins.RegisterExternal(ctx, account(6), user("Ann")), nil)
 
 	if guests, ok := logins.(interface {
-		ExternalGuest(context.Context, game.ExternalLogin) (game.Account, error)
-		LinkGuest(context.Context, game.PlayerID, game.ExternalLogin) error
+		ExternalGuest(context.Context, store.ExternalLogin) (store.Account, error)
+		LinkGuest(context.Context, game.PlayerID, store.ExternalLogin) error
 	}); ok {
 		expect("linking a guest", guests.LinkGuest(ctx, 7, user("anonymous")), nil)
-		expect("a second guest for a subject", guests.LinkGuest(ctx, 8, user("anonymous")), game.ErrLinked)
+		expect("a second guest for a subject", guests.LinkGuest(ctx, 8, user("anonymous")), store.ErrLinked)
 		if a, err := guests.ExternalGuest(ctx, user("anonymous")); err != nil || a.Player != 7 {
 			t.Errorf("the guest is %d, %v", a.Player, err)
 		}
 		expect("the guest's account", logins.RegisterExternal(ctx, account(7), user("anonymous")), nil)
 		_, err := guests.ExternalGuest(ctx, user("anonymous"))
-		expect("the guest of a user with an account", err, game.ErrNotFound)
-		expect("a second account for a player", logins.RegisterExternal(ctx, account(7), user("other")), game.ErrHasAccount)
+		expect("the guest of a user with an account", err, store.ErrNotFound)
+		expect("a second account for a player", logins.RegisterExternal(ctx, account(7), user("other")), store.ErrHasAccount)
 		_, err = logins.External(ctx, user("anonymous"))
 		expect("the first subject after that", err, nil)
-		expect("an alias, which is no issuer", logins.LinkExternal(ctx, 7, game.ExternalLogin{Subject: "https://id.example#oid"}), nil)
+		expect("an alias, which is no issuer", logins.LinkExternal(ctx, 7, store.ExternalLogin{Subject: "https://id.example#oid"}), nil)
 	}
 
 	if lister, ok := logins.(interface {
@@ -97,17 +98,17 @@ func testExternalLogins(t *testing.T, open Opener) {
 	var racing sync.WaitGroup
 	errs := make([]error, 4)
 	for i := range errs {
-		other := optional[game.ExternalLogins](t, open())
+		other := optional[store.ExternalLogins](t, open())
 		racing.Go(func() { errs[i] = other.RegisterExternal(ctx, account(game.PlayerID(10+i)), user("cy")) })
 	}
 	racing.Wait()
-	if rest := slices.DeleteFunc(slices.Clone(errs), func(err error) bool { return errors.Is(err, game.ErrLinked) }); len(rest) != 1 || rest[0] != nil {
+	if rest := slices.DeleteFunc(slices.Clone(errs), func(err error) bool { return errors.Is(err, store.ErrLinked) }); len(rest) != 1 || rest[0] != nil {
 		t.Errorf("concurrent registrations of one subject: %v; want one success", errs)
 	}
 }
 
 // eventsIn describes the events in a state, oldest first.
-func eventsIn(t *testing.T, outbox game.Webhooks, state game.WebhookState) (all []string) {
+func eventsIn(t *testing.T, outbox store.Webhooks, state store.WebhookState) (all []string) {
 	t.Helper()
 	events, err := outbox.ListWebhooks(t.Context(), state, 0, 100)
 	if err != nil {
@@ -121,7 +122,7 @@ func eventsIn(t *testing.T, outbox game.Webhooks, state game.WebhookState) (all 
 
 func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
-	outbox := optional[game.Webhooks](t, s)
+	outbox := optional[store.Webhooks](t, s)
 	if err := s.Settle(ctx, result(9, 1, 1, 2, 0, 4)); err != nil { // writes no event, because webhooks are not enabled yet
 		t.Fatal(err)
 	}
@@ -136,14 +137,14 @@ func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
 	if s.Settle(ctx, result(2, 1, 1, 2, 0, 4)) == nil {
 		t.Fatal("a hand of a void table was settled")
 	}
-	if got, want := eventsIn(t, outbox, game.WebhookPending), []string{"hand.settled 1/1", "hand.settled 1/2", "round.ended 1/2", "round.voided 2/0"}; !slices.Equal(got, want) {
+	if got, want := eventsIn(t, outbox, store.WebhookPending), []string{"hand.settled 1/1", "hand.settled 1/2", "round.ended 1/2", "round.voided 2/0"}; !slices.Equal(got, want) {
 		t.Fatalf("events %q, want %q", got, want)
 	}
 	due, err := outbox.DueWebhooks(ctx, finished, 10)
 	if err != nil || len(due) != 4 {
 		t.Fatalf("%d events are due, %v; want 4", len(due), err)
 	}
-	want := game.WebhookResult{Game: "mahjong", Queue: "standard", Stake: 1, Hand: 2, Players: last.Players, Scores: last.RoundTotals, CountsForPoints: new(!last.Practice)}
+	want := store.WebhookResult{Game: "mahjong", Queue: "standard", Stake: 1, Hand: 2, Players: last.Players, Scores: last.RoundTotals, CountsForPoints: new(!last.Practice)}
 	if round := due[2]; !reflect.DeepEqual(round.Result, want) || !round.Created.Equal(finished) {
 		t.Errorf("the round's event is %+v, want %+v", round, want)
 	}
@@ -155,19 +156,19 @@ func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
 // A round's ratings are in its own pool, and reach its event and a leader that settles the round again.
 func testRatingChanges(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
-	history, rounds, standings := optional[game.RatingHistory](t, s), optional[game.Rounds](t, s), optional[game.Standings](t, s)
-	var all []game.HandResult
+	history, rounds, standings := optional[store.RatingHistory](t, s), optional[store.Rounds](t, s), optional[store.Standings](t, s)
+	var all []store.HandResult
 	for i, pool := range []string{"", "blitz", "blitz", "blitz"} {
 		r := result(game.TableID(10+i), 1, 1, 2, 0, 4)
 		r.Last, r.RoundTotals, r.Totals, r.BackendKey = true, r.Scores, []int64{3, 2, 1, 0}, "key"
-		r.Mode, r.Pool, r.Resigned, r.Forfeited, r.Moves = "tiny", pool, []int{1}, []int{3}, []game.MoveCount{{Own: 2, Auto: 1}, {}, {}, {}}
+		r.Mode, r.Pool, r.Resigned, r.Forfeited, r.Moves = "tiny", pool, []int{1}, []int{3}, []store.MoveCount{{Own: 2, Auto: 1}, {}, {}, {}}
 		all = append(all, r)
 	}
 	all[3].Totals, all[3].Unrated, all[3].UnratedReason = nil, true, "bots"
 	for _, r := range append(all, all[1]) {
 		mustSettle(t, s, r)
 	}
-	var first []*game.RatingChange
+	var first []*store.RatingChange
 	for _, r := range all {
 		changes, err := history.RatingChanges(ctx, r.Key)
 		e, eventErr := rounds.RoundEvent(ctx, r.Key.Table)
@@ -190,8 +191,8 @@ func testRatingChanges(t *testing.T, open Opener) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rated := slices.ContainsFunc(found[0].Skills, func(k game.Skill) bool { return k.Mode == "blitz" && k.Rating == first[2].After })
-	scored := slices.ContainsFunc(found[0].Gains, func(g game.Gain) bool { return g.Mode == "blitz" && g.Score == 3*all[0].Scores[0] })
+	rated := slices.ContainsFunc(found[0].Skills, func(k store.Skill) bool { return k.Mode == "blitz" && k.Rating == first[2].After })
+	scored := slices.ContainsFunc(found[0].Gains, func(g store.Gain) bool { return g.Mode == "blitz" && g.Score == 3*all[0].Scores[0] })
 	if !rated || !scored {
 		t.Errorf("the winner's standing is %+v", found[0])
 	}
@@ -199,7 +200,7 @@ func testRatingChanges(t *testing.T, open Opener) {
 
 func testRoundEvents(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
-	outbox, rounds := optional[game.Webhooks](t, s), optional[game.Rounds](t, s)
+	outbox, rounds := optional[store.Webhooks](t, s), optional[store.Rounds](t, s)
 	view := bytes.Repeat([]byte{0xff}, budget.View)
 	end := func(table game.TableID, key string) {
 		t.Helper()
@@ -207,7 +208,7 @@ func testRoundEvents(t *testing.T, open Opener) {
 		r.Last, r.RoundTotals, r.Teams = true, r.Scores, []int{1, 2, 1, 2}
 		r.BackendKey, r.Ending, r.View = key, wirepb.Ending_ENDING_TIMEOUT, view
 		r.Unrated, r.LostOnTime = true, []int{2}
-		voided := game.VoidedRound{Cluster: "c1", Table: table + 1, BackendKey: key, Reason: "rain", View: []byte("{}"), JSON: true}
+		voided := store.VoidedRound{Cluster: "c1", Table: table + 1, BackendKey: key, Reason: "rain", View: []byte("{}"), JSON: true}
 		if err := errors.Join(s.Settle(ctx, r), rounds.VoidRound(ctx, voided)); err != nil {
 			t.Fatal(err)
 		}
@@ -216,25 +217,25 @@ func testRoundEvents(t *testing.T, open Opener) {
 	end(20, "match-7")
 	outbox.EnableWebhooks()
 	end(30, "match-7")
-	if _, err := rounds.RoundEvent(ctx, 10); !errors.Is(err, game.ErrNotFound) {
+	if _, err := rounds.RoundEvent(ctx, 10); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a table without a backend: %v", err)
 	}
 	for _, table := range []game.TableID{20, 30} {
 		e, err := rounds.RoundEvent(ctx, table)
-		if r := e.Result; err != nil || r.BackendKey != "match-7" || r.Ending != "timeout" || r.ViewFormat != game.ViewBinary || len(r.Teams) != 4 || !bytes.Equal(e.View, view) {
+		if r := e.Result; err != nil || r.BackendKey != "match-7" || r.Ending != "timeout" || r.ViewFormat != store.ViewBinary || len(r.Teams) != 4 || !bytes.Equal(e.View, view) {
 			t.Errorf("table %d: %+v with a view of %d bytes, %v", table, r, len(e.View), err)
 		}
 		if e.Result.Rated || !slices.Equal(e.Result.LostOnTime, []int{2}) {
 			t.Errorf("table %d: %+v, want an unrated round that seat 2 has lost on time", table, e.Result)
 		}
 		e, err = rounds.RoundEvent(ctx, table+1)
-		want := game.WebhookResult{BackendKey: "match-7", Ending: "voided", Reason: "rain", ViewFormat: game.ViewJSON}
+		want := store.WebhookResult{BackendKey: "match-7", Ending: "voided", Reason: "rain", ViewFormat: store.ViewJSON}
 		if err != nil || !reflect.DeepEqual(e.Result, want) || string(e.View) != "{}" {
 			t.Errorf("table %d: %+v, %v", table+1, e, err)
 		}
 	}
 	due, err := outbox.DueWebhooks(ctx, time.Now(), 10)
-	if err != nil || len(due) != 3 || slices.ContainsFunc(due, func(e game.Webhook) bool { return e.Table < 30 || e.View != nil }) {
+	if err != nil || len(due) != 3 || slices.ContainsFunc(due, func(e store.Webhook) bool { return e.Table < 30 || e.View != nil }) {
 		t.Errorf("%d events are due, %v; want the last 3, without views", len(due), err)
 	}
 	if n, err := outbox.ExpireWebhooks(ctx, time.Now().Add(time.Hour), 100); n == 0 || err != nil {
@@ -244,18 +245,18 @@ func testRoundEvents(t *testing.T, open Opener) {
 
 func testOpenTableEvents(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
-	outbox, rounds, stays := optional[game.Webhooks](t, s), optional[game.Rounds](t, s), optional[game.Stays](t, s)
+	outbox, rounds, stays := optional[store.Webhooks](t, s), optional[store.Rounds](t, s), optional[store.Stays](t, s)
 	outbox.EnableWebhooks()
 	hand := result(10, 1, 1, 2, 3, 4)
 	hand.Drawn = true
 	mustSettle(t, s, hand)
-	events := []game.StayEvent{
-		{Type: game.PlayerArrived, Table: 10, Player: 1, Stay: game.Stay{Number: 1}},
-		{Type: game.PlayerLeft, Table: 10, Player: 1, Reason: game.LeftAbsent, Stay: game.Stay{Number: 1, Score: -3}},
+	events := []store.StayEvent{
+		{Type: store.PlayerArrived, Table: 10, Player: 1, Stay: store.Stay{Number: 1}},
+		{Type: store.PlayerLeft, Table: 10, Player: 1, Reason: game.LeftAbsent, Stay: store.Stay{Number: 1, Score: -3}},
 	}
-	closed := game.VoidedRound{Cluster: "c1", Table: 10, Ending: wirepb.Ending_ENDING_PLAYED, Closed: &game.WebhookResult{Hand: 1}}
+	closed := store.VoidedRound{Cluster: "c1", Table: 10, Ending: wirepb.Ending_ENDING_PLAYED, Closed: &store.WebhookResult{Hand: 1}}
 	for range 2 {
-		aborted := game.VoidedRound{Cluster: "c1", Table: 11, Aborted: true}
+		aborted := store.VoidedRound{Cluster: "c1", Table: 11, Aborted: true}
 		if err := errors.Join(stays.RecordStays(ctx, "c1", events), rounds.VoidRound(ctx, closed), rounds.VoidRound(ctx, aborted)); err != nil {
 			t.Fatal(err)
 		}
@@ -267,7 +268,7 @@ func testOpenTableEvents(t *testing.T, open Opener) {
 	if left := due[2].Result; !due[0].Result.Drawn || left.Reason != game.LeftAbsent || left.Stay.Score != -3 || !due[4].Result.Aborted {
 		t.Errorf("the events are %+v", due)
 	}
-	if e, err := rounds.RoundEvent(ctx, 10); err != nil || e.Type != game.RoundEnded || e.Result.Ending != "played" {
+	if e, err := rounds.RoundEvent(ctx, 10); err != nil || e.Type != store.RoundEnded || e.Result.Ending != "played" {
 		t.Errorf("the closed table's last event is %+v, %v", e, err)
 	}
 	if _, err := s.Archive(ctx, hand.Key, 1); err != nil {
@@ -277,7 +278,7 @@ func testOpenTableEvents(t *testing.T, open Opener) {
 
 func testWebhookDelivery(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
-	outbox := optional[game.Webhooks](t, s)
+	outbox := optional[store.Webhooks](t, s)
 	outbox.EnableWebhooks()
 	for i, table := range []game.TableID{1, 10, 2, 3} {
 		r := result(table, 1, 1, 2, 3, 4)
@@ -287,10 +288,10 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 		}
 	}
 	now := finished.Add(time.Minute)
-	due := func(at time.Time, want ...game.TableID) []game.Webhook {
+	due := func(at time.Time, want ...game.TableID) []store.Webhook {
 		t.Helper()
 		events, err := outbox.DueWebhooks(ctx, at, 10)
-		if err != nil || !slices.EqualFunc(events, want, func(e game.Webhook, id game.TableID) bool { return e.Table == id }) {
+		if err != nil || !slices.EqualFunc(events, want, func(e store.Webhook, id game.TableID) bool { return e.Table == id }) {
 			t.Fatalf("due: %+v, %v; want tables %d", events, err, want)
 		}
 		return events
@@ -309,19 +310,19 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 		t.Fatalf("dropped %d, %v; want 1", n, err)
 	}
 	b, err := outbox.WebhookBacklog(ctx)
-	if want := (game.WebhookBacklog{Pending: 2, Dropped: 1, Oldest: finished.Add(2 * time.Second)}); b != want || err != nil {
+	if want := (store.WebhookBacklog{Pending: 2, Dropped: 1, Oldest: finished.Add(2 * time.Second)}); b != want || err != nil {
 		t.Errorf("backlog %+v, %v; want %+v", b, err, want)
 	}
 
 	for _, c := range []struct {
-		filter game.WebhookFilter
+		filter store.WebhookFilter
 		want   []game.TableID
 	}{
-		{game.WebhookFilter{State: game.WebhookDropped}, []game.TableID{2, 3, 10}},
-		{game.WebhookFilter{ID: events[2].ID}, []game.TableID{2}},
-		{game.WebhookFilter{Table: 1}, []game.TableID{1}},
-		{game.WebhookFilter{Since: finished.Add(2 * time.Second)}, []game.TableID{2, 3}},
-		{game.WebhookFilter{ID: "evt_unknown"}, nil},
+		{store.WebhookFilter{State: store.WebhookDropped}, []game.TableID{2, 3, 10}},
+		{store.WebhookFilter{ID: events[2].ID}, []game.TableID{2}},
+		{store.WebhookFilter{Table: 1}, []game.TableID{1}},
+		{store.WebhookFilter{Since: finished.Add(2 * time.Second)}, []game.TableID{2, 3}},
+		{store.WebhookFilter{ID: "evt_unknown"}, nil},
 	} {
 		if n, next, err := outbox.RedeliverWebhooks(ctx, now, c.filter, 0); err != nil || next != 0 || (n == 0) != (c.want == nil) {
 			t.Fatalf("redeliver %+v: %d, %d, %v", c.filter, n, next, err)
@@ -331,10 +332,10 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 		}
 	}
 
-	if n, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{Since: finished, Limit: 1}, 0); n != 1 || err != nil {
+	if n, _, err := outbox.RedeliverWebhooks(ctx, now, store.WebhookFilter{Since: finished, Limit: 1}, 0); n != 1 || err != nil {
 		t.Errorf("a batch with a limit of 1 has %d events, %v", n, err)
 	}
-	if _, _, err := outbox.RedeliverWebhooks(ctx, now, game.WebhookFilter{Table: 1}, 0); err != nil {
+	if _, _, err := outbox.RedeliverWebhooks(ctx, now, store.WebhookFilter{Table: 1}, 0); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
@@ -349,7 +350,7 @@ func testWebhookDelivery(t *testing.T, open Opener) {
 		if _, err := outbox.ExpireWebhooks(ctx, c.before, c.keep); err != nil {
 			t.Fatal(err)
 		}
-		if left := eventsIn(t, outbox, game.WebhookDelivered); !slices.Equal(left, c.left) {
+		if left := eventsIn(t, outbox, store.WebhookDelivered); !slices.Equal(left, c.left) {
 			t.Errorf("after expiry before %v, keeping %d: %q, want %q", c.before, c.keep, left, c.left)
 		}
 	}

@@ -10,17 +10,17 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-func piece(n, size int) game.Piece {
-	return game.Piece{Object: [32]byte{byte(n), 1}, Number: n % 10, Size: int64(size)}
+func piece(n, size int) store.Piece {
+	return store.Piece{Object: [32]byte{byte(n), 1}, Number: n % 10, Size: int64(size)}
 }
 
 // putObject stores an object in one part of one piece, as node/storage/buckets does.
-func putObject(t *testing.T, s Store, b game.Bucket, name string, p game.Piece) game.Object {
+func putObject(t *testing.T, s Store, b store.Bucket, name string, p store.Piece) store.Object {
 	t.Helper()
-	o, part, err := s.Reserve(t.Context(), game.Object{Bucket: b.ID, Name: name, At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1, At: finished}, p)
+	o, part, err := s.Reserve(t.Context(), store.Object{Bucket: b.ID, Name: name, At: finished, Ends: finished.Add(time.Hour)}, store.Part{Number: 1, At: finished}, p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,20 +31,20 @@ func putObject(t *testing.T, s Store, b game.Bucket, name string, p game.Piece) 
 	return o
 }
 
-func named(all []game.Bucket, err error) func(name string) (game.Bucket, error) {
-	return func(name string) (game.Bucket, error) {
-		i := slices.IndexFunc(all, func(b game.Bucket) bool { return b.Name == name })
+func named(all []store.Bucket, err error) func(name string) (store.Bucket, error) {
+	return func(name string) (store.Bucket, error) {
+		i := slices.IndexFunc(all, func(b store.Bucket) bool { return b.Name == name })
 		if err != nil || i < 0 {
-			return game.Bucket{}, errors.Join(err, game.ErrNotFound)
+			return store.Bucket{}, errors.Join(err, store.ErrNotFound)
 		}
 		return all[i], nil
 	}
 }
 
-func bucketOf(t *testing.T, s Store, name string, quota int64) game.Bucket {
+func bucketOf(t *testing.T, s Store, name string, quota int64) store.Bucket {
 	t.Helper()
-	initial := game.Bucket{Name: name, Owner: "films", Keep: time.Hour, Made: finished}
-	if err := s.ChangeBucket(t.Context(), initial, game.BucketChange{Quota: &quota}); err != nil {
+	initial := store.Bucket{Name: name, Owner: "films", Keep: time.Hour, Made: finished}
+	if err := s.ChangeBucket(t.Context(), initial, store.BucketChange{Quota: &quota}); err != nil {
 		t.Fatal(err)
 	}
 	b, err := named(s.Buckets(t.Context()))(name)
@@ -69,15 +69,15 @@ func testBuckets(t *testing.T, open Opener) {
 	if all, err := s.Buckets(ctx); err != nil || len(all) != 2 || all[0] != b {
 		t.Errorf("%+v, %v", all, err)
 	}
-	key := game.BucketKey{Access: "A", Secret: "hush", Owner: "films", ReadsOnly: true, Made: finished}
+	key := store.BucketKey{Access: "A", Secret: "hush", Owner: "films", ReadsOnly: true, Made: finished}
 	if err := s.AddBucketKey(ctx, key); err != nil {
 		t.Fatal(err)
 	}
-	if all, err := s.BucketKeys(ctx); err != nil || !reflect.DeepEqual(all, []game.BucketKey{key}) {
+	if all, err := s.BucketKeys(ctx); err != nil || !reflect.DeepEqual(all, []store.BucketKey{key}) {
 		t.Errorf("%+v, %v", all, err)
 	}
 	wantError(t, "a key twice", s.DropBucketKey(ctx, "A"), nil)
-	wantError(t, "a key that is gone", s.DropBucketKey(ctx, "A"), game.ErrNotFound)
+	wantError(t, "a key that is gone", s.DropBucketKey(ctx, "A"), store.ErrNotFound)
 
 	one := putObject(t, s, b, "a/ä", piece(1, 40))
 	if got, err := s.Object(ctx, b.ID, "a/ä"); err != nil || !reflect.DeepEqual(got, one) {
@@ -93,14 +93,14 @@ func testBuckets(t *testing.T, open Opener) {
 			t.Errorf("%q from %q: %+v, %v", c.prefix, c.from, list, err)
 		}
 	}
-	_, _, err := s.Reserve(ctx, game.Object{Bucket: b.ID, Name: "more", Ends: finished}, game.Part{Number: 1}, piece(4, 31))
-	wantError(t, "more than the quota", err, game.ErrQuota)
+	_, _, err := s.Reserve(ctx, store.Object{Bucket: b.ID, Name: "more", Ends: finished}, store.Part{Number: 1}, piece(4, 31))
+	wantError(t, "more than the quota", err, store.ErrQuota)
 	wantUsed(t, s, "clips", 71)
 
 	// Publishing under a name replaces the previous object, whose bytes count until they are deleted.
 	three := putObject(t, s, b, "a/b", piece(5, 10))
 	wantUsed(t, s, "clips", 81)
-	if pieces, err := s.Pieces(ctx, three.ID); err != nil || !reflect.DeepEqual(pieces, []game.Piece{piece(5, 10)}) {
+	if pieces, err := s.Pieces(ctx, three.ID); err != nil || !reflect.DeepEqual(pieces, []store.Piece{piece(5, 10)}) {
 		t.Errorf("%+v, %v", pieces, err)
 	}
 	ended, err := s.EndedObjects(ctx, finished, 9)
@@ -110,20 +110,20 @@ func testBuckets(t *testing.T, open Opener) {
 	if pieces, kept, err := s.KnownPieces(ctx, [32]byte{1, 1}, 2); err != nil || len(pieces) != 2 || pieces[0].Object != piece(2, 0).Object || !reflect.DeepEqual(kept, []bool{false, true}) {
 		t.Errorf("%+v, %v, %v", pieces, kept, err)
 	}
-	wantError(t, "pieces of what is not gone", s.ForgetPieces(ctx, three.ID, []game.Piece{piece(5, 10)}), game.ErrNotFound)
-	wantError(t, "pieces", s.ForgetPieces(ctx, two.ID, []game.Piece{piece(2, 30)}), nil)
-	wantError(t, "pieces twice", s.ForgetPieces(ctx, two.ID, []game.Piece{piece(2, 30)}), game.ErrNotFound)
+	wantError(t, "pieces of what is not gone", s.ForgetPieces(ctx, three.ID, []store.Piece{piece(5, 10)}), store.ErrNotFound)
+	wantError(t, "pieces", s.ForgetPieces(ctx, two.ID, []store.Piece{piece(2, 30)}), nil)
+	wantError(t, "pieces twice", s.ForgetPieces(ctx, two.ID, []store.Piece{piece(2, 30)}), store.ErrNotFound)
 	wantUsed(t, s, "clips", 51)
 
-	wantError(t, "a bucket with objects", s.DropBucket(ctx, "clips"), game.ErrNotEmpty)
+	wantError(t, "a bucket with objects", s.DropBucket(ctx, "clips"), store.ErrNotEmpty)
 	wantError(t, "a bucket", s.DropBucket(ctx, "other"), nil)
-	wantError(t, "no bucket", s.DropBucket(ctx, "other"), game.ErrNotFound)
+	wantError(t, "no bucket", s.DropBucket(ctx, "other"), store.ErrNotFound)
 	wantError(t, "an object", s.Remove(ctx, one, finished), nil)
 	_, err = s.Object(ctx, b.ID, "a/ä")
-	wantError(t, "a removed object", err, game.ErrNotFound)
+	wantError(t, "a removed object", err, store.ErrNotFound)
 
-	for _, change := range []game.BucketChange{{}, {Quota: new(int64(0))}, {Keep: new(time.Minute)}, {Owner: new("radio")}} {
-		wantError(t, "a change", s.ChangeBucket(ctx, game.Bucket{Name: "clips", Owner: "stale", Quota: 7}, change), nil)
+	for _, change := range []store.BucketChange{{}, {Quota: new(int64(0))}, {Keep: new(time.Minute)}, {Owner: new("radio")}} {
+		wantError(t, "a change", s.ChangeBucket(ctx, store.Bucket{Name: "clips", Owner: "stale", Quota: 7}, change), nil)
 		b = change.Apply(b)
 		if got, err := named(s.Buckets(ctx))("clips"); err != nil || got.Owner != b.Owner || got.Quota != b.Quota || got.Keep != b.Keep {
 			t.Errorf("%+v, %v; want %+v", got, err, b)
@@ -134,13 +134,13 @@ func testBuckets(t *testing.T, open Opener) {
 func testUploads(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	b := bucketOf(t, s, "clips", 0)
-	up, err := s.OpenUpload(ctx, game.Object{Bucket: b.ID, Name: "film", At: finished, Ends: finished.Add(time.Hour)})
+	up, err := s.OpenUpload(ctx, store.Object{Bucket: b.ID, Name: "film", At: finished, Ends: finished.Add(time.Hour)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	part := func(number, from int) game.Part {
+	part := func(number, from int) store.Part {
 		t.Helper()
-		own, p := game.Object{Bucket: b.ID, Name: up.Name, Ends: finished}, game.Part{Number: number, At: finished}
+		own, p := store.Object{Bucket: b.ID, Name: up.Name, Ends: finished}, store.Part{Number: number, At: finished}
 		for i := range 2 {
 			var err error
 			if own, p, err = s.Reserve(ctx, own, p, piece(from+i, 5)); err != nil {
@@ -157,10 +157,10 @@ func testUploads(t *testing.T, open Opener) {
 	}
 	two, old, left := part(2, 10), part(1, 20), part(3, 30)
 	one := part(1, 40)
-	if _, _, err := s.Reserve(ctx, up, game.Part{Number: 9, At: finished}, piece(50, 5)); err != nil { // an upload that never finishes
+	if _, _, err := s.Reserve(ctx, up, store.Part{Number: 9, At: finished}, piece(50, 5)); err != nil { // an upload that never finishes
 		t.Fatal(err)
 	}
-	if all, err := s.Parts(ctx, up.ID); err != nil || !reflect.DeepEqual(all, []game.Part{one, two, left}) {
+	if all, err := s.Parts(ctx, up.ID); err != nil || !reflect.DeepEqual(all, []store.Part{one, two, left}) {
 		t.Errorf("%+v, %v", all, err)
 	}
 	if got, err := s.OpenedUpload(ctx, b.ID, up.Upload); err != nil || got.ID != up.ID {
@@ -170,20 +170,20 @@ func testUploads(t *testing.T, open Opener) {
 		t.Errorf("%+v, %v", all, err)
 	}
 	up.Size, up.Tag = 20, "x-2"
-	wantError(t, "a part that was replaced", s.Publish(ctx, up, []uint64{old.ID, two.ID}, finished), game.ErrNotFound)
+	wantError(t, "a part that was replaced", s.Publish(ctx, up, []uint64{old.ID, two.ID}, finished), store.ErrNotFound)
 	up.Ends = time.Time{}
 	wantError(t, "an upload", s.Publish(ctx, up, []uint64{one.ID, two.ID}, finished), nil)
 	wantError(t, "who has given it up, or did not hear that it is finished", s.Remove(ctx, up, finished), nil)
 	if got, err := s.Object(ctx, b.ID, "film"); err != nil || got.ID != up.ID {
 		t.Errorf("a finished upload was taken for one that was given up: %+v, %v", got, err)
 	}
-	wantError(t, "an upload twice", s.Publish(ctx, up, []uint64{one.ID, two.ID}, finished), game.ErrNotFound)
+	wantError(t, "an upload twice", s.Publish(ctx, up, []uint64{one.ID, two.ID}, finished), store.ErrNotFound)
 	pieces, err := s.Pieces(ctx, up.ID)
-	if want := []game.Piece{piece(40, 5), piece(41, 5), piece(10, 5), piece(11, 5)}; err != nil || !reflect.DeepEqual(pieces, want) {
+	if want := []store.Piece{piece(40, 5), piece(41, 5), piece(10, 5), piece(11, 5)}; err != nil || !reflect.DeepEqual(pieces, want) {
 		t.Errorf("%+v, %v", pieces, err)
 	}
-	_, _, err = s.Reserve(ctx, up, game.Part{Number: 4}, piece(60, 5))
-	wantError(t, "a part of what is finished", err, game.ErrNotFound)
+	_, _, err = s.Reserve(ctx, up, store.Part{Number: 4}, piece(60, 5))
+	wantError(t, "a part of what is finished", err, store.ErrNotFound)
 	wantUsed(t, s, "clips", 20)
 	ended, err := s.EndedObjects(ctx, finished, 9)
 	if err != nil || len(ended) != 2 {
@@ -195,7 +195,7 @@ func testUploads(t *testing.T, open Opener) {
 			t.Fatal(err)
 		}
 		for _, p := range pieces {
-			wantError(t, "a piece", s.ForgetPieces(ctx, o.ID, []game.Piece{p}), nil)
+			wantError(t, "a piece", s.ForgetPieces(ctx, o.ID, []store.Piece{p}), nil)
 		}
 	}
 	wantUsed(t, s, "clips", 20)
@@ -222,12 +222,12 @@ func testPublishAtOnce(t *testing.T, open Opener) {
 		for range 2 {
 			mu.Lock()
 			next++
-			p := game.Piece{Object: [32]byte{byte(next), 7}, Size: 3}
+			p := store.Piece{Object: [32]byte{byte(next), 7}, Size: 3}
 			mu.Unlock()
-			var o game.Object
-			var part game.Part
+			var o store.Object
+			var part store.Part
 			patiently(t, func() (err error) {
-				o, part, err = s.Reserve(t.Context(), game.Object{Bucket: b.ID, Name: "one", At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1}, p)
+				o, part, err = s.Reserve(t.Context(), store.Object{Bucket: b.ID, Name: "one", At: finished, Ends: finished.Add(time.Hour)}, store.Part{Number: 1}, p)
 				return err
 			})
 			o.Tag, o.Ends = fmt.Sprint(worker), time.Time{}
@@ -244,13 +244,13 @@ func testPublishAtOnce(t *testing.T, open Opener) {
 }
 
 // beginAndStop interrupts a clip of player 7 after one piece.
-func beginAndStop(t *testing.T, s Store, b game.Bucket, p game.Piece) error {
-	ctx, most := t.Context(), game.Allowance{Prefix: game.ClipsOf(7), Objects: 2, Bytes: 35}
-	o, err := s.OpenWithin(ctx, game.Object{Bucket: b.ID, Name: most.Prefix + "half", Size: 25, At: finished, Ends: finished}, most)
+func beginAndStop(t *testing.T, s Store, b store.Bucket, p store.Piece) error {
+	ctx, most := t.Context(), store.Allowance{Prefix: store.ClipsOf(7), Objects: 2, Bytes: 35}
+	o, err := s.OpenWithin(ctx, store.Object{Bucket: b.ID, Name: most.Prefix + "half", Size: 25, At: finished, Ends: finished}, most)
 	if err != nil {
 		return err
 	}
-	_, _, err = s.Reserve(ctx, o, game.Part{Number: 1, At: finished}, p)
+	_, _, err = s.Reserve(ctx, o, store.Part{Number: 1, At: finished}, p)
 	wantError(t, "a renewal", s.RenewUpload(ctx, o.ID, finished.Add(time.Hour)), nil)
 	if ended, err := s.EndedUploads(ctx, finished, 9); err != nil || len(ended) != 0 {
 		t.Error("a renewed upload has expired")
@@ -271,21 +271,21 @@ func forgetEnded(t *testing.T, s Store) {
 // testClips: concurrent uploads stay within the player's allowance, and deleting the account expires the clips.
 func testClips(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	b := bucketOf(t, s, game.ClipsBucket, 100)
-	own := putObject(t, s, b, game.ClipsOf(7)+"a", piece(1, 10))
-	putObject(t, s, b, game.ClipsOf(77)+"a", piece(2, 10))
+	b := bucketOf(t, s, store.ClipsBucket, 100)
+	own := putObject(t, s, b, store.ClipsOf(7)+"a", piece(1, 10))
+	putObject(t, s, b, store.ClipsOf(77)+"a", piece(2, 10))
 	begin := func(size int64) error {
-		o := game.Object{Bucket: b.ID, Name: game.ClipsOf(7) + "b", Size: size, At: finished, Ends: finished.Add(time.Hour)}
-		_, err := s.OpenWithin(ctx, o, game.Allowance{Prefix: game.ClipsOf(7), Objects: 4, Bytes: 35})
+		o := store.Object{Bucket: b.ID, Name: store.ClipsOf(7) + "b", Size: size, At: finished, Ends: finished.Add(time.Hour)}
+		_, err := s.OpenWithin(ctx, o, store.Allowance{Prefix: store.ClipsOf(7), Objects: 4, Bytes: 35})
 		return err
 	}
 	for n, size := range []int{70, 70, 51} { // 191 bytes exceed five allowances by 16
 		wantError(t, "an upload after interrupted ones", beginAndStop(t, s, b, piece(10+n, size)), nil)
-		wantUsed(t, s, game.ClipsBucket, 20)
+		wantUsed(t, s, store.ClipsBucket, 20)
 	}
-	wantError(t, "too many interrupted uploads", begin(10), game.ErrAllowance)
+	wantError(t, "too many interrupted uploads", begin(10), store.ErrAllowance)
 	forgetEnded(t, s)
-	wantUsed(t, s, game.ClipsBucket, 20)
+	wantUsed(t, s, store.ClipsBucket, 20)
 
 	var all sync.WaitGroup
 	var begun atomic.Int32
@@ -293,7 +293,7 @@ func testClips(t *testing.T, open Opener) {
 		all.Go(func() {
 			if err := begin(10); err == nil {
 				begun.Add(1)
-			} else if !errors.Is(err, game.ErrAllowance) {
+			} else if !errors.Is(err, store.ErrAllowance) {
 				t.Error(err)
 			}
 		})
@@ -302,14 +302,14 @@ func testClips(t *testing.T, open Opener) {
 		t.Errorf("%d uploads have begun, want 2", begun.Load())
 	}
 	wantError(t, "the fourth", begin(1), nil)
-	wantError(t, "the fifth", begin(1), game.ErrAllowance)
-	wantError(t, "more than the bucket has", begin(81), game.ErrQuota)
+	wantError(t, "the fifth", begin(1), store.ErrAllowance)
+	wantError(t, "more than the bucket has", begin(81), store.ErrQuota)
 
-	late, part, err := s.Reserve(ctx, game.Object{Bucket: b.ID, Name: game.ClipsOf(7) + "late", At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1, At: finished}, piece(3, 1))
+	late, part, err := s.Reserve(ctx, store.Object{Bucket: b.ID, Name: store.ClipsOf(7) + "late", At: finished, Ends: finished.Add(time.Hour)}, store.Part{Number: 1, At: finished}, piece(3, 1))
 	if err := errors.Join(err, s.Register(ctx, someone(7, "Ann")), s.Delete(ctx, 7, "deleted")); err != nil {
 		t.Fatal(err)
 	}
-	wantError(t, "an upload that outlasts its account", s.Publish(ctx, late, []uint64{part.ID}, finished), game.ErrNotFound)
+	wantError(t, "an upload that outlasts its account", s.Publish(ctx, late, []uint64{part.ID}, finished), store.ErrNotFound)
 	if ended, err := s.EndedObjects(ctx, finished, 9); err != nil || len(ended) != 1 || ended[0].ID != own.ID {
 		t.Errorf("with the account have ended %+v, %v", ended, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // workers is how many goroutines use a store at once.
@@ -36,7 +37,7 @@ func testSameHandAtOnce(t *testing.T, open Opener) {
 		}
 	})
 	for seat, p := range r.Players {
-		wantProfile(t, open(), game.Profile{Player: p, Score: r.Scores[seat], Hands: 1})
+		wantProfile(t, open(), store.Profile{Player: p, Score: r.Scores[seat], Hands: 1})
 	}
 }
 
@@ -73,7 +74,7 @@ func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
 }
 
 func testTwoResultsAtOnce(t *testing.T, open Opener) {
-	results := [2]game.HandResult{}
+	results := [2]store.HandResult{}
 	for i := range results {
 		results[i] = result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 		results[i].Hash[0] = byte(i)
@@ -84,7 +85,7 @@ func testTwoResultsAtOnce(t *testing.T, open Opener) {
 		switch err := s.Settle(t.Context(), results[which]); {
 		case err == nil:
 			settled[which].Add(1)
-		case errors.Is(err, game.ErrResultConflict):
+		case errors.Is(err, store.ErrResultConflict):
 			refused[which].Add(1)
 		default:
 			t.Errorf("worker %d: %v", w, err)
@@ -98,7 +99,7 @@ func testTwoResultsAtOnce(t *testing.T, open Opener) {
 		t.Errorf("settled %d and %d, refused %d and %d; want one result everywhere",
 			settled[0].Load(), settled[1].Load(), refused[0].Load(), refused[1].Load())
 	}
-	wantProfile(t, open(), game.Profile{Player: 1, Score: 6, Hands: 1})
+	wantProfile(t, open(), store.Profile{Player: 1, Score: 6, Hands: 1})
 }
 
 // testOverlappingHands settles hands of few players in many seatings, each by two workers: a lost
@@ -120,12 +121,12 @@ func testOverlappingHands(t *testing.T, open Opener) {
 			}
 		}
 	})
-	want := make(map[game.PlayerID]*game.Profile)
+	want := make(map[game.PlayerID]*store.Profile)
 	for n := range workers / 2 * rounds {
 		r := result(1, 1, seating(n)...)
 		for seat, p := range r.Players {
 			if want[p] == nil {
-				want[p] = &game.Profile{Player: p}
+				want[p] = &store.Profile{Player: p}
 			}
 			want[p].Score += r.Scores[seat]
 			want[p].Hands++
@@ -138,10 +139,10 @@ func testOverlappingHands(t *testing.T, open Opener) {
 }
 
 func testBirthAtOnce(t *testing.T, open Opener) {
-	var inForce [workers]game.Birth
+	var inForce [workers]store.Birth
 	together(open, func(w int, s Store) {
 		var err error
-		proposal := game.Birth{Cluster: fmt.Sprintf("cluster %d", w), Created: finished}
+		proposal := store.Birth{Cluster: fmt.Sprintf("cluster %d", w), Created: finished}
 		if inForce[w], err = s.Bear(t.Context(), proposal); err != nil {
 			t.Errorf("worker %d: %v", w, err)
 		}

@@ -8,23 +8,23 @@ import (
 	"testing"
 	"time"
 
-	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // testConditionalBuckets covers the optional methods behind S3's conditional writes, CORS and part checksums.
-func testConditionalBuckets(t *testing.T, store Store) {
-	s, ok := store.(interface {
-		PublishOver(ctx context.Context, o game.Object, parts []uint64, gone time.Time, previous uint64) error
+func testConditionalBuckets(t *testing.T, db Store) {
+	s, ok := db.(interface {
+		PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error
 		RemoveCurrent(ctx context.Context, object uint64, gone time.Time) error
-		PartPieces(ctx context.Context, part uint64) ([]game.Piece, error)
+		PartPieces(ctx context.Context, part uint64) ([]store.Piece, error)
 		SetBucketCORS(ctx context.Context, bucket uint64, document string) error
 	})
 	if !ok {
 		return
 	}
-	ctx, b := t.Context(), bucketOf(t, store, "conditional", 0)
+	ctx, b := t.Context(), bucketOf(t, db, "conditional", 0)
 	wantError(t, "CORS", s.SetBucketCORS(ctx, b.ID, "<规则/>"), nil)
-	if got := bucketOf(t, store, "conditional", 0).CORS; got != "<规则/>" {
+	if got := bucketOf(t, db, "conditional", 0).CORS; got != "<规则/>" {
 		t.Errorf("after ChangeBucket, the CORS configuration is %q", got)
 	}
 
@@ -35,11 +35,11 @@ func testConditionalBuckets(t *testing.T, store Store) {
 		results, ids := make([]error, 4), make([]uint64, 4)
 		for i := range results {
 			p := piece(200+10*round+i, 1)
-			o, part, err := store.Reserve(ctx, game.Object{Bucket: b.ID, Name: "lock", At: finished, Ends: finished.Add(time.Hour)}, game.Part{Number: 1, At: finished}, p)
+			o, part, err := db.Reserve(ctx, store.Object{Bucket: b.ID, Name: "lock", At: finished, Ends: finished.Add(time.Hour)}, store.Part{Number: 1, At: finished}, p)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got, err := s.PartPieces(ctx, part.ID); err != nil || !slices.Equal(got, []game.Piece{p}) {
+			if got, err := s.PartPieces(ctx, part.ID); err != nil || !slices.Equal(got, []store.Piece{p}) {
 				t.Errorf("the pieces of a part: %+v, %v", got, err)
 			}
 			ids[i] = o.ID
@@ -49,16 +49,16 @@ func testConditionalBuckets(t *testing.T, store Store) {
 		for i, err := range results {
 			if err == nil {
 				winners = append(winners, ids[i])
-			} else if !errors.Is(err, game.ErrReplaced) {
+			} else if !errors.Is(err, store.ErrReplaced) {
 				t.Error(err)
 			}
 		}
-		current, err := store.Object(ctx, b.ID, "lock")
+		current, err := db.Object(ctx, b.ID, "lock")
 		if err != nil || len(winners) != round+1 || current.ID != winners[round] {
 			t.Fatalf("round %d: winners %v, current object %d, %v", round, winners, current.ID, err)
 		}
 		previous = current.ID
 	}
-	wantError(t, "removing a replaced object", s.RemoveCurrent(ctx, winners[0], finished), game.ErrReplaced)
+	wantError(t, "removing a replaced object", s.RemoveCurrent(ctx, winners[0], finished), store.ErrReplaced)
 	wantError(t, "removing the current object", s.RemoveCurrent(ctx, winners[1], finished), nil)
 }

@@ -8,26 +8,27 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // testDailies: a day has one deal, and a player one attempt at it, whose answers are stored one after another.
 func testDailies(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	first, err := s.Daily(ctx, game.Daily{Day: 10, Secret: []byte("first"), Game: "mahjong", Version: 2, Rules: []byte("{}")})
+	first, err := s.Daily(ctx, store.Daily{Day: 10, Secret: []byte("first"), Game: "mahjong", Version: 2, Rules: []byte("{}")})
 	if err != nil || string(first.Secret) != "first" {
 		t.Fatal(first, err)
 	}
-	if again, err := open().Daily(ctx, game.Daily{Day: 10, Secret: []byte("other"), Game: "gomoku", Rules: []byte("[]")}); err != nil || string(again.Secret) != "first" || again.Version != 2 {
+	if again, err := open().Daily(ctx, store.Daily{Day: 10, Secret: []byte("other"), Game: "gomoku", Rules: []byte("[]")}); err != nil || string(again.Secret) != "first" || again.Version != 2 {
 		t.Errorf("another node's deal: %+v, %v", again, err)
 	}
 	_, err = s.Dealt(ctx, 11)
-	wantError(t, "a day without a deal", err, game.ErrNotFound)
+	wantError(t, "a day without a deal", err, store.ErrNotFound)
 
 	_, err = s.Attempt(ctx, 10, 1)
-	wantError(t, "who has not begun", err, game.ErrNotFound)
-	begin := func(day int32, player game.PlayerID, state string) game.Attempt {
+	wantError(t, "who has not begun", err, store.ErrNotFound)
+	begin := func(day int32, player game.PlayerID, state string) store.Attempt {
 		t.Helper()
-		a, err := s.Begin(ctx, game.Attempt{Day: day, Player: player, AtMs: finished.UnixMilli(), State: []byte(state)})
+		a, err := s.Begin(ctx, store.Attempt{Day: day, Player: player, AtMs: finished.UnixMilli(), State: []byte(state)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,7 +46,7 @@ func testDailies(t *testing.T, open Opener) {
 	outcomes := make([]error, 4)
 	for i := range outcomes {
 		wait.Go(func() {
-			_, outcomes[i] = s.Answer(ctx, game.Attempt{Day: 10, Player: 1, Answers: 1, State: []byte{byte(i)}})
+			_, outcomes[i] = s.Answer(ctx, store.Attempt{Day: 10, Player: 1, Answers: 1, State: []byte{byte(i)}})
 		})
 	}
 	wait.Wait()
@@ -55,23 +56,23 @@ func testDailies(t *testing.T, open Opener) {
 		t.Errorf("%+v, %v after %v", a, err, outcomes)
 	}
 	for i, err := range outcomes {
-		if i != won && !errors.Is(err, game.ErrReplaced) {
+		if i != won && !errors.Is(err, store.ErrReplaced) {
 			t.Errorf("answer %d: %v", i, err)
 		}
 	}
-	end := func(day int32, player game.PlayerID, answers int, points int64) (game.Attempt, error) {
-		return s.Answer(ctx, game.Attempt{Day: day, Player: player, Answers: answers, State: []byte("end"), Done: true, Points: points})
+	end := func(day int32, player game.PlayerID, answers int, points int64) (store.Attempt, error) {
+		return s.Answer(ctx, store.Attempt{Day: day, Player: player, Answers: answers, State: []byte("end"), Done: true, Points: points})
 	}
 	share := func(token string, day int32, player game.PlayerID) error {
-		_, _, err := s.Share(ctx, game.Link{Token: token, Key: game.HandKey{Cluster: "c1", Table: game.DailyTable(day), Hand: 1}, Player: player, Made: finished}, 9)
+		_, _, err := s.Share(ctx, store.Link{Token: token, Key: store.HandKey{Cluster: "c1", Table: store.DailyTable(day), Hand: 1}, Player: player, Made: finished}, 9)
 		return err
 	}
-	wantError(t, "a link to a hand that is played", share("x", 10, 1), game.ErrNotOver)
+	wantError(t, "a link to a hand that is played", share("x", 10, 1), store.ErrNotOver)
 	if a, err := end(10, 1, 2, -8); err != nil || a.Streak != 1 {
 		t.Error(a, err)
 	}
 	_, err = end(10, 1, 3, 100)
-	wantError(t, "an answer after the end", err, game.ErrReplaced)
+	wantError(t, "an answer after the end", err, store.ErrReplaced)
 
 	// A streak counts consecutive days whose hands were finished.
 	begin(11, 1, "")
@@ -95,7 +96,7 @@ func testDailies(t *testing.T, open Opener) {
 			t.Error(err)
 		}
 	}
-	if scores, err := s.Scores(ctx, 10); err != nil || !slices.Equal(scores, []game.Scored{{Points: -8, Players: 2}, {Points: 24, Players: 1}}) {
+	if scores, err := s.Scores(ctx, 10); err != nil || !slices.Equal(scores, []store.Scored{{Points: -8, Players: 2}, {Points: 24, Players: 1}}) {
 		t.Errorf("%v, %v", scores, err)
 	}
 	all, err := s.Attempts(ctx, 1, 3)
@@ -107,10 +108,10 @@ func testDailies(t *testing.T, open Opener) {
 	if err := share("daily", 10, 1); err != nil {
 		t.Fatal(err)
 	}
-	if l, err := s.Linked(ctx, "daily"); err != nil || l.Key.Table != game.DailyTable(10) || l.Key.Hand != 1 || l.Player != 1 {
+	if l, err := s.Linked(ctx, "daily"); err != nil || l.Key.Table != store.DailyTable(10) || l.Key.Hand != 1 || l.Player != 1 {
 		t.Errorf("%+v, %v", l, err)
 	}
-	gone, err := s.Expire(ctx, game.Expiry{What: game.OldDailies, Before: finished.Add(time.Hour), Limit: 20, Term: 1})
+	gone, err := s.Expire(ctx, store.Expiry{What: store.OldDailies, Before: finished.Add(time.Hour), Limit: 20, Term: 1})
 	if err != nil || gone.Gone != 5 {
 		t.Errorf("%+v, %v", gone, err)
 	}

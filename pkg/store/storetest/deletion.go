@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Writes that were under way when an account was deleted bring nothing back, even after retention has run.
@@ -17,11 +18,11 @@ func testLateWrites(t *testing.T, open Opener) {
 	if err := errors.Join(s.Register(ctx, someone(7, "Ann")), s.Register(ctx, someone(8, "Renamed")), s.Delete(ctx, 7, "deleted")); err != nil {
 		t.Fatal(err)
 	}
-	expire(t, s, game.Expiry{What: game.OldAccounts, Limit: 300})
+	expire(t, s, store.Expiry{What: store.OldAccounts, Limit: 300})
 	_, _, asks := s.Ask(ctx, 7, 8, 100, finished)
 	_, _, asked := s.Ask(ctx, 9, 7, 100, finished)
-	whispered, _, err := s.Whisper(ctx, game.Line{Player: 7, To: 8, Name: "Ann", At: finished, Key: 2})
-	if err := errors.Join(err, asks, asked, s.Settle(ctx, hand), second(s.Say(ctx, []game.Line{{Player: 7, Name: "Ann", At: finished, Key: 1}})),
+	whispered, _, err := s.Whisper(ctx, store.Line{Player: 7, To: 8, Name: "Ann", At: finished, Key: 2})
+	if err := errors.Join(err, asks, asked, s.Settle(ctx, hand), second(s.Say(ctx, []store.Line{{Player: 7, Name: "Ann", At: finished, Key: 1}})),
 		s.Block(ctx, 7, 10, true, 100, finished), s.Block(ctx, 10, 7, true, 100, finished), s.Hide(ctx, 7, false)); err != nil {
 		t.Fatal(err)
 	}
@@ -50,10 +51,10 @@ func testLateWrites(t *testing.T, open Opener) {
 	if hidden, err := s.Hidden(ctx, []game.PlayerID{7}); err != nil || len(hidden) != 1 {
 		t.Errorf("hidden: %v, %v", hidden, err)
 	}
-	_, _, err = s.Share(ctx, game.Link{Token: "late", Key: hand.Key, Player: 7, Made: finished}, 10)
-	wantError(t, "a late link", err, game.ErrNotFound)
-	wantError(t, "a late daily hand", second(s.Begin(ctx, game.Attempt{Day: 20000, Player: 7, State: []byte{1}})), game.ErrNotFound)
-	wantError(t, "a late registration", s.Register(ctx, someone(7, "Ann")), game.ErrHasAccount)
+	_, _, err = s.Share(ctx, store.Link{Token: "late", Key: hand.Key, Player: 7, Made: finished}, 10)
+	wantError(t, "a late link", err, store.ErrNotFound)
+	wantError(t, "a late daily hand", second(s.Begin(ctx, store.Attempt{Day: 20000, Player: 7, State: []byte{1}})), store.ErrNotFound)
+	wantError(t, "a late registration", s.Register(ctx, someone(7, "Ann")), store.ErrHasAccount)
 }
 
 // Whichever of a settlement and a deletion commits first, the name is gone.
@@ -82,8 +83,8 @@ func testDeletedInReports(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	names := map[game.PlayerID]string{1: `An"n`, 2: "Bob", 3: "Cai", 12: "Dee"}
 	for _, p := range []game.PlayerID{1, 2, 3, 12} {
-		said := game.Line{Player: p, Name: names[p], Text: `"Player":1,"Name":"x"`, At: finished, Key: 1}
-		if err := errors.Join(s.Register(ctx, someone(p, names[p])), second(s.Say(ctx, []game.Line{said}))); err != nil {
+		said := store.Line{Player: p, Name: names[p], Text: `"Player":1,"Name":"x"`, At: finished, Key: 1}
+		if err := errors.Join(s.Register(ctx, someone(p, names[p])), second(s.Say(ctx, []store.Line{said}))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -103,8 +104,8 @@ func testDeletedInReports(t *testing.T, open Opener) {
 			t.Errorf("the report about %d has the names %q, want %q", about, got, want)
 		}
 	}
-	if err := errors.Join(s.Complain(ctx, game.Complaint{By: 12, Number: 1, At: finished}), s.Complain(ctx, game.Complaint{By: 1, Number: 2, At: finished}),
-		s.Delete(ctx, 1, "deleted"), s.Complain(ctx, game.Complaint{By: 1, Number: 3, At: finished})); err != nil {
+	if err := errors.Join(s.Complain(ctx, store.Complaint{By: 12, Number: 1, At: finished}), s.Complain(ctx, store.Complaint{By: 1, Number: 2, At: finished}),
+		s.Delete(ctx, 1, "deleted"), s.Complain(ctx, store.Complaint{By: 1, Number: 3, At: finished})); err != nil {
 		t.Fatal(err)
 	}
 	check(1, "deleted", "", "", "Dee")
@@ -116,8 +117,8 @@ func testDeletedInReports(t *testing.T, open Opener) {
 func testNonASCIIKeys(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	const key = "茶😀"
-	wantError(t, "a link", second(s.Linked(ctx, key)), game.ErrNotFound)
+	wantError(t, "a link", second(s.Linked(ctx, key)), store.ErrNotFound)
 	wantError(t, "revoking a link", s.Unshare(ctx, 1, key), nil)
-	wantError(t, "a bucket", s.DropBucket(ctx, key), game.ErrNotFound)
-	wantError(t, "an access key", s.DropBucketKey(ctx, key), game.ErrNotFound)
+	wantError(t, "a bucket", s.DropBucket(ctx, key), store.ErrNotFound)
+	wantError(t, "an access key", s.DropBucketKey(ctx, key), store.ErrNotFound)
 }

@@ -15,41 +15,42 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // matchStore stores both the checkpoints and the results of correspondence matches.
 type matchStore interface {
-	game.Checkpoints
-	game.MatchResults
+	store.Checkpoints
+	store.MatchResults
 }
 
-func checkpoint(match, table game.TableID, changes uint64, size int) game.Checkpoint {
+func checkpoint(match, table game.TableID, changes uint64, size int) store.Checkpoint {
 	state := bytes.Repeat(fmt.Appendf(nil, "%7d", changes%1e7), size/7+1)[:size]
-	return game.Checkpoint{Match: match, Table: table, Changes: changes, Saved: finished, Spec: fmt.Appendf(nil, "spec %d", changes), State: state}
+	return store.Checkpoint{Match: match, Table: table, Changes: changes, Saved: finished, Spec: fmt.Appendf(nil, "spec %d", changes), State: state}
 }
 
 // matchResult names its players "player 1" and so on.
-func matchResult(match game.TableID, ended time.Time, players ...game.PlayerID) game.MatchResult {
+func matchResult(match game.TableID, ended time.Time, players ...game.PlayerID) store.MatchResult {
 	var seats []*wirepb.SeatInfo
 	for _, p := range players {
 		seats = append(seats, &wirepb.SeatInfo{Player: uint64(p), Name: fmt.Sprint("player ", p)})
 	}
-	r := game.MatchResult{Match: match, Ended: ended, Players: players}
+	r := store.MatchResult{Match: match, Ended: ended, Players: players}
 	r.Summary, _ = proto.Marshal(&wirepb.Match{Id: uint64(match), Seats: seats})
 	r.View, _ = proto.Marshal(&wirepb.TableView{Opened: &wirepb.Opened{Seats: seats}, FinalView: []byte("the board")})
 	return r
 }
 
-func mustSave(t *testing.T, s game.Checkpoints, c game.Checkpoint, superseded bool, turns ...game.Turn) {
+func mustSave(t *testing.T, s store.Checkpoints, c store.Checkpoint, superseded bool, turns ...store.Turn) {
 	t.Helper()
-	got, err := s.SaveMatches(t.Context(), "c1", []game.Checkpoint{c}, turns)
+	got, err := s.SaveMatches(t.Context(), "c1", []store.Checkpoint{c}, turns)
 	if err != nil || slices.Equal(got, []game.TableID{c.Table}) != superseded || len(got) > 1 {
 		t.Fatalf("change %d of table %d: superseded %v, %v; want %t", c.Changes, c.Table, got, err, superseded)
 	}
 }
 
-func mustFinish(t *testing.T, s game.Checkpoints, r game.MatchResult) {
+func mustFinish(t *testing.T, s store.Checkpoints, r store.MatchResult) {
 	t.Helper()
 	if err := s.FinishMatch(t.Context(), "c1", r); err != nil {
 		t.Fatal(err)
@@ -58,7 +59,7 @@ func mustFinish(t *testing.T, s game.Checkpoints, r game.MatchResult) {
 
 func testCheckpoints(t *testing.T, s matchStore) {
 	ctx := t.Context()
-	stored := func(want game.Checkpoint) {
+	stored := func(want store.Checkpoint) {
 		t.Helper()
 		if got, err := s.Checkpoint(ctx, "c1", want.Match); err != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("change %d of table %d with %d bytes, %v; want change %d", got.Changes, got.Table, len(got.State), err, want.Changes)
@@ -75,7 +76,7 @@ func testCheckpoints(t *testing.T, s matchStore) {
 	mustSave(t, s, checkpoint(1, 1, 4, 10), true)
 	stored(restored)
 
-	var many []game.Checkpoint
+	var many []store.Checkpoint
 	for id := game.TableID(300); id > 1; id-- {
 		many = append(many, checkpoint(id, id, 1, 10))
 	}
@@ -89,10 +90,10 @@ func testCheckpoints(t *testing.T, s matchStore) {
 	mustSave(t, s, checkpoint(1, 1, 1<<33, 10), true)
 	mustSave(t, s, checkpoint(400, 400, 1, 10), true)
 	for _, id := range []game.TableID{1, 3, 400, 401} {
-		wantError(t, fmt.Sprint("the checkpoint of match ", id), errorOf(s.Checkpoint(ctx, "c1", id)), game.ErrNotFound)
+		wantError(t, fmt.Sprint("the checkpoint of match ", id), errorOf(s.Checkpoint(ctx, "c1", id)), store.ErrNotFound)
 	}
 	for after, want := range map[game.TableID][]game.TableID{0: {2, 4}, 4: {5, 6}, 299: {300}, 300: nil} {
-		var heads []game.Checkpoint
+		var heads []store.Checkpoint
 		for _, id := range want {
 			c := checkpoint(id, id, 1, 0)
 			c.State = nil
@@ -107,7 +108,7 @@ func testCheckpoints(t *testing.T, s matchStore) {
 func testMatchResults(t *testing.T, s matchStore) {
 	ctx := t.Context()
 	older, newer := matchResult(2, finished, 1, 0, 2), matchResult(1, finished.Add(time.Hour), 3, 1)
-	unseen := func(player game.PlayerID, limit int, want ...game.MatchResult) {
+	unseen := func(player game.PlayerID, limit int, want ...store.MatchResult) {
 		t.Helper()
 		for i := range want {
 			want[i].View = nil
@@ -139,7 +140,7 @@ func testMatchResults(t *testing.T, s matchStore) {
 	}
 	see(2, 2)
 	for player := range game.PlayerID(4) {
-		wantError(t, fmt.Sprint("the result for player ", player), errorOf(s.UnseenMatch(ctx, player, 2)), game.ErrNotFound)
+		wantError(t, fmt.Sprint("the result for player ", player), errorOf(s.UnseenMatch(ctx, player, 2)), store.ErrNotFound)
 	}
 }
 
@@ -149,12 +150,12 @@ func testSaveAndFinishAtOnce(t *testing.T, open Opener) {
 	for id := game.TableID(1); id <= 20; id++ {
 		var both sync.WaitGroup
 		var saved, ended error
-		both.Go(func() { _, saved = a.SaveMatches(ctx, "c1", []game.Checkpoint{checkpoint(id, id, 1, 10)}, nil) })
+		both.Go(func() { _, saved = a.SaveMatches(ctx, "c1", []store.Checkpoint{checkpoint(id, id, 1, 10)}, nil) })
 		both.Go(func() { ended = b.FinishMatch(ctx, "c1", matchResult(id, finished, 1, 2)) })
 		both.Wait()
 		_, read := a.Checkpoint(ctx, "c1", id)
 		left, listed := a.OpenMatches(ctx, "c1", 0, 9)
-		if err := errors.Join(saved, ended, listed); err != nil || len(left) > 0 || !errors.Is(read, game.ErrNotFound) {
+		if err := errors.Join(saved, ended, listed); err != nil || len(left) > 0 || !errors.Is(read, store.ErrNotFound) {
 			t.Fatalf("match %d: open %v, checkpoint %v, error %v", id, left, read, err)
 		}
 	}
@@ -162,10 +163,10 @@ func testSaveAndFinishAtOnce(t *testing.T, open Opener) {
 
 func testTurnEvents(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	matches, outbox := optional[matchStore](t, s), optional[game.Webhooks](t, s)
+	matches, outbox := optional[matchStore](t, s), optional[store.Webhooks](t, s)
 	match := game.MakeTableID(1<<23-1, 1<<40-1) // the longest id
-	turn := func(table game.TableID, seat int, prompt uint64) game.Turn {
-		return game.Turn{Match: match, Table: table, Game: "go", Queue: "q", BackendKey: "k", Hand: 1, Seat: seat, Player: 7, Prompt: prompt, Deadline: finished}
+	turn := func(table game.TableID, seat int, prompt uint64) store.Turn {
+		return store.Turn{Match: match, Table: table, Game: "go", Queue: "q", BackendKey: "k", Hand: 1, Seat: seat, Player: 7, Prompt: prompt, Deadline: finished}
 	}
 	mustSave(t, matches, checkpoint(match, match, 1, 10), false, turn(match, 0, 1)) // before webhooks are enabled
 	outbox.EnableWebhooks()
@@ -174,8 +175,8 @@ func testTurnEvents(t *testing.T, open Opener) {
 	}
 	mustSave(t, matches, checkpoint(match, 9, 1<<32, 10), false, turn(9, 0, 5))
 	mustSave(t, matches, checkpoint(match, match, 3, 10), true, turn(match, 0, 6))
-	rounds := optional[game.Rounds](t, s)
-	wantError(t, "the last event of an open match", errorOf(rounds.RoundEvent(ctx, match)), game.ErrNotFound)
+	rounds := optional[store.Rounds](t, s)
+	wantError(t, "the last event of an open match", errorOf(rounds.RoundEvent(ctx, match)), store.ErrNotFound)
 	mustFinish(t, matches, matchResult(match, finished, 7, 8))
 	mustSave(t, matches, checkpoint(match, 9, 1<<33, 10), false, turn(9, 0, 7))
 
@@ -183,18 +184,18 @@ func testTurnEvents(t *testing.T, open Opener) {
 	if err != nil || len(due) != 4 {
 		t.Fatalf("events %+v, %v; want 4", due, err)
 	}
-	want := game.WebhookResult{Game: "go", Queue: "q", BackendKey: "k", Hand: 1, Seat: 15, Players: []game.PlayerID{7}, DeadlineMs: finished.UnixMilli()}
-	if e := due[0]; e.Type != game.TurnStarted || e.Table != match || !reflect.DeepEqual(e.Result, want) || len(e.ID) > 64 {
+	want := store.WebhookResult{Game: "go", Queue: "q", BackendKey: "k", Hand: 1, Seat: 15, Players: []game.PlayerID{7}, DeadlineMs: finished.UnixMilli()}
+	if e := due[0]; e.Type != store.TurnStarted || e.Table != match || !reflect.DeepEqual(e.Result, want) || len(e.ID) > 64 {
 		t.Errorf("the event is %+v, want %+v", e, want)
 	}
-	if n, _, err := outbox.RedeliverWebhooks(ctx, finished, game.WebhookFilter{Table: match}, 0); err != nil || n != 4 {
+	if n, _, err := outbox.RedeliverWebhooks(ctx, finished, store.WebhookFilter{Table: match}, 0); err != nil || n != 4 {
 		t.Errorf("%d events of the match are redelivered, %v", n, err)
 	}
 }
 
 func testTurnsAreDroppedFirst(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	matches, outbox := optional[matchStore](t, s), optional[game.Webhooks](t, s)
+	matches, outbox := optional[matchStore](t, s), optional[store.Webhooks](t, s)
 	outbox.EnableWebhooks()
 	for _, table := range []game.TableID{1, 2, 3} {
 		if err := s.Settle(ctx, result(table, 1, 1, 2, 3, 4)); err != nil {
@@ -202,7 +203,7 @@ func testTurnsAreDroppedFirst(t *testing.T, open Opener) {
 		}
 	}
 	turn := func(match game.TableID) {
-		mustSave(t, matches, checkpoint(match, match, 1, 10), false, game.Turn{Match: match, Table: match, Player: 7, Prompt: 1, Deadline: finished})
+		mustSave(t, matches, checkpoint(match, match, 1, 10), false, store.Turn{Match: match, Table: match, Player: 7, Prompt: 1, Deadline: finished})
 	}
 	drop := func(left ...game.TableID) {
 		t.Helper()
@@ -210,7 +211,7 @@ func testTurnsAreDroppedFirst(t *testing.T, open Opener) {
 			t.Fatalf("dropped %d, %v; want 1", n, err)
 		}
 		due, err := outbox.DueWebhooks(ctx, finished, 9)
-		if err != nil || !slices.EqualFunc(due, left, func(e game.Webhook, id game.TableID) bool { return e.Table == id }) {
+		if err != nil || !slices.EqualFunc(due, left, func(e store.Webhook, id game.TableID) bool { return e.Table == id }) {
 			t.Fatalf("due: %+v, %v; want tables %d", due, err, left)
 		}
 	}
@@ -246,8 +247,8 @@ func testDeletedInMatches(t *testing.T, open Opener) {
 
 func testDeparted(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	store := optional[interface {
-		Ban(context.Context, game.Ban) error
+	db := optional[interface {
+		Ban(context.Context, store.Ban) error
 		Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
 	}](t, s)
 	const present, deleted, banned, guest, bannedGuest = 1, 2, 3, 4, 5
@@ -255,12 +256,12 @@ func testDeparted(t *testing.T, open Opener) {
 	barred.Banned = true
 	err := errors.Join(
 		s.Register(ctx, someone(present, "player 1")), s.Register(ctx, someone(deleted, "player 2")), s.Delete(ctx, deleted, "deleted"),
-		s.Register(ctx, barred), store.Ban(ctx, game.Ban{Player: bannedGuest, Name: "guest", Guest: true}),
+		s.Register(ctx, barred), db.Ban(ctx, store.Ban{Player: bannedGuest, Name: "guest", Guest: true}),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	gone, err := store.Departed(ctx, []game.PlayerID{present, deleted, banned, guest, bannedGuest})
+	gone, err := db.Departed(ctx, []game.PlayerID{present, deleted, banned, guest, bannedGuest})
 	if slices.Sort(gone); err != nil || !slices.Equal(gone, []game.PlayerID{deleted, banned, bannedGuest}) {
 		t.Errorf("departed: %d, %v", gone, err)
 	}
@@ -274,7 +275,7 @@ func testOldMatches(t *testing.T, open Opener) {
 		mustFinish(t, matches, matchResult(game.TableID(2+i), at, 1, 2))
 	}
 	for i, want := range []int64{3, 3, 0} {
-		if got := expire(t, s, game.Expiry{What: game.OldMatches, Before: late, Limit: 1, DryRun: i == 0}); got != want {
+		if got := expire(t, s, store.Expiry{What: store.OldMatches, Before: late, Limit: 1, DryRun: i == 0}); got != want {
 			t.Errorf("pass %d deletes %d matches, want %d", i, got, want)
 		}
 	}

@@ -8,15 +8,16 @@ import (
 	"sync"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Matches is a game.Checkpoints and game.MatchResults in memory, for one cluster. It is safe for concurrent use.
 type Matches struct {
 	mu      sync.Mutex
-	latest  map[game.TableID]game.Checkpoint // newest checkpoint of each match, kept after the match finishes
-	results map[game.TableID]game.MatchResult
+	latest  map[game.TableID]store.Checkpoint // newest checkpoint of each match, kept after the match finishes
+	results map[game.TableID]store.MatchResult
 	seen    map[seenMatch]bool
-	turns   []game.Turn
+	turns   []store.Turn
 	known   map[turnKey]bool
 }
 
@@ -34,20 +35,20 @@ type turnKey struct {
 // NewMatches returns an empty store.
 func NewMatches() *Matches {
 	return &Matches{
-		latest: make(map[game.TableID]game.Checkpoint), results: make(map[game.TableID]game.MatchResult),
+		latest: make(map[game.TableID]store.Checkpoint), results: make(map[game.TableID]store.MatchResult),
 		seen: make(map[seenMatch]bool), known: make(map[turnKey]bool),
 	}
 }
 
 // Turns returns the stored turns, each once, in the order of their arrival.
-func (m *Matches) Turns() []game.Turn {
+func (m *Matches) Turns() []store.Turn {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return slices.Clone(m.turns)
 }
 
 // SaveMatches implements game.Checkpoints.
-func (m *Matches) SaveMatches(_ context.Context, _ string, checkpoints []game.Checkpoint, turns []game.Turn) (superseded []game.TableID, err error) {
+func (m *Matches) SaveMatches(_ context.Context, _ string, checkpoints []store.Checkpoint, turns []store.Turn) (superseded []game.TableID, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, c := range checkpoints {
@@ -72,7 +73,7 @@ func (m *Matches) finished(id game.TableID) bool {
 }
 
 // FinishMatch implements game.Checkpoints.
-func (m *Matches) FinishMatch(_ context.Context, _ string, r game.MatchResult) error {
+func (m *Matches) FinishMatch(_ context.Context, _ string, r store.MatchResult) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.finished(r.Match) {
@@ -82,7 +83,7 @@ func (m *Matches) FinishMatch(_ context.Context, _ string, r game.MatchResult) e
 }
 
 // OpenMatches implements game.Checkpoints.
-func (m *Matches) OpenMatches(_ context.Context, _ string, after game.TableID, limit int) (open []game.Checkpoint, err error) {
+func (m *Matches) OpenMatches(_ context.Context, _ string, after game.TableID, limit int) (open []store.Checkpoint, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, id := range slices.Sorted(maps.Keys(m.latest)) {
@@ -95,13 +96,13 @@ func (m *Matches) OpenMatches(_ context.Context, _ string, after game.TableID, l
 }
 
 // Checkpoint implements game.Checkpoints.
-func (m *Matches) Checkpoint(_ context.Context, _ string, id game.TableID) (game.Checkpoint, error) {
+func (m *Matches) Checkpoint(_ context.Context, _ string, id game.TableID) (store.Checkpoint, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if c, ok := m.latest[id]; ok && !m.finished(id) {
 		return c, nil
 	}
-	return game.Checkpoint{}, game.ErrNotFound
+	return store.Checkpoint{}, store.ErrNotFound
 }
 
 func (m *Matches) unseen(player game.PlayerID, id game.TableID) bool {
@@ -109,7 +110,7 @@ func (m *Matches) unseen(player game.PlayerID, id game.TableID) bool {
 }
 
 // UnseenMatches implements game.MatchResults.
-func (m *Matches) UnseenMatches(_ context.Context, player game.PlayerID, limit int) (results []game.MatchResult, err error) {
+func (m *Matches) UnseenMatches(_ context.Context, player game.PlayerID, limit int) (results []store.MatchResult, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for id, r := range m.results {
@@ -117,18 +118,18 @@ func (m *Matches) UnseenMatches(_ context.Context, player game.PlayerID, limit i
 			results = append(results, r)
 		}
 	}
-	slices.SortFunc(results, func(a, b game.MatchResult) int {
+	slices.SortFunc(results, func(a, b store.MatchResult) int {
 		return cmp.Or(b.Ended.Compare(a.Ended), cmp.Compare(b.Match, a.Match))
 	})
 	return results[:min(len(results), limit)], nil
 }
 
 // UnseenMatch implements game.MatchResults.
-func (m *Matches) UnseenMatch(_ context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+func (m *Matches) UnseenMatch(_ context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.unseen(player, id) {
-		return game.MatchResult{}, game.ErrNotFound
+		return store.MatchResult{}, store.ErrNotFound
 	}
 	return m.results[id], nil
 }

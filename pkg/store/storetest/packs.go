@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // testPacks moves hand records from the database into packs (objects that hold many records), in batches and amid other activity.
 func testPacks(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	var results []game.HandResult
+	var results []store.HandResult
 	for n := range 5 {
 		r := result(game.MakeTableID(1, uint64(n+1)), 1, 1, 2, 3, 4)
 		r.Last, r.Finished = true, finished.Add(time.Duration(n)*time.Hour)
@@ -32,13 +33,13 @@ func testPacks(t *testing.T, open Opener) {
 		t.Fatalf("records %v, %v", records, err)
 	}
 
-	one := game.Pack{Object: [32]byte{9}, Size: 77, Place: "folder:/x", Made: finished}
-	at := []game.InPack{{ID: ids[0], Start: 0, Length: 10}, {ID: ids[1], Start: 10, Length: 20}, {ID: ids[2], Start: 30, Length: 1}}
+	one := store.Pack{Object: [32]byte{9}, Size: 77, Place: "folder:/x", Made: finished}
+	at := []store.InPack{{ID: ids[0], Start: 0, Length: 10}, {ID: ids[1], Start: 10, Length: 20}, {ID: ids[2], Start: 30, Length: 1}}
 	if err := s.Packed(ctx, 7, one, at); err != nil {
 		t.Fatal(err)
 	}
 	// Packing the same records again, as after a lost reply, changes nothing.
-	two := game.Pack{Object: [32]byte{3}, Size: 78, Place: "folder:/x", Made: finished}
+	two := store.Pack{Object: [32]byte{3}, Size: 78, Place: "folder:/x", Made: finished}
 	if err := s.Packed(ctx, 7, two, at[:1]); err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +49,7 @@ func testPacks(t *testing.T, open Opener) {
 	if records, err := s.Records(ctx, ids); err != nil || len(records) != 0 {
 		t.Errorf("the database still has %v, %v", records, err)
 	}
-	if _, err := s.Archive(ctx, results[0].Key, 1); err == nil || errors.Is(err, game.ErrNotFound) {
+	if _, err := s.Archive(ctx, results[0].Key, 1); err == nil || errors.Is(err, store.ErrNotFound) {
 		t.Errorf("an archive in a pack that cannot be read: %v", err)
 	}
 	if _, err := s.Archive(ctx, results[2].Key, 1); err != nil {
@@ -56,10 +57,10 @@ func testPacks(t *testing.T, open Opener) {
 	}
 
 	one.Used = true
-	if list, err := s.Packs(ctx, [32]byte{}, 9); err != nil || !reflect.DeepEqual(list, []game.Pack{two, one}) {
+	if list, err := s.Packs(ctx, [32]byte{}, 9); err != nil || !reflect.DeepEqual(list, []store.Pack{two, one}) {
 		t.Errorf("packs %+v, %v", list, err)
 	}
-	if list, err := s.Packs(ctx, two.Object, 1); err != nil || !reflect.DeepEqual(list, []game.Pack{one}) {
+	if list, err := s.Packs(ctx, two.Object, 1); err != nil || !reflect.DeepEqual(list, []store.Pack{one}) {
 		t.Errorf("packs behind the first: %+v, %v", list, err)
 	}
 	if err := s.Forget(ctx, 7, one.Object); err == nil {
@@ -69,11 +70,11 @@ func testPacks(t *testing.T, open Opener) {
 		t.Error(err)
 	}
 	// Once its hands have expired, the pack is unused.
-	if _, err := s.Expire(ctx, game.Expiry{What: game.OldArchives, Before: finished.Add(2 * time.Hour), Limit: 9, Term: 7}); err != nil {
+	if _, err := s.Expire(ctx, store.Expiry{What: store.OldArchives, Before: finished.Add(2 * time.Hour), Limit: 9, Term: 7}); err != nil {
 		t.Error(err)
 	}
 	one.Used = false
-	if list, err := s.Packs(ctx, [32]byte{}, 9); err != nil || !reflect.DeepEqual(list, []game.Pack{one}) {
+	if list, err := s.Packs(ctx, [32]byte{}, 9); err != nil || !reflect.DeepEqual(list, []store.Pack{one}) {
 		t.Errorf("packs %+v, %v", list, err)
 	}
 
@@ -81,8 +82,8 @@ func testPacks(t *testing.T, open Opener) {
 	if err := s.Reign(ctx, 8); err != nil {
 		t.Fatal(err)
 	}
-	wantError(t, "an old term packs", s.Packed(ctx, 7, game.Pack{Object: [32]byte{4}}, nil), game.ErrReplaced)
-	wantError(t, "an old term forgets", s.Forget(ctx, 7, one.Object), game.ErrReplaced)
+	wantError(t, "an old term packs", s.Packed(ctx, 7, store.Pack{Object: [32]byte{4}}, nil), store.ErrReplaced)
+	wantError(t, "an old term forgets", s.Forget(ctx, 7, one.Object), store.ErrReplaced)
 	if list, err := s.Packs(ctx, [32]byte{}, 9); err != nil || len(list) != 1 {
 		t.Errorf("packs %+v, %v", list, err)
 	}

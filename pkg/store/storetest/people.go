@@ -10,9 +10,10 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...game.Friendship) {
+func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...store.Friendship) {
 	t.Helper()
 	if got, err := s.Friends(t.Context(), player); err != nil || !slices.Equal(got, want) {
 		t.Errorf("friends of %d: %v, %v; want %v", player, got, err, want)
@@ -25,7 +26,7 @@ func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...game.Frien
 	}
 	var accepted []game.PlayerID
 	for _, f := range want {
-		if f.State == game.Friends {
+		if f.State == store.Friends {
 			accepted = append(accepted, f.Player)
 		}
 	}
@@ -34,7 +35,7 @@ func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...game.Frien
 	}
 }
 
-func ask(t *testing.T, s Store, player, other game.PlayerID, state game.FriendState, fresh bool) {
+func ask(t *testing.T, s Store, player, other game.PlayerID, state store.FriendState, fresh bool) {
 	t.Helper()
 	got, news, err := s.Ask(t.Context(), player, other, 20, finished)
 	if err != nil || got != state || news != fresh {
@@ -52,19 +53,19 @@ func drop(t *testing.T, s Store, player, other game.PlayerID) {
 func testFriends(t *testing.T, open Opener) {
 	s := open()
 	const a, b, c = 5, 2, 9
-	ask(t, s, a, b, game.AskedFriend, true)
-	ask(t, s, a, b, game.AskedFriend, false)
-	ask(t, s, c, a, game.AskedFriend, true)
-	wantFriends(t, s, a, game.Friendship{Player: b, State: game.AskedFriend}, game.Friendship{Player: c, State: game.AsksFriend})
-	wantFriends(t, s, b, game.Friendship{Player: a, State: game.AsksFriend})
-	ask(t, s, b, a, game.Friends, true)
-	ask(t, s, a, b, game.Friends, false)
-	wantFriends(t, s, b, game.Friendship{Player: a, State: game.Friends})
+	ask(t, s, a, b, store.AskedFriend, true)
+	ask(t, s, a, b, store.AskedFriend, false)
+	ask(t, s, c, a, store.AskedFriend, true)
+	wantFriends(t, s, a, store.Friendship{Player: b, State: store.AskedFriend}, store.Friendship{Player: c, State: store.AsksFriend})
+	wantFriends(t, s, b, store.Friendship{Player: a, State: store.AsksFriend})
+	ask(t, s, b, a, store.Friends, true)
+	ask(t, s, a, b, store.Friends, false)
+	wantFriends(t, s, b, store.Friendship{Player: a, State: store.Friends})
 
 	drop(t, s, a, c) // declined, and the sender is not told
-	wantFriends(t, s, c, game.Friendship{Player: a, State: game.AskedFriend})
-	ask(t, s, c, a, game.AskedFriend, false)
-	wantFriends(t, s, a, game.Friendship{Player: b, State: game.Friends})
+	wantFriends(t, s, c, store.Friendship{Player: a, State: store.AskedFriend})
+	ask(t, s, c, a, store.AskedFriend, false)
+	wantFriends(t, s, a, store.Friendship{Player: b, State: store.Friends})
 	drop(t, s, c, a)
 	wantFriends(t, s, c)
 
@@ -83,28 +84,28 @@ func testFriends(t *testing.T, open Opener) {
 func testFriendsFull(t *testing.T, open Opener) {
 	s := open()
 	for other := range game.PlayerID(20) {
-		ask(t, s, 1, 100+other, game.AskedFriend, true)
+		ask(t, s, 1, 100+other, store.AskedFriend, true)
 	}
-	ask(t, s, 1, 119, game.AskedFriend, false)
-	ask(t, s, 119, 1, game.Friends, true) // accepting needs no extra room
+	ask(t, s, 1, 119, store.AskedFriend, false)
+	ask(t, s, 119, 1, store.Friends, true) // accepting needs no extra room
 
 	// At the limit, a new request withdraws the oldest sent one, because players cannot list their sent requests.
-	ask(t, s, 1, 200, game.AskedFriend, true)
+	ask(t, s, 1, 200, store.AskedFriend, true)
 	wantFriends(t, s, 100)
 	for other := range game.PlayerID(18) {
-		ask(t, s, 101+other, 1, game.Friends, true)
+		ask(t, s, 101+other, 1, store.Friends, true)
 	}
-	ask(t, s, 200, 1, game.Friends, true)
+	ask(t, s, 200, 1, store.Friends, true)
 	if friends, err := s.Friends(t.Context(), 1); err != nil || len(friends) != 20 {
 		t.Errorf("%d friends, %v", len(friends), err)
 	}
-	if _, _, err := s.Ask(t.Context(), 1, 201, 20, finished); !errors.Is(err, game.ErrFull) {
+	if _, _, err := s.Ask(t.Context(), 1, 201, 20, finished); !errors.Is(err, store.ErrFull) {
 		t.Errorf("one too many: %v", err)
 	}
 
 	// Incoming requests fill at most a quarter of the list, and senders are not told when it is full.
 	for other := range game.PlayerID(8) {
-		ask(t, s, 300+other, 2, game.AskedFriend, other < 5)
+		ask(t, s, 300+other, 2, store.AskedFriend, other < 5)
 	}
 	if friends, err := s.Friends(t.Context(), 2); err != nil || len(friends) != 5 {
 		t.Errorf("%v, %v", friends, err)
@@ -125,8 +126,8 @@ func testFriendsAtOnce(t *testing.T, open Opener) {
 			})
 		}
 		both.Wait()
-		wantFriends(t, s, a, game.Friendship{Player: b, State: game.Friends})
-		wantFriends(t, s, b, game.Friendship{Player: a, State: game.Friends})
+		wantFriends(t, s, a, store.Friendship{Player: b, State: store.Friends})
+		wantFriends(t, s, b, store.Friendship{Player: a, State: store.Friends})
 	}
 }
 
@@ -138,39 +139,39 @@ func testBlocks(t *testing.T, open Opener) {
 			t.Fatal(err)
 		}
 	}
-	ask(t, s, 1, 2, game.AskedFriend, true)
-	ask(t, s, 2, 1, game.Friends, true)
+	ask(t, s, 1, 2, store.AskedFriend, true)
+	ask(t, s, 2, 1, store.Friends, true)
 	block(1, 2, true)
 	block(1, 2, true)
 	wantFriends(t, s, 1)
 	wantFriends(t, s, 2)
-	ask(t, s, 2, 1, game.AskedFriend, false)
-	if _, _, err := s.Ask(ctx, 1, 2, 9, finished); !errors.Is(err, game.ErrBlocked) {
+	ask(t, s, 2, 1, store.AskedFriend, false)
+	if _, _, err := s.Ask(ctx, 1, 2, 9, finished); !errors.Is(err, store.ErrBlocked) {
 		t.Errorf("a request to a blocked player: %v", err)
 	}
 	wantFriends(t, s, 1)
-	wantFriends(t, s, 2, game.Friendship{Player: 1, State: game.AskedFriend})
+	wantFriends(t, s, 2, store.Friendship{Player: 1, State: store.AskedFriend})
 
 	block(1, 3, true)
-	if err := s.Block(ctx, 1, 4, true, 2, finished); !errors.Is(err, game.ErrFull) {
+	if err := s.Block(ctx, 1, 4, true, 2, finished); !errors.Is(err, store.ErrFull) {
 		t.Errorf("one too many: %v", err)
 	}
 	if got, err := s.Blocked(ctx, 1); err != nil || fmt.Sprint(got) != "[2 3]" {
 		t.Errorf("blocked: %v, %v", got, err)
 	}
 	if paged, ok := s.(interface {
-		BlocksAfter(context.Context, game.Block, int) ([]game.Block, error)
+		BlocksAfter(context.Context, store.Block, int) ([]store.Block, error)
 	}); ok {
 		block(5, 1, true)
 		block(6, 1, true)
-		for after, want := range map[game.Block]string{game.FirstBlock: "[{1 2} {1 3}]", {Player: 1, Other: 2}: "[{1 3} {5 1}]", {Player: 6, Other: 1}: "[]"} {
+		for after, want := range map[store.Block]string{store.FirstBlock: "[{1 2} {1 3}]", {Player: 1, Other: 2}: "[{1 3} {5 1}]", {Player: 6, Other: 1}: "[]"} {
 			if got, err := paged.BlocksAfter(ctx, after, 2); err != nil || fmt.Sprint(got) != want {
 				t.Errorf("after %v: %v, %v", after, got, err)
 			}
 		}
 	}
 	block(1, 2, false)
-	ask(t, s, 1, 2, game.Friends, true) // 2's earlier request is still open
+	ask(t, s, 1, 2, store.Friends, true) // 2's earlier request is still open
 	if err := s.Block(ctx, 1, 1, true, 9, finished); err == nil {
 		t.Error("1 blocks himself")
 	}
@@ -178,19 +179,19 @@ func testBlocks(t *testing.T, open Opener) {
 
 func testForgottenPeople(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	account := game.Account{Player: 1, Name: "gone", Key: "gone", Created: finished}
+	account := store.Account{Player: 1, Name: "gone", Key: "gone", Created: finished}
 	if err := s.Register(ctx, account); err != nil {
 		t.Fatal(err)
 	}
-	ask(t, s, 1, 2, game.AskedFriend, true)
-	ask(t, s, 2, 1, game.Friends, true)
-	ask(t, s, 2, 3, game.AskedFriend, true)
+	ask(t, s, 1, 2, store.AskedFriend, true)
+	ask(t, s, 2, 1, store.Friends, true)
+	ask(t, s, 2, 3, store.AskedFriend, true)
 	for _, p := range [][2]game.PlayerID{{1, 4}, {4, 1}, {4, 5}} {
 		if err := s.Block(ctx, p[0], p[1], true, 9, finished); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := s.Say(ctx, []game.Line{line(1, 0, 1, "a"), line(2, 0, 1, "b")}); err != nil {
+	if _, err := s.Say(ctx, []store.Line{line(1, 0, 1, "a"), line(2, 0, 1, "b")}); err != nil {
 		t.Fatal(err)
 	}
 	if names, err := s.Names(ctx, []game.PlayerID{1, 2}); err != nil || len(names) != 1 || names[1] != "gone" {
@@ -200,7 +201,7 @@ func testForgottenPeople(t *testing.T, open Opener) {
 		t.Fatal(err)
 	}
 	wantFriends(t, s, 1)
-	wantFriends(t, s, 2, game.Friendship{Player: 3, State: game.AskedFriend})
+	wantFriends(t, s, 2, store.Friendship{Player: 3, State: store.AskedFriend})
 	if got, err := s.Blocked(ctx, 4); err != nil || fmt.Sprint(got) != "[5]" {
 		t.Errorf("blocked: %v, %v", got, err)
 	}
@@ -212,9 +213,9 @@ func testForgottenPeople(t *testing.T, open Opener) {
 
 func testNews(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	first := game.Announcement{En: "tea is ready", Zh: "茶好了", At: finished, AtLogin: true}
-	second := game.Announcement{En: "short", At: finished, Until: finished.Add(time.Minute)}
-	for _, a := range []*game.Announcement{&first, &second} {
+	first := store.Announcement{En: "tea is ready", Zh: "茶好了", At: finished, AtLogin: true}
+	second := store.Announcement{En: "short", At: finished, Until: finished.Add(time.Minute)}
+	for _, a := range []*store.Announcement{&first, &second} {
 		var err error
 		if *a, err = s.Announce(ctx, *a); err != nil || a.ID == 0 {
 			t.Fatalf("%+v, %v", a, err)
@@ -223,11 +224,11 @@ func testNews(t *testing.T, open Opener) {
 	for _, c := range []struct {
 		after time.Duration
 		limit int
-		want  []game.Announcement
+		want  []store.Announcement
 	}{
-		{0, 9, []game.Announcement{second, first}},
-		{0, 1, []game.Announcement{second}},
-		{time.Minute, 9, []game.Announcement{first}},
+		{0, 9, []store.Announcement{second, first}},
+		{0, 1, []store.Announcement{second}},
+		{time.Minute, 9, []store.Announcement{first}},
 	} {
 		if got, err := s.News(ctx, finished.Add(c.after), c.limit); err != nil || !slices.Equal(got, c.want) {
 			t.Errorf("after %v: %+v, %v", c.after, got, err)

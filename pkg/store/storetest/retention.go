@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // testRetention lets a hundred days pass. Expired data is deleted in batches, repetition is harmless, and other players' data stays.
@@ -15,7 +16,7 @@ func testRetention(t *testing.T, open Opener) {
 	const day = 24 * time.Hour
 	s, ctx := open(), t.Context()
 	late := finished.Add(100 * day)
-	play := func(n uint64, at time.Time, players ...game.PlayerID) game.HandResult {
+	play := func(n uint64, at time.Time, players ...game.PlayerID) store.HandResult {
 		r := result(game.MakeTableID(1, n), 1, players...)
 		r.Finished, r.Last, r.Totals = at, true, r.Scores
 		mustSettle(t, s, r)
@@ -26,21 +27,21 @@ func testRetention(t *testing.T, open Opener) {
 	play(2, finished, 1, 2, 3, 5)
 	recent := play(3, late, 1, 3, 0, 0)
 	account := someone(1, "Ann")
-	account.Logins = []game.Login{{Family: 7, Since: finished}, {Family: 8, Since: late}}
+	account.Logins = []store.Login{{Family: 7, Since: finished}, {Family: 8, Since: late}}
 	_, _, asked := s.Ask(ctx, 5, 1, 10, finished)
-	_, said := s.Say(ctx, []game.Line{{Player: 4, Text: "old", At: finished, Key: 1}, {Player: 4, Text: "same moment", At: finished, Key: 2}, {Player: 3, Text: "new", At: late, Key: 3}})
-	_, gone := s.Announce(ctx, game.Announcement{En: "old", At: finished, Until: finished.Add(day)})
-	_, stays := s.Announce(ctx, game.Announcement{En: "for good", At: finished})
+	_, said := s.Say(ctx, []store.Line{{Player: 4, Text: "old", At: finished, Key: 1}, {Player: 4, Text: "same moment", At: finished, Key: 2}, {Player: 3, Text: "new", At: late, Key: 3}})
+	_, gone := s.Announce(ctx, store.Announcement{En: "old", At: finished, Until: finished.Add(day)})
+	_, stays := s.Announce(ctx, store.Announcement{En: "for good", At: finished})
 	err := errors.Join(
 		s.Register(ctx, account), asked, said, gone, stays, s.Mute(ctx, 4, finished), s.Mute(ctx, 3, late.Add(day)),
-		s.Report(ctx, game.Report{Cluster: "c1", By: 1, About: 3, At: finished}), s.Report(ctx, game.Report{Cluster: "c1", By: 2, About: 3, At: late}),
-		s.Note(ctx, game.Deed{Cluster: "c1", At: finished}), s.Note(ctx, game.Deed{Cluster: "c1", At: late}),
-		s.Complain(ctx, game.Complaint{By: 1, Number: 1, At: finished}), s.Complain(ctx, game.Complaint{By: 1, Number: 3, At: late}),
+		s.Report(ctx, store.Report{Cluster: "c1", By: 1, About: 3, At: finished}), s.Report(ctx, store.Report{Cluster: "c1", By: 2, About: 3, At: late}),
+		s.Note(ctx, store.Deed{Cluster: "c1", At: finished}), s.Note(ctx, store.Deed{Cluster: "c1", At: late}),
+		s.Complain(ctx, store.Complaint{By: 1, Number: 1, At: finished}), s.Complain(ctx, store.Complaint{By: 1, Number: 3, At: late}),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Change(ctx, 1, finished.Add(-game.NameKept), func(a *game.Account) error { a.Name, a.Key = "Bo", "bo"; return nil }); err != nil {
+	if _, err := s.Change(ctx, 1, finished.Add(-store.NameKept), func(a *store.Account) error { a.Name, a.Key = "Bo", "bo"; return nil }); err != nil {
 		t.Fatal(err)
 	}
 	changed, err := s.Changed(ctx, 9)
@@ -63,20 +64,20 @@ func testRetention(t *testing.T, open Opener) {
 	}
 	before := seen()
 	want := map[string]int64{
-		game.OldArchives: 2, game.OldHands: 2, game.OldDays: 5, game.OldGuests: 2, game.OldLogins: 1, game.OldNames: 1, game.OldDeeds: 1,
-		game.OldReports: 1, game.OldLines: 2, game.OldComplaints: 1, game.OldMutes: 1, game.OldAnnouncements: 1,
+		store.OldArchives: 2, store.OldHands: 2, store.OldDays: 5, store.OldGuests: 2, store.OldLogins: 1, store.OldNames: 1, store.OldDeeds: 1,
+		store.OldReports: 1, store.OldLines: 2, store.OldComplaints: 1, store.OldMutes: 1, store.OldAnnouncements: 1,
 	}
 	// Hands expire last, after their archives.
 	order := []string{
-		game.OldArchives, game.OldDays, game.OldGuests, game.OldLogins, game.OldNames, game.OldDeeds, game.OldReports, game.OldComplaints, game.OldLines,
-		game.OldMutes, game.OldAnnouncements, game.OldHands,
+		store.OldArchives, store.OldDays, store.OldGuests, store.OldLogins, store.OldNames, store.OldDeeds, store.OldReports, store.OldComplaints, store.OldLines,
+		store.OldMutes, store.OldAnnouncements, store.OldHands,
 	}
 	if len(order) != len(want) {
 		t.Fatal("the test forgets something")
 	}
 	for _, what := range order {
 		for i, n := range []int64{want[what], want[what], 0} {
-			e := game.Expiry{What: what, Before: late.Add(-50 * day), Limit: 1, DryRun: i == 0, Known: func(id game.PlayerID) bool { return id == 2 }}
+			e := store.Expiry{What: what, Before: late.Add(-50 * day), Limit: 1, DryRun: i == 0, Known: func(id game.PlayerID) bool { return id == 2 }}
 			if got := expire(t, s, e); got != n {
 				t.Errorf("%s, time %d: %d go, want %d", what, i, got, n)
 			}
@@ -93,7 +94,7 @@ func testRetention(t *testing.T, open Opener) {
 	for what, got := range map[string]any{
 		"archive of an old hand": second(s.Archive(ctx, old.Key, 1)), "guest": second(s.Profile(ctx, 4)), "guest with friends": second(s.Profile(ctx, 5)),
 	} {
-		if err, _ := got.(error); !errors.Is(err, game.ErrNotFound) {
+		if err, _ := got.(error); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("%s is there: %v", what, err)
 		}
 	}
@@ -109,7 +110,7 @@ func testRetention(t *testing.T, open Opener) {
 		t.Errorf("left: %s, want %s", got, wanted)
 	}
 	// The deleted guests are queued for removal from the leaderboards.
-	if changed, err := s.Changed(ctx, 9); err != nil || !reflect.DeepEqual(changed, []game.Changed{{Player: 4}, {Player: 5}}) {
+	if changed, err := s.Changed(ctx, 9); err != nil || !reflect.DeepEqual(changed, []store.Changed{{Player: 4}, {Player: 5}}) {
 		t.Errorf("changed: %+v, %v", changed, err)
 	}
 	if err := s.Register(ctx, someone(8, "Ann")); err != nil {
@@ -122,16 +123,16 @@ func second[A, B any](_ A, b B) B { return b }
 // A replaced leader can delete nothing, and an unknown kind of data is never deleted.
 func testReplaced(t *testing.T, open Opener) {
 	s, other, ctx := open(), open(), t.Context()
-	if err := s.Note(ctx, game.Deed{Cluster: "c1", At: finished}); err != nil {
+	if err := s.Note(ctx, store.Deed{Cluster: "c1", At: finished}); err != nil {
 		t.Fatal(err)
 	}
-	e := game.Expiry{What: game.OldDeeds, Before: finished.Add(time.Hour), Limit: 9, Term: 3}
+	e := store.Expiry{What: store.OldDeeds, Before: finished.Add(time.Hour), Limit: 9, Term: 3}
 	if err := errors.Join(s.Reign(ctx, 3), other.Reign(ctx, 4)); err != nil {
 		t.Fatal(err)
 	}
 	_, err := s.Expire(ctx, e)
-	wantError(t, "an old term deletes", err, game.ErrReplaced)
-	wantError(t, "an old term again", s.Reign(ctx, 3), game.ErrReplaced)
+	wantError(t, "an old term deletes", err, store.ErrReplaced)
+	wantError(t, "an old term again", s.Reign(ctx, 3), store.ErrReplaced)
 	if deeds, err := s.Noted(ctx, "c1", 0, 9); err != nil || len(deeds) != 1 {
 		t.Errorf("left: %+v, %v", deeds, err)
 	}
@@ -145,7 +146,7 @@ func testReplaced(t *testing.T, open Opener) {
 }
 
 // expire runs all batches, and returns the number of deleted items.
-func expire(t *testing.T, s game.Retention, e game.Expiry) (n int64) {
+func expire(t *testing.T, s store.Retention, e store.Expiry) (n int64) {
 	t.Helper()
 	for e.Term = 5; ; {
 		out, err := s.Expire(t.Context(), e)
@@ -163,7 +164,7 @@ func expire(t *testing.T, s game.Retention, e game.Expiry) (n int64) {
 func testOldTalks(t *testing.T, open Opener) {
 	s, ctx, late := open(), t.Context(), finished.Add(time.Hour)
 	whisper := func(from, to game.PlayerID, at time.Time) uint64 {
-		l, _, err := s.Whisper(ctx, game.Line{Player: from, To: to, Text: "hi", At: at, Key: uint64(at.Unix())})
+		l, _, err := s.Whisper(ctx, store.Line{Player: from, To: to, Text: "hi", At: at, Key: uint64(at.Unix())})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -171,15 +172,15 @@ func testOldTalks(t *testing.T, open Opener) {
 	}
 	whisper(2, 1, finished)
 	whisper(1, 3, finished)
-	if err := errors.Join(s.Block(ctx, 1, 3, true, 9, late), second(s.Say(ctx, []game.Line{{Player: 1, Text: "hi", At: finished}}))); err != nil {
+	if err := errors.Join(s.Block(ctx, 1, 3, true, 9, late), second(s.Say(ctx, []store.Line{{Player: 1, Text: "hi", At: finished}}))); err != nil {
 		t.Fatal(err)
 	}
 	whisper(3, 1, late) // 1 has blocked 3, so only 3's side of the conversation records this
-	talks := game.Expiry{What: game.OldTalks, Before: late, Limit: 1}
+	talks := store.Expiry{What: store.OldTalks, Before: late, Limit: 1}
 	if n := expire(t, s, talks); n != 0 {
 		t.Errorf("%d talks go that have lines", n)
 	}
-	expire(t, s, game.Expiry{What: game.OldLines, Before: late.Add(time.Hour), Limit: 9})
+	expire(t, s, store.Expiry{What: store.OldLines, Before: late.Add(time.Hour), Limit: 9})
 	for i, want := range []int64{1, 1, 0} {
 		talks.DryRun = i == 0
 		if n := expire(t, s, talks); n != want {
@@ -187,7 +188,7 @@ func testOldTalks(t *testing.T, open Opener) {
 		}
 	}
 	for player, want := range map[game.PlayerID]int{1: 1, 2: 0, 3: 1} {
-		if left, err := s.Talks(ctx, player, game.Talk{}, 9); err != nil || len(left) != want {
+		if left, err := s.Talks(ctx, player, store.Talk{}, 9); err != nil || len(left) != want {
 			t.Errorf("player %d has %+v, %v", player, left, err)
 		}
 	}
@@ -205,9 +206,9 @@ func testOldTalks(t *testing.T, open Opener) {
 // An account with very many messages is still deleted at once, and its name is erased in batches.
 func testErasure(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	lines := []game.Line{{Player: 2, Name: "Bo", At: finished}}
+	lines := []store.Line{{Player: 2, Name: "Bo", At: finished}}
 	for i := range uint64(1100) {
-		lines = append(lines, game.Line{Player: 1, Name: "Ann", At: finished, Key: 1<<63 - 550 + i}) // clients may choose any key
+		lines = append(lines, store.Line{Player: 1, Name: "Ann", At: finished, Key: 1<<63 - 550 + i}) // clients may choose any key
 	}
 	if err := errors.Join(s.Register(ctx, someone(1, "Ann")), second(s.Say(ctx, lines)), s.Delete(ctx, 1, "deleted")); err != nil {
 		t.Fatal(err)
@@ -227,7 +228,7 @@ func testErasure(t *testing.T, open Opener) {
 		t.Errorf("at once: %v", names)
 	}
 	for i, want := range []int64{1, 1, 0} {
-		if n := expire(t, s, game.Expiry{What: game.OldAccounts, Limit: 300, DryRun: i == 0}); n != want {
+		if n := expire(t, s, store.Expiry{What: store.OldAccounts, Limit: 300, DryRun: i == 0}); n != want {
 			t.Errorf("time %d: %d are done, want %d", i, n, want)
 		}
 	}

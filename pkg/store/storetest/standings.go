@@ -9,6 +9,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/rating"
+	"teahouse/pkg/store"
 )
 
 // testStandings: each hand updates the standings, and Changed lists an affected player until Shown acknowledges the change.
@@ -99,7 +100,7 @@ func testLoadTestStandings(t *testing.T, open Opener) {
 		guests        int // how many of the three players are a load test's
 		hands, listed int // of each player, and in all
 	}{
-		{game.LoadTestQueue, 3, 1, 0}, {game.LoadTestQueue, 2, 0, 0}, {game.LoadTestQueue, 0, 0, 0},
+		{store.LoadTestQueue, 3, 1, 0}, {store.LoadTestQueue, 2, 0, 0}, {store.LoadTestQueue, 0, 0, 0},
 		{"standard", 3, 1, 0}, {"standard", 1, 0, 0}, {"standard", 0, 1, 3},
 	} {
 		first := game.PlayerID(10*i + 1)
@@ -107,13 +108,13 @@ func testLoadTestStandings(t *testing.T, open Opener) {
 		r := result(game.MakeTableID(1, uint64(i+1)), 1, players[0], players[1], players[2], 0)
 		r.Queue, r.Last, r.Totals = c.queue, true, r.Scores
 		for seat := range c.guests {
-			r.Names[seat] = game.LoadTestName(7, seat)
+			r.Names[seat] = store.LoadTestName(7, seat)
 		}
 		mustSettle(t, s, r)
 		mustSettle(t, s, r)
 		for seat, id := range players {
 			p, err := s.Profile(t.Context(), id)
-			if errors.Is(err, game.ErrNotFound) && c.hands == 0 {
+			if errors.Is(err, store.ErrNotFound) && c.hands == 0 {
 				continue
 			}
 			rated := p.Rating != rating.Newcomer().Shown()

@@ -17,31 +17,32 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Store is what the suite tests.
 type Store interface {
-	game.Results
-	game.Births
+	store.Results
+	store.Births
 	Renew(ctx context.Context, now time.Time) (string, error)
-	game.Reports
-	game.Deeds
-	game.Standings
-	game.Accounts
-	game.Talks
-	game.People
-	game.News
-	game.Retention
-	game.Packs
-	game.Links
-	game.Uploads
-	game.Dailies
-	game.Ladder
-	game.Buckets
+	store.Reports
+	store.Deeds
+	store.Standings
+	store.Accounts
+	store.Talks
+	store.People
+	store.News
+	store.Retention
+	store.Packs
+	store.Links
+	store.Uploads
+	store.Dailies
+	store.Ladder
+	store.Buckets
 	// Reported lists the reports about a player, oldest first.
-	Reported(context.Context, game.PlayerID) ([]game.Report, error)
+	Reported(context.Context, game.PlayerID) ([]store.Report, error)
 	// Complaints lists at most limit complaints about a player, newest first.
-	Complaints(ctx context.Context, about game.PlayerID, limit int) ([]game.Complaint, error)
+	Complaints(ctx context.Context, about game.PlayerID, limit int) ([]store.Complaint, error)
 }
 
 // Opener returns another handle on the same database. The handles live until the test ends.
@@ -130,9 +131,9 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 var finished = time.Date(2026, 5, 4, 3, 2, 1, 7e6, time.UTC)
 
 // result makes a hand of up to four seats, which score 6, -1, -2 and -3.
-func result(table game.TableID, hand uint32, players ...game.PlayerID) game.HandResult {
-	r := game.HandResult{
-		Key:  game.HandKey{Cluster: "c1", Table: table, Hand: hand},
+func result(table game.TableID, hand uint32, players ...game.PlayerID) store.HandResult {
+	r := store.HandResult{
+		Key:  store.HandKey{Cluster: "c1", Table: table, Hand: hand},
 		Game: "mahjong", Queue: "standard", Stake: 1, Players: players, Finished: finished,
 		Archive: fmt.Appendf(nil, "archive of %v hand %d", table, hand),
 	}
@@ -144,14 +145,14 @@ func result(table game.TableID, hand uint32, players ...game.PlayerID) game.Hand
 	return r
 }
 
-func mustSettle(t *testing.T, s Store, r game.HandResult) {
+func mustSettle(t *testing.T, s Store, r store.HandResult) {
 	t.Helper()
 	if err := s.Settle(t.Context(), r); err != nil {
 		t.Fatalf("Settle(%v): %v", r.Key, err)
 	}
 }
 
-func wantProfile(t *testing.T, s Store, want game.Profile) {
+func wantProfile(t *testing.T, s Store, want store.Profile) {
 	t.Helper()
 	if want.Name == "" {
 		want.Name = fmt.Sprintf("player %d", want.Player)
@@ -176,7 +177,7 @@ func wantError(t *testing.T, what string, got, want error) {
 func testSettleOnce(t *testing.T, open Opener) {
 	a, b := open(), open()
 	_, err := a.Profile(t.Context(), 1)
-	wantError(t, "Profile before the first hand", err, game.ErrNotFound)
+	wantError(t, "Profile before the first hand", err, store.ErrNotFound)
 
 	r := result(game.MakeTableID(1, 1), 1, 4, 3, 0, 1) // seats need not be in player order
 	mustSettle(t, a, r)
@@ -185,17 +186,17 @@ func testSettleOnce(t *testing.T, open Opener) {
 	again.Finished = finished.Add(time.Hour) // another leader's clock: not part of the hash
 	mustSettle(t, b, again)
 	for _, s := range []Store{a, b} {
-		wantProfile(t, s, game.Profile{Player: 4, Score: 6, Hands: 1})
-		wantProfile(t, s, game.Profile{Player: 3, Score: -1, Hands: 1})
-		wantProfile(t, s, game.Profile{Player: 1, Score: -3, Hands: 1})
+		wantProfile(t, s, store.Profile{Player: 4, Score: 6, Hands: 1})
+		wantProfile(t, s, store.Profile{Player: 3, Score: -1, Hands: 1})
+		wantProfile(t, s, store.Profile{Player: 1, Score: -3, Hands: 1})
 		_, err := s.Profile(t.Context(), 0)
-		wantError(t, "Profile of a player made of code", err, game.ErrNotFound)
+		wantError(t, "Profile of a player made of code", err, store.ErrNotFound)
 	}
 
 	next := result(r.Key.Table, 2, 4, 3, 0, 1)
 	next.Names[0] = "renamed"
 	mustSettle(t, b, next)
-	wantProfile(t, a, game.Profile{Player: 4, Name: "renamed", Score: 12, Hands: 2})
+	wantProfile(t, a, store.Profile{Player: 4, Name: "renamed", Score: 12, Hands: 2})
 }
 
 func testSettleConflict(t *testing.T, open Opener) {
@@ -205,34 +206,34 @@ func testSettleConflict(t *testing.T, open Opener) {
 	other := r
 	other.Hash[0]++
 	other.Scores = []int64{-6, 1, 2, 3}
-	wantError(t, "another result", s.Settle(t.Context(), other), game.ErrResultConflict)
-	wantProfile(t, s, game.Profile{Player: 1, Score: 6, Hands: 1})
+	wantError(t, "another result", s.Settle(t.Context(), other), store.ErrResultConflict)
+	wantProfile(t, s, store.Profile{Player: 1, Score: 6, Hands: 1})
 
 	elsewhere := other
 	elsewhere.Key.Cluster = "c2"
 	mustSettle(t, s, elsewhere)
-	wantProfile(t, s, game.Profile{Player: 1, Score: 0, Hands: 2})
+	wantProfile(t, s, store.Profile{Player: 1, Score: 0, Hands: 2})
 }
 
 func testSettleRefused(t *testing.T, open Opener) {
 	s := open()
-	for name, spoil := range map[string]func(*game.HandResult){
-		"no seats":      func(r *game.HandResult) { r.Players, r.Names, r.Scores = nil, nil, nil },
-		"too few names": func(r *game.HandResult) { r.Names = r.Names[:3] },
-		"more scores":   func(r *game.HandResult) { r.Scores = append(r.Scores, 0) },
-		"a total":       func(r *game.HandResult) { r.Totals = []int64{1} },
-		"a side":        func(r *game.HandResult) { r.SidePlaces = []int{1} },
-		"no such seat":  func(r *game.HandResult) { r.Resigned = []int{4} },
-		"sits twice":    func(r *game.HandResult) { r.Players = []game.PlayerID{1, 2, 3, 1} },
+	for name, spoil := range map[string]func(*store.HandResult){
+		"no seats":      func(r *store.HandResult) { r.Players, r.Names, r.Scores = nil, nil, nil },
+		"too few names": func(r *store.HandResult) { r.Names = r.Names[:3] },
+		"more scores":   func(r *store.HandResult) { r.Scores = append(r.Scores, 0) },
+		"a total":       func(r *store.HandResult) { r.Totals = []int64{1} },
+		"a side":        func(r *store.HandResult) { r.SidePlaces = []int{1} },
+		"no such seat":  func(r *store.HandResult) { r.Resigned = []int{4} },
+		"sits twice":    func(r *store.HandResult) { r.Players = []game.PlayerID{1, 2, 3, 1} },
 	} {
 		r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 		spoil(&r)
-		if err := s.Settle(t.Context(), r); err == nil || errors.Is(err, game.ErrResultConflict) {
+		if err := s.Settle(t.Context(), r); err == nil || errors.Is(err, store.ErrResultConflict) {
 			t.Errorf("%s: %v, want an error", name, err)
 		}
 	}
 	_, err := s.Profile(t.Context(), 1)
-	wantError(t, "Profile after refused hands", err, game.ErrNotFound)
+	wantError(t, "Profile after refused hands", err, store.ErrNotFound)
 }
 
 func testSettleCancelled(t *testing.T, open Opener) {
@@ -244,7 +245,7 @@ func testSettleCancelled(t *testing.T, open Opener) {
 		t.Error("Settle with a cancelled context reported success")
 	}
 	mustSettle(t, s, r) // the retry must succeed, and count the hand once
-	wantProfile(t, s, game.Profile{Player: 1, Score: 6, Hands: 1})
+	wantProfile(t, s, store.Profile{Player: 1, Score: 6, Hands: 1})
 }
 
 func testArchive(t *testing.T, open Opener) {
@@ -256,23 +257,23 @@ func testArchive(t *testing.T, open Opener) {
 	mustSettle(t, s, first)
 	mustSettle(t, s, elsewhere)
 
-	read := func(key game.HandKey, p game.PlayerID, want []byte, wantErr error) {
+	read := func(key store.HandKey, p game.PlayerID, want []byte, wantErr error) {
 		t.Helper()
 		got, err := s.Archive(t.Context(), key, p)
 		if string(got) != string(want) || !errors.Is(err, wantErr) {
 			t.Errorf("Archive(%v, %d) = %q, %v; want %q, %v", key, p, got, err, want, wantErr)
 		}
 	}
-	read(first.Key, 1, nil, game.ErrNotOver)
-	read(first.Key, 5, nil, game.ErrNotFound) // other players do not even learn that the hand exists
-	read(last.Key, 1, nil, game.ErrNotFound)
+	read(first.Key, 1, nil, store.ErrNotOver)
+	read(first.Key, 5, nil, store.ErrNotFound) // other players do not even learn that the hand exists
+	read(last.Key, 1, nil, store.ErrNotFound)
 	mustSettle(t, s, last)
 	for _, p := range []game.PlayerID{1, 2, 3} {
 		read(first.Key, p, first.Archive, nil)
 		read(last.Key, p, last.Archive, nil)
 	}
-	read(first.Key, 5, nil, game.ErrNotFound)
-	read(first.Key, 0, nil, game.ErrNotFound)
+	read(first.Key, 5, nil, store.ErrNotFound)
+	read(first.Key, 0, nil, store.ErrNotFound)
 }
 
 // The archives of a voided table become readable, although its round has no last hand.
@@ -292,10 +293,10 @@ func testArchiveOfVoidTable(t *testing.T, open Opener) {
 	if got, err := s.Archive(t.Context(), void.Key, 2); err != nil || string(got) != string(void.Archive) {
 		t.Errorf("of the void table: %q, %v", got, err)
 	}
-	if _, err := s.Archive(t.Context(), void.Key, 9); !errors.Is(err, game.ErrNotFound) {
+	if _, err := s.Archive(t.Context(), void.Key, 9); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("for a stranger: %v", err)
 	}
-	if _, err := s.Archive(t.Context(), running.Key, 2); !errors.Is(err, game.ErrNotOver) {
+	if _, err := s.Archive(t.Context(), running.Key, 2); !errors.Is(err, store.ErrNotOver) {
 		t.Errorf("of the running table: %v", err)
 	}
 	mustSettle(t, s, void) // a retry of an earlier settlement succeeds although the table is void
@@ -305,7 +306,7 @@ func testArchiveOfVoidTable(t *testing.T, open Opener) {
 	}
 	late.Key.Table = running.Key.Table
 	mustSettle(t, s, late)
-	wantProfile(t, s, game.Profile{Player: 1, Score: 18, Hands: 3})
+	wantProfile(t, s, store.Profile{Player: 1, Score: 18, Hands: 3})
 }
 
 func testHands(t *testing.T, open Opener) {
@@ -330,7 +331,7 @@ func testHands(t *testing.T, open Opener) {
 			}
 			before = l.ID
 			got = append(got, l.Hand)
-			want := game.HandLine{ID: l.ID, Table: game.MakeTableID(1, 1), Hand: l.Hand, Seat: 2, Score: -2, Queue: "standard", Finished: finished}
+			want := store.HandLine{ID: l.ID, Table: game.MakeTableID(1, 1), Hand: l.Hand, Seat: 2, Score: -2, Queue: "standard", Finished: finished}
 			if l != want {
 				t.Errorf("line %+v, want %+v", l, want)
 			}
@@ -351,10 +352,10 @@ func testPractice(t *testing.T, open Opener) {
 	r.Practice, r.Queue, r.Last = true, "practice", true
 	mustSettle(t, s, r)
 	_, err := s.Profile(t.Context(), 1)
-	wantError(t, "the standing after practice", err, game.ErrNotFound)
+	wantError(t, "the standing after practice", err, store.ErrNotFound)
 	mustSettle(t, s, result(game.MakeTableID(1, 2), 1, 1, 2, 3, 4))
 	mustSettle(t, s, r)
-	wantProfile(t, s, game.Profile{Player: 1, Score: 6, Hands: 1})
+	wantProfile(t, s, store.Profile{Player: 1, Score: 6, Hands: 1})
 	lines, err := s.Hands(t.Context(), 1, 0, 10)
 	if err != nil || len(lines) != 2 || lines[1].Table != r.Key.Table || lines[1].Score != 6 || lines[1].Queue != "practice" {
 		t.Errorf("hands %+v, %v", lines, err)
@@ -424,8 +425,8 @@ func testLargeIDs(t *testing.T, open Opener) {
 	r.Last = true
 	mustSettle(t, s, r)
 	mustSettle(t, s, r)
-	wantProfile(t, s, game.Profile{Player: p, Score: 6, Hands: 1})
-	wantProfile(t, s, game.Profile{Player: 1 << 63, Score: -1, Hands: 1})
+	wantProfile(t, s, store.Profile{Player: p, Score: 6, Hands: 1})
+	wantProfile(t, s, store.Profile{Player: 1 << 63, Score: -1, Hands: 1})
 	lines, err := s.Hands(t.Context(), p, 1<<64-1, 10)
 	if err != nil || len(lines) != 1 || lines[0].Table != r.Key.Table || lines[0].Hand != r.Key.Hand {
 		t.Errorf("hands %+v, %v; want one of %v", lines, err, r.Key)
@@ -438,9 +439,9 @@ func testLargeIDs(t *testing.T, open Opener) {
 func testBirth(t *testing.T, open Opener) {
 	s := open()
 	_, err := s.Born(t.Context())
-	wantError(t, "Born before birth", err, game.ErrNotFound)
-	first := game.Birth{Cluster: "c1", Created: finished, Voters: []game.Server{{Name: "a", ID: "a-1", Zone: "z", Level: 2}, {Name: "b", ID: "b-2"}}}
-	for _, proposal := range []game.Birth{first, {Cluster: "c2", Created: finished}} {
+	wantError(t, "Born before birth", err, store.ErrNotFound)
+	first := store.Birth{Cluster: "c1", Created: finished, Voters: []store.Server{{Name: "a", ID: "a-1", Zone: "z", Level: 2}, {Name: "b", ID: "b-2"}}}
+	for _, proposal := range []store.Birth{first, {Cluster: "c2", Created: finished}} {
 		got, err := s.Bear(t.Context(), proposal)
 		if err != nil || fmt.Sprint(got) != fmt.Sprint(first) {
 			t.Errorf("Bear = %v, %v; want %v", got, err, first)
@@ -457,9 +458,9 @@ func testBirth(t *testing.T, open Opener) {
 		}
 	}
 	_, err = open().Born(t.Context())
-	wantError(t, "Born after Renew", err, game.ErrNotFound)
-	second := game.Birth{Cluster: "c1", Created: later, Voters: []game.Server{{Name: "a", ID: "a-3"}}}
-	for _, proposal := range []game.Birth{second, first} {
+	wantError(t, "Born after Renew", err, store.ErrNotFound)
+	second := store.Birth{Cluster: "c1", Created: later, Voters: []store.Server{{Name: "a", ID: "a-3"}}}
+	for _, proposal := range []store.Birth{second, first} {
 		got, err := s.Bear(t.Context(), proposal)
 		if got.Log < uint64(time.Hour/time.Millisecond) || err != nil {
 			t.Errorf("Bear = %v, %v", got, err)
@@ -472,11 +473,11 @@ func testBirth(t *testing.T, open Opener) {
 
 func testReports(t *testing.T, open Opener) {
 	s := open()
-	first := game.Report{Cluster: "c1", Table: 1<<40 | 7, Hand: 2, By: 11, About: 12, Text: "says nothing 慢", At: finished}
+	first := store.Report{Cluster: "c1", Table: 1<<40 | 7, Hand: 2, By: 11, About: 12, Text: "says nothing 慢", At: finished}
 	again, other := first, first
 	again.Hand, again.Text, again.At = 3, "plays slowly", finished.Add(time.Minute)
 	other.By, other.At = 13, finished.Add(2*time.Minute)
-	for _, r := range []game.Report{first, again, again, other} {
+	for _, r := range []store.Report{first, again, again, other} {
 		if err := s.Report(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
@@ -492,9 +493,9 @@ func testReports(t *testing.T, open Opener) {
 
 func testDeeds(t *testing.T, open Opener) {
 	s := open()
-	note := func(cluster string, n int) game.Deed {
+	note := func(cluster string, n int) store.Deed {
 		t.Helper()
-		d := game.Deed{
+		d := store.Deed{
 			Cluster: cluster, At: finished.Add(time.Duration(n) * time.Minute), Who: "operator", From: "alice 慢 at 10.0.0.1", What: fmt.Sprint("weigh node-1 ", n),
 			Outcome: "UNAVAILABLE", Detail: "not now",
 		}
@@ -508,11 +509,11 @@ func testDeeds(t *testing.T, open Opener) {
 		return d
 	}
 	other := note("c2", 1)
-	var all []game.Deed
+	var all []store.Deed
 	for n := range 5 {
-		all = append([]game.Deed{note("c1", n)}, all...)
+		all = append([]store.Deed{note("c1", n)}, all...)
 	}
-	listed := func(cluster string, before uint64, limit int, want ...game.Deed) (last uint64) {
+	listed := func(cluster string, before uint64, limit int, want ...store.Deed) (last uint64) {
 		t.Helper()
 		got, err := open().Noted(t.Context(), cluster, before, limit)
 		if err != nil || len(got) != len(want) {
@@ -532,7 +533,7 @@ func testDeeds(t *testing.T, open Opener) {
 	before := listed("c1", 0, 2, all[:2]...)
 	listed("c1", before, 9, all[2:]...)
 	listed("c2", 0, 9, other)
-	long := game.Deed{Cluster: "c3", At: finished, Who: strings.Repeat("慢", 9999), From: strings.Repeat("a", 9999), What: strings.Repeat("b", 9999), Detail: strings.Repeat("c", 9999)}
+	long := store.Deed{Cluster: "c3", At: finished, Who: strings.Repeat("慢", 9999), From: strings.Repeat("a", 9999), What: strings.Repeat("b", 9999), Detail: strings.Repeat("c", 9999)}
 	if err := s.Note(t.Context(), long); err != nil {
 		t.Error(err)
 	}

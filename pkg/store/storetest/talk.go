@@ -10,14 +10,15 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
-func line(player, to game.PlayerID, key uint64, text string) game.Line {
-	return game.Line{Player: player, To: to, Name: fmt.Sprintf("player %d", player), Text: text, Key: key, At: finished}
+func line(player, to game.PlayerID, key uint64, text string) store.Line {
+	return store.Line{Player: player, To: to, Name: fmt.Sprintf("player %d", player), Text: text, Key: key, At: finished}
 }
 
 // texts formats messages with their numbers.
-func texts(lines []game.Line) string {
+func texts(lines []store.Line) string {
 	var all []string
 	for _, l := range lines {
 		all = append(all, fmt.Sprint(l.Number, " ", l.Text))
@@ -36,20 +37,20 @@ func wantLines(t *testing.T, s Store, player, with game.PlayerID, after, before 
 func testLobby(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	wantLines(t, s, 1, 0, 0, 0, 10, "", 0)
-	full := game.Line{Player: 1 << 63, Name: "茶客", Text: strings.Repeat("👩", 800), Key: 1<<64 - 1, At: finished}
-	emote := game.Line{Player: 2, Name: "b", Emote: 4, Key: 5, At: finished.Add(time.Second)}
-	said, err := s.Say(ctx, []game.Line{full, emote, emote})
+	full := store.Line{Player: 1 << 63, Name: "茶客", Text: strings.Repeat("👩", 800), Key: 1<<64 - 1, At: finished}
+	emote := store.Line{Player: 2, Name: "b", Emote: 4, Key: 5, At: finished.Add(time.Second)}
+	said, err := s.Say(ctx, []store.Line{full, emote, emote})
 	if err != nil || len(said) != 3 || said[0].Number != 1 || said[1].Number != 2 || said[2].Number != 2 {
 		t.Fatalf("%+v, %v", said, err)
 	}
 	full.Number, emote.Number = 1, 2
 	lines, _, err := s.Lines(ctx, 1, 0, 0, 0, 10)
-	if err != nil || !slices.Equal(lines, []game.Line{full, emote}) {
+	if err != nil || !slices.Equal(lines, []store.Line{full, emote}) {
 		t.Errorf("%+v, %v", lines, err)
 	}
 
 	// A retried message is stored once. Another player may use the same key.
-	said, err = s.Say(ctx, []game.Line{line(2, 0, 5, "other words"), line(3, 0, 5, "c"), line(3, 0, 6, "d")})
+	said, err = s.Say(ctx, []store.Line{line(2, 0, 5, "other words"), line(3, 0, 5, "c"), line(3, 0, 6, "d")})
 	if err != nil || said[0] != emote || said[1].Number != 3 || said[2].Number != 4 {
 		t.Errorf("%+v, %v", said, err)
 	}
@@ -69,21 +70,21 @@ func testLobby(t *testing.T, open Opener) {
 	}
 	later := line(3, 0, 9, "f")
 	later.At = finished.Add(time.Minute)
-	said, err = s.Say(ctx, []game.Line{line(3, 0, 7, "muted"), line(4, 0, 7, "e"), later})
+	said, err = s.Say(ctx, []store.Line{line(3, 0, 7, "muted"), line(4, 0, 7, "e"), later})
 	if err != nil || said[0].Number != 0 || said[1].Number != 5 || said[2].Number != 6 {
 		t.Errorf("%+v, %v", said, err)
 	}
 	if err := s.Mute(ctx, 3, time.Time{}); err != nil {
 		t.Fatal(err)
 	}
-	if said, err = s.Say(ctx, []game.Line{line(3, 0, 7, "again")}); err != nil || said[0].Number != 7 {
+	if said, err = s.Say(ctx, []store.Line{line(3, 0, 7, "again")}); err != nil || said[0].Number != 7 {
 		t.Errorf("%+v, %v", said, err)
 	}
 }
 
 func testWhispers(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
-	whisper := func(l game.Line, number uint64, heard bool) {
+	whisper := func(l store.Line, number uint64, heard bool) {
 		t.Helper()
 		got, ok, err := s.Whisper(ctx, l)
 		if err != nil || got.Number != number || ok != heard || got.To != l.To {
@@ -92,8 +93,8 @@ func testWhispers(t *testing.T, open Opener) {
 	}
 	wantTalk := func(player, with game.PlayerID, last uint64, unread uint32) {
 		t.Helper()
-		talks, err := s.Talks(ctx, player, game.Talk{}, 10)
-		i := slices.IndexFunc(talks, func(k game.Talk) bool { return k.With == with })
+		talks, err := s.Talks(ctx, player, store.Talk{}, 10)
+		i := slices.IndexFunc(talks, func(k store.Talk) bool { return k.With == with })
 		if err != nil || i < 0 != (last == 0) || i >= 0 && (talks[i].Last != last || talks[i].Unread != unread || !talks[i].At.Equal(finished)) {
 			t.Errorf("talks of %d: %+v, %v; want with %d until %d, %d unread", player, talks, err, with, last, unread)
 		}
@@ -121,7 +122,7 @@ func testWhispers(t *testing.T, open Opener) {
 	}
 	whisper(line(7, 3, 4, "d"), 4, false)
 	whisper(line(5, 3, 4, "stranger"), 1, true)
-	if _, _, err := s.Whisper(ctx, line(3, 7, 9, "refused")); !errors.Is(err, game.ErrBlocked) {
+	if _, _, err := s.Whisper(ctx, line(3, 7, 9, "refused")); !errors.Is(err, store.ErrBlocked) {
 		t.Errorf("to a blocked player: %v", err)
 	}
 	if err := s.Block(ctx, 3, 7, false, 10, finished); err != nil {
@@ -148,7 +149,7 @@ func testWhispers(t *testing.T, open Opener) {
 	if err := s.Mute(ctx, 7, finished.Add(time.Hour)); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := s.Whisper(ctx, line(7, 3, 7, "g")); !errors.Is(err, game.ErrMuted) {
+	if _, _, err := s.Whisper(ctx, line(7, 3, 7, "g")); !errors.Is(err, store.ErrMuted) {
 		t.Errorf("muted: %v", err)
 	}
 	wantLines(t, s, 7, 3, 5, 0, 10, "6 f", 6)
@@ -168,7 +169,7 @@ func testLinesInOrder(t *testing.T, open Opener) {
 		wrote.Go(func() {
 			for b := range batches {
 				player := game.PlayerID(w + 1)
-				var lines []game.Line
+				var lines []store.Line
 				for i := range b%3 + 1 {
 					lines = append(lines, line(player, 0, uint64(b*10+i+1), "x"))
 				}
@@ -229,13 +230,13 @@ func testComplaints(t *testing.T, open Opener) {
 			t.Fatal(err)
 		}
 	}
-	c := game.Complaint{By: 1, With: 2, Number: 16, Text: "rude", At: finished}
-	for _, bad := range []game.Complaint{
+	c := store.Complaint{By: 1, With: 2, Number: 16, Text: "rude", At: finished}
+	for _, bad := range []store.Complaint{
 		{By: 1, With: 2, Number: 15}, // the reporter's own message
 		{By: 1, With: 2, Number: 31}, {By: 1, With: 2}, {By: 1, With: 2, Number: 1<<64 - 1},
 		{By: 3, With: 2, Number: 16}, {By: 1, With: 0, Number: 16},
 	} {
-		if err := s.Complain(ctx, bad); !errors.Is(err, game.ErrNotFound) {
+		if err := s.Complain(ctx, bad); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("%+v: %v", bad, err)
 		}
 	}
@@ -264,7 +265,7 @@ func testOwnWords(t *testing.T, open Opener) {
 		private := line(1, game.PlayerID(2+i), key, "private")
 		private.At = finished.Add(time.Duration(i/3) * time.Second)
 		_, _, err := s.Whisper(ctx, private)
-		if err := errors.Join(err, second(s.Say(ctx, []game.Line{line(1, 0, key, "his"), line(2, 0, key, "another's")}))); err != nil {
+		if err := errors.Join(err, second(s.Say(ctx, []store.Line{line(1, 0, key, "his"), line(2, 0, key, "another's")}))); err != nil {
 			t.Fatal(err)
 		}
 		others = slices.Insert(others, 0, uint64(private.To))
@@ -273,7 +274,7 @@ func testOwnWords(t *testing.T, open Opener) {
 		var said, with []uint64
 		for from, more := uint64(0), true; more && len(said) <= len(keys); more = from != 0 {
 			lines, next, err := s.Said(ctx, 1, from, limit)
-			if err != nil || len(lines) > limit || slices.ContainsFunc(lines, func(l game.Line) bool { return l.Text != "his" }) {
+			if err != nil || len(lines) > limit || slices.ContainsFunc(lines, func(l store.Line) bool { return l.Text != "his" }) {
 				t.Fatal(lines, err)
 			}
 			for _, l := range lines {
@@ -281,7 +282,7 @@ func testOwnWords(t *testing.T, open Opener) {
 			}
 			from = next
 		}
-		for last := (game.Talk{}); len(with) <= len(keys); {
+		for last := (store.Talk{}); len(with) <= len(keys); {
 			talks, err := s.Talks(ctx, 1, last, limit)
 			if err != nil {
 				t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // testUploadedHands: an uploaded hand is stored like a played one, but affects no standing and is visible only to its uploader.
@@ -17,19 +18,19 @@ func testUploadedHands(t *testing.T, open Opener) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	upload := func(n uint64, late time.Duration) (game.HandKey, error) {
+	upload := func(n uint64, late time.Duration) (store.HandKey, error) {
 		r := result(game.UploadedTable(n), 1, 1)
 		r.Finished = finished.Add(late)
 		return r.Key, s.Upload(ctx, r, 3, 2)
 	}
-	var keys []game.HandKey
+	var keys []store.HandKey
 	for n := range uint64(3) {
 		key, err := upload(n, time.Duration(n)*time.Second)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if keys = append(keys, key); n == 0 {
-			if _, _, err := s.Share(ctx, game.Link{Token: "up", Key: key, Player: 1, Made: finished}, 9); err != nil {
+			if _, _, err := s.Share(ctx, store.Link{Token: "up", Key: key, Player: 1, Made: finished}, 9); err != nil {
 				t.Error("an uploaded hand cannot be shared:", err)
 			}
 		}
@@ -38,7 +39,7 @@ func testUploadedHands(t *testing.T, open Opener) {
 		t.Error("the same again:", err)
 	}
 	_, err = upload(3, 4*time.Second)
-	wantError(t, "the fourth in an hour", err, game.ErrTooOften)
+	wantError(t, "the fourth in an hour", err, store.ErrTooOften)
 	if after, err := s.Profile(ctx, 1); err != nil || after != before {
 		t.Errorf("the uploader stands at %+v, %v, before at %+v", after, err, before)
 	}
@@ -46,7 +47,7 @@ func testUploadedHands(t *testing.T, open Opener) {
 		t.Error(err)
 	}
 	_, err = s.Archive(ctx, keys[0], 2)
-	wantError(t, "somebody else's", err, game.ErrNotFound)
+	wantError(t, "somebody else's", err, store.ErrNotFound)
 	if hands, err := s.Hands(ctx, 2, 0, 9); err != nil || len(hands) != 1 {
 		t.Errorf("another player has %v, %v", hands, err)
 	}

@@ -16,6 +16,7 @@ import (
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -174,7 +175,7 @@ func (c *Config) Offers(k Key, correspondence bool) bool {
 // ExcludesBot reports whether a player with this name is a bot account that a queue does not admit. A queue that seats each player
 // alone admits all.
 func (c *Config) ExcludesBot(queue, name string) bool {
-	if !strings.HasPrefix(name, game.BotName) || !c.env.Allows(versions.Rooms) {
+	if !strings.HasPrefix(name, store.BotName) || !c.env.Allows(versions.Rooms) {
 		return false
 	}
 	q := c.Queue(queue)

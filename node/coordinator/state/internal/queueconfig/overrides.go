@@ -11,6 +11,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // DefaultStartAfterMs is the default of Queue.StartAfter.
@@ -167,7 +168,7 @@ func WithGames(queues []Queue, games []game.Game) []Queue {
 		for i := range queues {
 			q := &queues[i]
 			taken = taken || q.Name == name
-			wanted := q.Name == name || q.Name == game.LoadTestQueue || q.Name == "practice"
+			wanted := q.Name == name || q.Name == store.LoadTestQueue || q.Name == "practice"
 			seatsBots := q.Alone || q.BotsAfter != 0
 			playable := !t.NoBots || t.MinSeats == 1 || !seatsBots
 			if wanted && playable && !slices.ContainsFunc(q.Modes, func(m Mode) bool { return m.Name == name }) {

@@ -10,6 +10,7 @@ import (
 	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 )
 
 // Queue configures a queue. Players in it are paired if their mode, stake and number of hands are
@@ -117,7 +118,7 @@ func DefaultQueues() []Queue {
 	}, {
 		Name: "practice", Modes: modes(0), Hands: []uint32{1, 4, 8}, Alone: true, Untimed: true,
 	}, {
-		Name: game.LoadTestQueue, Modes: modes(0),
+		Name: store.LoadTestQueue, Modes: modes(0),
 		Hands: upTo(16), OpenToBots: true,
 		Window: 200, WidenPerSecond: 50, MaxWindow: 2000,
 	}}

@@ -1,17 +1,18 @@
-package game
+package store
 
 import (
 	"context"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // MatchLine is a chat message in a correspondence match.
 type MatchLine struct {
 	Line
-	Match   TableID
-	Players []PlayerID // by seat; 0 = a bot
-	Hearers []PlayerID // the players that the rules allow to receive it; see Leaver
+	Match   game.TableID
+	Players []game.PlayerID // by seat; 0 = a bot
+	Hearers []game.PlayerID // the players that the rules allow to receive it; see Leaver
 }
 
 // MatchExit is a player's departure from a correspondence match that continues.

@@ -1,9 +1,11 @@
-package game
+package store
 
 import (
 	"context"
 	"errors"
 	"time"
+
+	"teahouse/pkg/game"
 )
 
 // The kinds of data that a store deletes once they expire. Except for OldGuests, deleting them changes no points or ratings, which are
@@ -38,7 +40,7 @@ type Expiry struct {
 	Term   uint64    // the caller's Raft term, which fences out former leaders
 	DryRun bool      // only count
 	// Known reports whether a guest is active or at a table, in which case the guest's data is kept. It must not block.
-	Known func(PlayerID) bool
+	Known func(game.PlayerID) bool
 }
 
 // Expired is the result of one batch.
@@ -49,7 +51,7 @@ type Expired struct {
 }
 
 // ErrReplaced means that another writer has taken over, such as a process with a higher term.
-var ErrReplaced = errors.New("game: somebody else deletes now")
+var ErrReplaced = errors.New("store: somebody else deletes now")
 
 // Retention deletes expired data. Callers pass their Raft term, so that only one process of the cluster deletes at a time.
 type Retention interface {

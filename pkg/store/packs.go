@@ -1,4 +1,4 @@
-package game
+package store
 
 import (
 	"context"

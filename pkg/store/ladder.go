@@ -1,10 +1,14 @@
-package game
+package store
 
-import "context"
+import (
+	"context"
+
+	"teahouse/pkg/game"
+)
 
 // Rung is the record of one player-owned bot on the ladder, which ranks such bots: its results, and the hand that it is playing.
 type Rung struct {
-	Player PlayerID
+	Player game.PlayerID
 	Turn   uint64   // number of the bot's open prompt, counted from 1 over all deals
 	Seed   [32]byte // seed of the current deal; secret
 	Hand   []byte   // the current hand, as Hand.Snapshot returns it
@@ -18,7 +22,7 @@ type Rung struct {
 // Ladder stores one Rung per bot, for as long as the bot's account exists.
 type Ladder interface {
 	// Rung returns a bot's record, or ErrNotFound if the bot has not started.
-	Rung(ctx context.Context, player PlayerID) (Rung, error)
+	Rung(ctx context.Context, player game.PlayerID) (Rung, error)
 	// Climb stores r as the bot's record. It fails with ErrReplaced unless the stored record has the turn r.Turn-1 or, for turn 1,
 	// there is none yet.
 	Climb(ctx context.Context, r Rung) error

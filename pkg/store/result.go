@@ -1,29 +1,30 @@
-package game
+package store
 
 import (
 	"context"
 	"errors"
 	"time"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
 var (
 	// ErrNotFound means that the store has no such thing, or none for this player.
-	ErrNotFound = errors.New("game: not found")
+	ErrNotFound = errors.New("store: not found")
 	// ErrNotOver means that the hand's round is still running.
-	ErrNotOver = errors.New("game: the round is not over")
+	ErrNotOver = errors.New("store: the round is not over")
 	// ErrTooOften means that the player has to wait.
-	ErrTooOften = errors.New("game: too often")
+	ErrTooOften = errors.New("store: too often")
 	// ErrResultConflict means that a hand is already stored with another result: an alarm for a
 	// person. It is of use to try again, rarely, because a person may take that result away.
-	ErrResultConflict = errors.New("game: hand settled with another result")
+	ErrResultConflict = errors.New("store: hand settled with another result")
 )
 
 // HandKey identifies a finished hand for good.
 type HandKey struct {
 	Cluster string
-	Table   TableID
+	Table   game.TableID
 	Hand    uint32 // within the table, from 1
 }
 
@@ -34,18 +35,18 @@ type HandResult struct {
 	Game     string
 	Queue    string
 	Stake    uint32
-	Players  []PlayerID // by seat; 0 = a bot
-	Names    []string   // by seat
-	Scores   []int64    // by seat; they sum to zero unless Unstaked
-	Archive  []byte     // a HandArchive message
-	Last     bool       // last hand of the round: the table's archives may be read from now on
-	Practice bool       // it counts in nobody's standing
-	Finished time.Time  // by the settling leader's clock; not part of Hash
+	Players  []game.PlayerID // by seat; 0 = a bot
+	Names    []string        // by seat
+	Scores   []int64         // by seat; they sum to zero unless Unstaked
+	Archive  []byte          // a HandArchive message
+	Last     bool            // last hand of the round: the table's archives may be read from now on
+	Practice bool            // it counts in nobody's standing
+	Finished time.Time       // by the settling leader's clock; not part of Hash
 
 	// These follow from the table's settings and its other hands, so Hash leaves them out.
-	Mode   string   // see ModeOf
-	Bots   Strength // how well the round's bots play
-	Totals []int64  // of the last hand: what each seat has won in the round, if that is rated
+	Mode   string        // see ModeOf
+	Bots   game.Strength // how well the round's bots play
+	Totals []int64       // of the last hand: what each seat has won in the round, if that is rated
 	// RoundTotals is, in the last hand of a round, what each seat has won in it, whether or not it is rated.
 	RoundTotals []int64
 	// Places, if not nil, decides the ratings instead of Totals: by seat, 1 = best.
@@ -96,7 +97,7 @@ type RatingHistory interface {
 // HandLine is one line of a player's history.
 type HandLine struct {
 	ID       uint64 // order of settlement
-	Table    TableID
+	Table    game.TableID
 	Hand     uint32
 	Seat     int
 	Score    int64
@@ -106,7 +107,7 @@ type HandLine struct {
 
 // Profile is a player's standing. Hands of practice do not count in it.
 type Profile struct {
-	Player PlayerID
+	Player game.PlayerID
 	Name   string
 	Rating int64 // over all modes, as rating.Rating.Shown has it
 	Score  int64
@@ -117,10 +118,10 @@ type Profile struct {
 // Report is what a player says about another one at his table.
 type Report struct {
 	Cluster string
-	Table   TableID
+	Table   game.TableID
 	Hand    uint32
-	By      PlayerID
-	About   PlayerID
+	By      game.PlayerID
+	About   game.PlayerID
 	Text    string
 	At      time.Time
 }
@@ -161,14 +162,14 @@ type Results interface {
 	Settle(context.Context, HandResult) error
 	// Void records that the table's round ended without a last hand; all its finished hands are
 	// settled, or lost with its shard. Repeating it changes nothing.
-	Void(ctx context.Context, cluster string, table TableID) error
+	Void(ctx context.Context, cluster string, table game.TableID) error
 	// Archive is the record of a hand in which player sat, else ErrNotFound. It is ErrNotOver until
 	// the table's last hand is settled or the table is void.
-	Archive(ctx context.Context, key HandKey, player PlayerID) ([]byte, error)
+	Archive(ctx context.Context, key HandKey, player game.PlayerID) ([]byte, error)
 	// Hands lists player's hands below id before (0 = newest), newest first.
-	Hands(ctx context.Context, player PlayerID, before uint64, limit int) ([]HandLine, error)
+	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]HandLine, error)
 	// Profile is the player's standing, else ErrNotFound.
-	Profile(ctx context.Context, player PlayerID) (Profile, error)
+	Profile(ctx context.Context, player game.PlayerID) (Profile, error)
 }
 
 // Birth is the record that decides which nodes form a new cluster.

@@ -1,27 +1,28 @@
-package game
+package store
 
 import (
 	"context"
 	"errors"
 	"time"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
 var (
 	// ErrMuted means that an operator has muted or banned the player.
-	ErrMuted = errors.New("game: the player is muted")
+	ErrMuted = errors.New("store: the player is muted")
 	// ErrBlocked refuses what a player addresses to someone that the player has blocked.
-	ErrBlocked = Errorf(wirepb.Code_BAD_REQUEST, "you have blocked this player")
+	ErrBlocked = game.Errorf(wirepb.Code_BAD_REQUEST, "you have blocked this player")
 	// ErrFull means that the player has reached the limit on friends or on blocked players.
-	ErrFull = errors.New("game: there is no room for more")
+	ErrFull = errors.New("store: there is no room for more")
 )
 
 // Line is a chat message, such as one in the lobby or to another player.
 type Line struct {
-	Number uint64   // consecutive within its conversation, from 1; assigned by the store
-	To     PlayerID // the recipient of a private message; otherwise 0
-	Player PlayerID
+	Number uint64        // consecutive within its conversation, from 1; assigned by the store
+	To     game.PlayerID // the recipient of a private message; otherwise 0
+	Player game.PlayerID
 	Name   string
 	Text   string
 	Emote  int32 // id of an emote that is sent instead of a text
@@ -31,7 +32,7 @@ type Line struct {
 
 // Talk is a private conversation, as one of its two players sees it.
 type Talk struct {
-	With   PlayerID
+	With   game.PlayerID
 	Last   uint64 // number of the newest message that this player can see
 	Unread uint32
 	At     time.Time
@@ -48,18 +49,18 @@ type Talks interface {
 	Whisper(context.Context, Line) (said Line, heard bool, err error)
 	// Lines lists up to limit messages that player can see in a private conversation, or in the lobby (with = 0), in order of number.
 	// They are the first ones above after or, if before is not 0, the last ones below before. last is the conversation's newest number.
-	Lines(ctx context.Context, player, with PlayerID, after, before uint64, limit int) (lines []Line, last uint64, err error)
+	Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) (lines []Line, last uint64, err error)
 	// Said lists up to limit of a player's lobby messages, in an order that the store chooses. from is 0 for the first page, and then
 	// the previous call's next. next is 0 at the end.
-	Said(ctx context.Context, player PlayerID, from uint64, limit int) (lines []Line, next uint64, err error)
+	Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []Line, next uint64, err error)
 	// Talks lists up to limit of a player's conversations, newest first. behind is the last one of the previous page, or the zero Talk.
 	// Read marks one as read.
-	Talks(ctx context.Context, player PlayerID, behind Talk, limit int) ([]Talk, error)
-	Read(ctx context.Context, player, with PlayerID) error
+	Talks(ctx context.Context, player game.PlayerID, behind Talk, limit int) ([]Talk, error)
+	Read(ctx context.Context, player, with game.PlayerID) error
 	// Mute mutes a player until the given time. The zero time unmutes.
-	Mute(ctx context.Context, player PlayerID, until time.Time) error
+	Mute(ctx context.Context, player game.PlayerID, until time.Time) error
 	// Muted lists up to limit muted players, starting with those whose mute ends soonest.
-	Muted(ctx context.Context, now time.Time, limit int) ([]PlayerID, error)
+	Muted(ctx context.Context, now time.Time, limit int) ([]game.PlayerID, error)
 	// Complain stores a player's report about another player's message, with the messages around it. It replaces that player's earlier
 	// report about the same message. It fails with ErrNotFound if the player cannot see such a message.
 	Complain(context.Context, Complaint) error
@@ -67,20 +68,20 @@ type Talks interface {
 
 // Complaint is a player's report about a chat message, for the operators.
 type Complaint struct {
-	By     PlayerID
-	With   PlayerID // the other player of the private conversation; 0 = the lobby
+	By     game.PlayerID
+	With   game.PlayerID // the other player of the private conversation; 0 = the lobby
 	Number uint64
 	Text   string
 	At     time.Time
 
 	// The store fills in these.
-	About PlayerID
+	About game.PlayerID
 	Lines []Line
 }
 
 // Friendship is a player's relationship with another player.
 type Friendship struct {
-	Player PlayerID
+	Player game.PlayerID
 	State  FriendState
 }
 
@@ -97,19 +98,19 @@ const (
 // People stores friendships and blocks. Implementations are safe for concurrent use.
 type People interface {
 	// Friends lists a player's friends and the requests in both directions, in order of player id.
-	Friends(context.Context, PlayerID) ([]Friendship, error)
+	Friends(context.Context, game.PlayerID) ([]Friendship, error)
 	// Ask sends a friend request to other, or accepts other's request. It returns the resulting state from the player's side, and
 	// whether other sees a change. If other has blocked the player, the request appears sent, but other never sees it. If the player already
 	// has most friends and requests, the oldest unanswered request is dropped; if there is none, it fails with ErrFull.
 	// It fails with ErrBlocked if the player has blocked other.
-	Ask(ctx context.Context, player, other PlayerID, most int, now time.Time) (state FriendState, fresh bool, err error)
+	Ask(ctx context.Context, player, other game.PlayerID, most int, now time.Time) (state FriendState, fresh bool, err error)
 	// Drop ends a friendship, or withdraws or declines a request. A declined request still looks open to its sender.
-	Drop(ctx context.Context, player, other PlayerID) error
+	Drop(ctx context.Context, player, other game.PlayerID) error
 	// Block blocks or unblocks other. Blocking ends their friendship, and removes their requests from the player's list. It fails
 	// with ErrFull beyond most blocked players.
-	Block(ctx context.Context, player, other PlayerID, on bool, most int, now time.Time) error
+	Block(ctx context.Context, player, other game.PlayerID, on bool, most int, now time.Time) error
 	// Blocked lists the players that a player has blocked.
-	Blocked(context.Context, PlayerID) ([]PlayerID, error)
+	Blocked(context.Context, game.PlayerID) ([]game.PlayerID, error)
 }
 
 // Announcement is an operator's message to all players, in at least one language.

@@ -1,4 +1,4 @@
-package game
+package store
 
 import (
 	"cmp"
@@ -9,11 +9,11 @@ import (
 
 var (
 	// ErrQuota means that the data would exceed the bucket's quota.
-	ErrQuota = errors.New("game: the bucket is full")
+	ErrQuota = errors.New("store: the bucket is full")
 	// ErrAllowance means that one user of a shared bucket has used up the Allowance.
-	ErrAllowance = errors.New("game: the allowance is used up")
+	ErrAllowance = errors.New("store: the allowance is used up")
 	// ErrNotEmpty means that a bucket has objects, including removed ones whose bytes are not deleted yet.
-	ErrNotEmpty = errors.New("game: the bucket is not empty")
+	ErrNotEmpty = errors.New("store: the bucket is not empty")
 )
 
 // Bucket is a namespace for the objects of another application. Users refer to it by Name, and the store by ID.

@@ -1,15 +1,16 @@
-package game
+package store
 
 import (
 	"context"
 	"errors"
 	"time"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // ErrLinked means that the subject already has an account, or that the account already has a subject of this issuer.
-var ErrLinked = errors.New("game: the subject or the account is already linked")
+var ErrLinked = errors.New("store: the subject or the account is already linked")
 
 // ExternalLogin is a user of an OIDC provider.
 type ExternalLogin struct{ Issuer, Subject string }
@@ -20,9 +21,6 @@ type TokenTimes struct {
 	Authenticated time.Time `json:",omitzero"` // when the user last entered credentials
 }
 
-// ErrOutcomeUnknown means that a change was sent to another server and the answer was lost, so it may have taken effect.
-var ErrOutcomeUnknown = errors.New("the outcome is unknown")
-
 // ExternalLogins maps the users of OIDC providers to accounts. Deleting an account removes its mappings.
 type ExternalLogins interface {
 	// External returns the account of a user, or ErrNotFound.
@@ -30,9 +28,9 @@ type ExternalLogins interface {
 	// RegisterExternal is Accounts.Register and LinkExternal in one transaction.
 	RegisterExternal(context.Context, Account, ExternalLogin) error
 	// LinkExternal maps a user to an existing account. The error is ErrLinked, or ErrNotFound without the account.
-	LinkExternal(context.Context, PlayerID, ExternalLogin) error
+	LinkExternal(context.Context, game.PlayerID, ExternalLogin) error
 	// Subjects returns the subjects of those players who have one at the issuer.
-	Subjects(ctx context.Context, issuer string, players []PlayerID) (map[PlayerID]string, error)
+	Subjects(ctx context.Context, issuer string, players []game.PlayerID) (map[game.PlayerID]string, error)
 }
 
 // The types of a Webhook.
@@ -57,7 +55,7 @@ type Webhook struct {
 	Number   uint64 // rises with each event
 	ID       string // the same for every delivery
 	Type     string
-	Table    TableID
+	Table    game.TableID
 	Result   WebhookResult // for RoundVoided, only BackendKey and the fields about the ending
 	View     []byte        // the final public view; only Rounds.RoundEvent reads it
 	Created  time.Time
@@ -77,10 +75,10 @@ type WebhookResult struct {
 	Game, Mode, Queue string
 	Stake, Hand       uint32
 	Rated             bool
-	Players           []PlayerID // by seat; 0 = a bot
-	Scores            []int64    // by seat; for RoundEnded, the totals
-	Places            []int      `json:",omitempty"` // set in RoundEnded events; by seat, 1 = best
-	Teams             []int      `json:",omitempty"` // set in HandSettled and RoundEnded events; by seat, from 1
+	Players           []game.PlayerID // by seat; 0 = a bot
+	Scores            []int64         // by seat; for RoundEnded, the totals
+	Places            []int           `json:",omitempty"` // set in RoundEnded events; by seat, 1 = best
+	Teams             []int           `json:",omitempty"` // set in HandSettled and RoundEnded events; by seat, from 1
 
 	BackendKey string `json:",omitempty"`
 	Ending     string `json:",omitempty"` // how the round ended: played, timeout, resignation or voided
@@ -121,7 +119,7 @@ const (
 // VoidedRound is a round that ended without a last hand. The fields after Table are as in HandResult, and may be empty.
 type VoidedRound struct {
 	Cluster    string
-	Table      TableID
+	Table      game.TableID
 	BackendKey string
 	Reason     string // as the players see it
 	Ending     wirepb.Ending
@@ -138,7 +136,7 @@ type Rounds interface {
 	// VoidRound is Results.Void with the details for its event.
 	VoidRound(context.Context, VoidedRound) error
 	// RoundEvent returns a table's RoundEnded or RoundVoided event with its View, or ErrNotFound.
-	RoundEvent(context.Context, TableID) (Webhook, error)
+	RoundEvent(context.Context, game.TableID) (Webhook, error)
 }
 
 // WebhookBacklog summarizes the outbox.
@@ -150,7 +148,7 @@ type WebhookBacklog struct {
 // WebhookFilter selects events by its first field that is set.
 type WebhookFilter struct {
 	ID    string
-	Table TableID
+	Table game.TableID
 	Since time.Time
 	State WebhookState
 	Limit int // of a batch; 0 = the implementation's own

@@ -1,9 +1,11 @@
-package game
+package store
 
 import (
 	"context"
 	"errors"
 	"time"
+
+	"teahouse/pkg/game"
 )
 
 // DayClock returns the wall-clock time of t in zone, labelled as UTC, so that its days since 1970 are those of the zone's calendar.
@@ -18,7 +20,7 @@ func DayClock(t time.Time, zone *time.Location) time.Time {
 
 // Standing holds all of a player's values that the leaderboards show.
 type Standing struct {
-	Player PlayerID
+	Player game.PlayerID
 	Skills []Skill
 	Gains  []Gain
 }
@@ -41,7 +43,7 @@ type Gain struct {
 
 // Changed is a player whose latest standing is not on the leaderboards yet. Number identifies the newest change.
 type Changed struct {
-	Player PlayerID
+	Player game.PlayerID
 	Number int64
 }
 
@@ -52,24 +54,24 @@ type Standings interface {
 	// Shown removes players from the list that Changed returns, unless their standing has changed again since.
 	Shown(context.Context, []Changed) error
 	// Standings returns these players' standings, omitting players that have none. Daily gains before day number since are left out.
-	Standings(ctx context.Context, players []PlayerID, since int) ([]Standing, error)
+	Standings(ctx context.Context, players []game.PlayerID, since int) ([]Standing, error)
 	// Ranked lists up to limit players that have a standing and an id above after, in order of id.
-	Ranked(ctx context.Context, after PlayerID, limit int) ([]PlayerID, error)
+	Ranked(ctx context.Context, after game.PlayerID, limit int) ([]game.PlayerID, error)
 	// Names returns the players' names.
-	Names(context.Context, []PlayerID) (map[PlayerID]string, error)
+	Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 }
 
 // Place is a player's position on a leaderboard.
 type Place struct {
 	Number int64 // from 1; 0 = not on the leaderboard
-	Player PlayerID
+	Player game.PlayerID
 	Value  int64
 }
 
 // BoardUpdate sets a player's value on one leaderboard.
 type BoardUpdate struct {
 	Board  string
-	Player PlayerID
+	Player game.PlayerID
 	Value  int64
 	// Reached breaks ties: the player that reached the value first ranks higher.
 	Reached time.Time
@@ -88,7 +90,7 @@ type BoardPage struct {
 }
 
 // ErrMark means that the leaderboards' mark is not the one that their writer expected.
-var ErrMark = errors.New("game: the boards have another mark")
+var ErrMark = errors.New("store: the boards have another mark")
 
 // Boards stores sorted leaderboards. They may be lost at any time, and are then rebuilt from Standings. So that their single writer
 // notices a loss, each write also replaces a marker value, the mark, atomically.
@@ -102,7 +104,7 @@ type Boards interface {
 	Clear(ctx context.Context, mark string) error
 	// Page lists limit places starting at from, which counts from 1. If around is not 0 and the player has a place, it instead lists
 	// that many places on each side of the player's. A leaderboard that does not exist is empty.
-	Page(ctx context.Context, board string, player PlayerID, from, limit, around int64) (BoardPage, error)
+	Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (BoardPage, error)
 	// Among lists the given players' places on the whole leaderboard, best first. Players without a place are omitted.
-	Among(ctx context.Context, board string, players []PlayerID) ([]Place, error)
+	Among(ctx context.Context, board string, players []game.PlayerID) ([]Place, error)
 }

@@ -1,6 +1,10 @@
-package game
+package store
 
-import "context"
+import (
+	"context"
+
+	"teahouse/pkg/game"
+)
 
 // The types of the Webhook of a StayEvent.
 const (
@@ -8,25 +12,13 @@ const (
 	PlayerLeft    = "player.left"
 )
 
-// The reasons for which a player leaves an open table.
-const (
-	LeftByChoice = "left"
-	LeftFinished = "finished" // the rules have put the seat out of the round, as after a knockout; see Finisher
-	LeftAbsent   = "absent"   // the player was disconnected or sat out for too long
-	LeftTimeout  = "timeout"  // the table's rule for a missed deadline is to resign
-	LeftRemoved  = "removed"  // removed by a host, a backend or a ban
-	LeftMoved    = "moved"    // moved to another table of the queue, because this one had too few players
-	LeftResigned = "resigned" // resigned from a correspondence match that continues
-	LeftClosed   = "closed"   // the round has ended
-)
-
 // StayEvent is the arrival of a player at an open table, or the end of that stay.
 type StayEvent struct {
 	Type                    string // PlayerArrived or PlayerLeft
-	Table                   TableID
+	Table                   game.TableID
 	Game, Queue, BackendKey string
 	Hand                    uint32 // the last hand that had been dealt; 0 = none
-	Player                  PlayerID
+	Player                  game.PlayerID
 	Reason                  string // one of the Left constants; set for PlayerLeft
 	Stay                    Stay
 }

@@ -1,11 +1,15 @@
-package game
+package store
 
-import "time"
+import (
+	"time"
+
+	"teahouse/pkg/game"
+)
 
 // NearbyComplaint reports a message at a table or in a room. The store does not have such messages, so the complaint carries them.
 type NearbyComplaint struct {
-	By     PlayerID
-	Table  TableID // either Table or Room is set
+	By     game.PlayerID
+	Table  game.TableID // either Table or Room is set
 	Room   uint32
 	Number uint64 // number of the reported message, which must be another player's
 	Lines  []Line // the messages that By has received
@@ -29,10 +33,10 @@ const (
 type Case struct {
 	ID        string
 	Kind      CaseKind
-	By, About PlayerID
+	By, About game.PlayerID
 	Text      string
 	At        time.Time
-	Table     TableID
+	Table     game.TableID
 	Hand      uint32
 	Room      uint32
 	Number    uint64 // number of the reported message among Lines
@@ -44,7 +48,7 @@ type Case struct {
 
 // CaseQuery selects a page of cases, newest first.
 type CaseQuery struct {
-	About    PlayerID // only cases about this player, whatever Resolved says; 0 = any player
+	About    game.PlayerID // only cases about this player, whatever Resolved says; 0 = any player
 	Resolved bool
 	Before   time.Time // zero = no limit
 	Limit    int
@@ -52,7 +56,7 @@ type CaseQuery struct {
 
 // Listing is a player in a moderator's search results.
 type Listing struct {
-	Player          PlayerID
+	Player          game.PlayerID
 	Name            string
 	Account, Banned bool
 }
@@ -60,7 +64,7 @@ type Listing struct {
 // SeatResult is one seat of a settled hand.
 type SeatResult struct {
 	Hand     uint32
-	Player   PlayerID // 0 = a bot
+	Player   game.PlayerID // 0 = a bot
 	Name     string
 	Score    int64
 	Queue    string
@@ -69,7 +73,7 @@ type SeatResult struct {
 
 // Ban keeps a guest or an account from logging in.
 type Ban struct {
-	Player PlayerID
+	Player game.PlayerID
 	Name   string // the player's name at the time of the ban; a guest may have no other record
 	Guest  bool
 	Until  time.Time // zero = indefinitely

@@ -1,15 +1,17 @@
-package game
+package store
 
 import (
 	"context"
 	"time"
+
+	"teahouse/pkg/game"
 )
 
 // Link is a share link: any holder of its token can watch a finished hand. The hand is retained as long as the link exists.
 type Link struct {
 	Token  string
 	Key    HandKey
-	Player PlayerID // its creator, who played in the hand
+	Player game.PlayerID // its creator, who played in the hand
 	Made   time.Time
 }
 
@@ -20,15 +22,15 @@ type Links interface {
 	// the player was not in the hand or its record is gone, and with ErrNotOver while the round is running.
 	Share(ctx context.Context, l Link, most int) (_ Link, had int, err error)
 	// Links lists a player's links, newest first.
-	Links(ctx context.Context, player PlayerID) ([]Link, error)
+	Links(ctx context.Context, player game.PlayerID) ([]Link, error)
 	// Linked returns the link with this token, or ErrNotFound.
 	Linked(ctx context.Context, token string) (Link, error)
 	// Unshare deletes one of the player's links, if it exists.
-	Unshare(ctx context.Context, player PlayerID, token string) error
+	Unshare(ctx context.Context, player game.PlayerID, token string) error
 	// Hide sets whether the player's name is omitted from hands that others share.
-	Hide(ctx context.Context, player PlayerID, hide bool) error
+	Hide(ctx context.Context, player game.PlayerID, hide bool) error
 	// Hidden returns those of the players whose names are omitted from shared hands.
-	Hidden(ctx context.Context, players []PlayerID) ([]PlayerID, error)
+	Hidden(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
 	// Called returns the current names in a hand's scores. Use these: the hand's record still has the names of deleted accounts.
-	Called(ctx context.Context, key HandKey) (map[PlayerID]string, error)
+	Called(ctx context.Context, key HandKey) (map[game.PlayerID]string, error)
 }

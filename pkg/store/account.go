@@ -1,18 +1,20 @@
-package game
+package store
 
 import (
 	"context"
 	"errors"
 	"time"
+
+	"teahouse/pkg/game"
 )
 
 var (
 	// ErrNameTaken means that another account has the name, or gave it up less than NameKept ago.
-	ErrNameTaken = errors.New("game: the name is taken")
+	ErrNameTaken = errors.New("store: the name is taken")
 	// ErrHasAccount means that the player has an account already.
-	ErrHasAccount = errors.New("game: the player has an account")
+	ErrHasAccount = errors.New("store: the player has an account")
 	// ErrBotsFull means that a bot's owner has MaxBots already.
-	ErrBotsFull = errors.New("game: the owner has enough bots")
+	ErrBotsFull = errors.New("store: the owner has enough bots")
 )
 
 // NameKept is how long a name stays reserved after its account has given it up.
@@ -26,17 +28,17 @@ const BotName = "bot-"
 
 // Account lets a player log in again with a name and a password.
 type Account struct {
-	Player   PlayerID
+	Player   game.PlayerID
 	Name     string // as shown to others
 	Key      string // the unique lookup key, equal for names that look alike in lower case
 	Look     string // a second unique key, from how the name's capital letters look; "" = none
 	Password string // argon2id hash in PHC format; for a bot, the SHA-256 of its key; "" = no password
 	Created  time.Time
-	Renamed  time.Time // zero = never
-	Banned   bool      // by an operator
-	Owner    PlayerID  // the bot's owner; 0 = not a bot
-	Logins   []Login   // oldest first
-	Codes    [][]byte  // SHA-256 of each unused recovery code
+	Renamed  time.Time     // zero = never
+	Banned   bool          // by an operator
+	Owner    game.PlayerID // the bot's owner; 0 = not a bot
+	Logins   []Login       // oldest first
+	Codes    [][]byte      // SHA-256 of each unused recovery code
 	Reset    Reset
 	Origins  []uint64  // the addresses of recent logins (see Login.Origin), newest last
 	Revoked  time.Time // ID tokens issued until then no longer log in; zero = none is revoked
@@ -74,13 +76,13 @@ type Accounts interface {
 	Register(context.Context, Account) error
 	// Named finds an account by its Key, and Account by its player. Both fail with ErrNotFound.
 	Named(ctx context.Context, key string) (Account, error)
-	Account(context.Context, PlayerID) (Account, error)
+	Account(context.Context, game.PlayerID) (Account, error)
 	// Owned lists a player's bots, oldest first.
-	Owned(ctx context.Context, owner PlayerID) ([]Account, error)
+	Owned(ctx context.Context, owner game.PlayerID) ([]Account, error)
 	// Change calls f with exclusive access to an account, and stores the result unless f returns an error. f may run several times,
 	// and must not change Player. If f changes the key, the old one stays reserved for NameKept from now.
-	Change(ctx context.Context, player PlayerID, now time.Time, f func(*Account) error) (Account, error)
+	Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*Account) error) (Account, error)
 	// Delete removes an account, and replaces its name with anonymous in its hands and chat messages. It rewrites up to 1,000 hands and
 	// 1,000 messages immediately, and leaves the rest to Retention (OldAccounts).
-	Delete(ctx context.Context, player PlayerID, anonymous string) error
+	Delete(ctx context.Context, player game.PlayerID, anonymous string) error
 }

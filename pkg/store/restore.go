@@ -1,6 +1,10 @@
-package game
+package store
 
-import "time"
+import (
+	"time"
+
+	"teahouse/pkg/game"
+)
 
 // ClusterRestored is the type of the Webhook that announces a Restore.
 const ClusterRestored = "cluster.restored"
@@ -34,11 +38,11 @@ func (all Restores) Last() Restore {
 // correspondence match and so not know of the restore.
 func (all Restores) Recent(now time.Time) (r Restore, ok bool) {
 	r = all.Last()
-	return r, len(all) > 0 && now.Sub(r.At) < MaxCorrespondenceTurn
+	return r, len(all) > 0 && now.Sub(r.At) < game.MaxCorrespondenceTurn
 }
 
 // After returns the first restore after a table was created.
-func (all Restores) After(table TableID) (r Restore, ok bool) {
+func (all Restores) After(table game.TableID) (r Restore, ok bool) {
 	for _, r := range all {
 		if table.Seq() < r.Generation {
 			return r, true

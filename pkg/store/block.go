@@ -1,7 +1,9 @@
-package game
+package store
+
+import "teahouse/pkg/game"
 
 // Block says that Player has blocked Other.
-type Block struct{ Player, Other PlayerID }
+type Block struct{ Player, Other game.PlayerID }
 
 // Reversed returns the block of Player by Other.
 func (b Block) Reversed() Block { return Block{Player: b.Other, Other: b.Player} }
