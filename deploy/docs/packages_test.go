@@ -27,10 +27,12 @@ func listedDirs(t *testing.T, page, base string) (dirs []string) {
 	return dirs
 }
 
-// Every package is listed in the README of its top-level directory, and every listed directory exists.
+// Every package is listed in the README of its top-level directory, and every listed directory exists. Where the packages are
+// grouped by subject, the README lists only the subjects.
 // Protobuf packages and the templates of new projects need no entry.
 func TestPackagesAreListed(t *testing.T) {
 	const stateParts = "node/coordinator/state/internal"
+	grouped := []string{"bench", "gateway", "node", "pkg"}
 	pages := map[string]string{stateParts: "DESIGN.md"}
 	for _, top := range []string{"bench", "deploy", "gateway", "node", "pkg", "registry"} {
 		pages[top] = top + "/README.md"
@@ -47,6 +49,9 @@ func TestPackagesAreListed(t *testing.T) {
 	}
 	for _, file := range checkout.Files(t, "../..", ".go") {
 		dir := path.Dir(file)
+		if parts := strings.Split(dir, "/"); len(parts) > 2 && slices.Contains(grouped, parts[0]) && !strings.HasPrefix(dir, stateParts) {
+			dir = path.Join(parts[:2]...)
+		}
 		generated := strings.HasSuffix(dir, "pb")
 		template := strings.HasPrefix(dir, "deploy/local/internal/starter/templates/")
 		if generated || template || slices.Contains(listed, dir) {

@@ -16,11 +16,38 @@ import (
 
 const module = "teahouse/"
 
+// layers lists the directories of each program, and of pkg, from the bottom up. A directory imports only those before it; its tests
+// may import any. A new package belongs in one of them.
+var layers = map[string][]string{
+	"pkg":     {"base", "game", "wire", "gomoku", "mahjong", "client", "cluster", "store", "process", "admin"},
+	"node":    {"app", "runtime", "table", "shard", "coordinator", "storage", "membership", "services", "host", "program"},
+	"gateway": {"conn", "upstream", "session", "front", "fleet", "dashboard", "web", "edge"},
+	"bench":   {"harness", "report", "games", "audit", "load", "chaos", "commands"},
+}
+
+// layer returns a package's top-level directory and its position in that directory's layers, or -1 if it is in none.
+// A program's main package is above all its layers.
+func layer(dir string) (top string, position int) {
+	switch {
+	case dir == "pkg/wire/wirepb": // generated, and imported by game
+		dir = "pkg/base"
+	case under(dir, "pkg/gamecase"): // its path is documented
+		dir = "pkg/game"
+	}
+	top, below, nested := strings.Cut(dir, "/")
+	if !nested {
+		return top, len(layers[top])
+	}
+	name, _, _ := strings.Cut(below, "/")
+	return top, slices.Index(layers[top], name)
+}
+
 // Why a test and not a review: each of these arrows once turned around makes
 // the next one easy, and the roles can no longer be built, tested or replaced
 // alone.
 var directions = []struct {
 	from   string   // a folder and all below it
+	exempt []string // folders below it that are not bound
 	never  []string // what it must not import
 	except []string // …but may
 	tests  bool     // whether test files are bound too
@@ -28,8 +55,9 @@ var directions = []struct {
 }{
 	{from: "pkg", never: []string{"gateway", "node", "bench", "deploy"}, tests: true,
 		why: "pkg serves every role and knows none"},
-	{from: "pkg/game", never: []string{""}, except: []string{"pkg/game", "pkg/wire/wirepb", "pkg/base/utf8json", "pkg/base/jsonint", "pkg/gamecase"}, tests: true,
-		why: "nouns and contracts import nothing local but the generated messages, JSON helpers and test cases, and know no game"},
+	{from: "pkg/game", exempt: []string{"pkg/game/fair", "pkg/game/gamepipe"}, tests: true,
+		never: []string{""}, except: []string{"pkg/game", "pkg/wire/wirepb", "pkg/base", "pkg/gamecase"},
+		why: "what games are written with knows no game and no cluster"},
 	{from: "deploy/cluster", never: []string{"deploy/internal/playground"},
 		why: "an author's production node links this package, and the playground reveals hidden state"},
 	{from: "pkg/mahjong", never: []string{"registry", "pkg/cluster/link", "pkg/cluster/raftgroup", "pkg/client"}, tests: true,
@@ -46,7 +74,7 @@ var directions = []struct {
 		why: "connections know no disk and no group"},
 	{from: "pkg/cluster/raftgroup/failover", never: []string{"pkg/cluster/raftgroup"}, except: []string{"pkg/cluster/raftgroup/transport"},
 		why: "who leads next is found by asking"},
-	{from: "", never: []string{"pkg/cluster/simnet"},
+	{from: "", exempt: []string{"bench", "deploy"}, never: []string{"pkg/cluster/simnet"},
 		why: "only tests and tools simulate a network"},
 	{from: "gateway", never: []string{"node", "bench", "deploy", "pkg/process/daemon"},
 		why: "roles meet in wire, link and registry only"},
@@ -55,7 +83,7 @@ var directions = []struct {
 	{from: "registry", never: []string{"gateway", "node", "bench", "deploy"}, tests: true,
 		why: "the registry serves every role and knows none"},
 	{from: "node/table", never: []string{"pkg/mahjong", "pkg/cluster/link", "pkg/cluster/raftgroup", "pkg/store/gormstore", "node"},
-		except: []string{"node/table", "node/table/movecodec", "node/table/policy", "pkg/cluster/link/linkpb"},
+		except: []string{"node/table", "pkg/cluster/link/linkpb"},
 		why:    "the table is pure and not mahjong-shaped"},
 	{from: "node/table/movecodec", never: []string{""}, except: []string{"node/table/tablepb", "pkg/wire/flat", "pkg/wire/wirepb"},
 		why: "pure packages import it, so it knows only messages and their encoding"},
@@ -63,7 +91,7 @@ var directions = []struct {
 		why: "the matcher is pure"},
 	{from: "node/coordinator/placement", never: []string{""}, except: []string{"pkg/base/planted"}, tests: true,
 		why: "the planner is pure"},
-	{from: "node/shard/state", never: []string{"pkg/cluster/link", "pkg/cluster/raftgroup", "node"}, except: []string{"node/table", "node/table/creation", "node/table/movecodec", "pkg/cluster/link/linkpb"},
+	{from: "node/shard/state", never: []string{"pkg/cluster/link", "pkg/cluster/raftgroup", "node"}, except: []string{"node/table", "pkg/cluster/link/linkpb"},
 		why: "a state is pure, and knows no leader"},
 	{from: "node/coordinator/state", never: []string{"pkg/cluster/link", "pkg/cluster/raftgroup", "node"}, except: []string{"node/coordinator/state/internal", "node/coordinator/coordpb", "node/table/creation", "node/coordinator/ledger", "node/table/policy", "node/coordinator/match", "node/coordinator/placement", "pkg/cluster/link/linkpb"},
 		why: "a state is pure, and knows no leader"},
@@ -76,7 +104,8 @@ var directions = []struct {
 	{from: "node/shard", never: []string{"pkg/mahjong", "pkg/store/gormstore", "registry"},
 		why: "only host chooses technologies"},
 	{from: "node/coordinator", never: []string{"pkg/mahjong", "pkg/store/gormstore", "registry", "node/shard", "node/table"},
-		why: "only host chooses technologies"},
+		except: []string{"node/table/creation", "node/table/policy"},
+		why:    "only host chooses technologies"},
 	{from: "pkg/client/engine", never: []string{""}, except: []string{"pkg/game", "pkg/wire", "pkg/base/planted"},
 		why: "what a client decides by is pure"},
 	{from: "pkg/base/planted", never: []string{""}, tests: true,
@@ -93,7 +122,7 @@ var directions = []struct {
 		why: "a hot restart passes messages, and knows neither sessions nor links"},
 	{from: "gateway/conn/limit", never: []string{""},
 		why: "bounds are pure"},
-	{from: "gateway/session", never: []string{"registry", "gateway/edge"},
+	{from: "gateway/session", never: []string{"registry"},
 		why: "only edge chooses technologies"},
 	{from: "gateway/front/httpapi", never: []string{"registry", "gateway"}, except: []string{"gateway/session", "gateway/conn/websocket", "gateway/conn/access", "gateway/conn/availability", "gateway/front/cors", "gateway/conn/slowlink"},
 		why: "HTTP is one way to speak to a gateway, and knows nothing of the others"},
@@ -103,12 +132,9 @@ var directions = []struct {
 		why: "screens are pure: news go in, wishes come out"},
 	{from: "bench/games/play/seat", never: []string{""}, except: []string{"pkg"},
 		why: "what a player knows follows from what he is told"},
-	{from: "", never: []string{"deploy/cluster"}, except: nil,
+	{from: "", exempt: []string{"bench", "deploy"}, never: []string{"deploy/cluster"},
 		why: "only bench, the local cluster and tests start clusters"},
 }
-
-// mayStartClusters are the folders to which the last direction does not apply.
-var mayStartClusters = []string{"bench", "deploy"}
 
 func under(path, dir string) bool {
 	return dir == "" || path == dir || strings.HasPrefix(path, dir+"/")
@@ -125,15 +151,24 @@ func violations(t *testing.T, root string) []string {
 			t.Fatal(err)
 		}
 		dir := filepath.ToSlash(filepath.Dir(path))
+		top, position := layer(dir)
+		if layers[top] != nil && position < 0 {
+			found = append(found, fmt.Sprintf("%s is in none of the layers of %s", path, top))
+			continue
+		}
+		isTest := strings.HasSuffix(path, "_test.go")
 		for _, spec := range file.Imports {
 			imported, local := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module)
 			if !local {
 				continue
 			}
+			if otherTop, other := layer(imported); otherTop == top && layers[top] != nil && other > position && !isTest {
+				found = append(found, fmt.Sprintf("%s imports %s: a layer imports only those below it", path, imported))
+			}
 			for _, d := range directions {
 				if !under(dir, d.from) || imported == dir ||
-					strings.HasSuffix(path, "_test.go") && !d.tests ||
-					d.from == "" && slices.ContainsFunc(mayStartClusters, func(m string) bool { return under(dir, m) }) {
+					isTest && !d.tests ||
+					slices.ContainsFunc(d.exempt, func(m string) bool { return under(dir, m) }) {
 					continue
 				}
 				bad := slices.ContainsFunc(d.never, func(n string) bool { return under(imported, n) })
@@ -155,10 +190,16 @@ func TestImportDirections(t *testing.T) {
 
 func TestImportDirectionsCanFail(t *testing.T) {
 	found := violations(t, "testdata/turned")
-	if len(found) != 2 {
-		t.Fatalf("planted violations: found %d, want 2: %q", len(found), found)
+	planted := []string{
+		"node/host/host.go imports gateway/edge",
+		"node/runtime/duty/duty.go imports node/table",
+		"node/stray/stray.go is in none of the layers",
+		"pkg/cluster/ring/ring.go imports node/table",
 	}
-	for i, want := range []string{"node/host/host.go imports gateway/edge", "pkg/cluster/ring/ring.go imports node/table"} {
+	if len(found) != len(planted) {
+		t.Fatalf("planted violations: found %d, want %d: %q", len(found), len(planted), found)
+	}
+	for i, want := range planted {
 		if !strings.HasPrefix(found[i], want) {
 			t.Errorf("violation %d is %q, want %q…", i, found[i], want)
 		}

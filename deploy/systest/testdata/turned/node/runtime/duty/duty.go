@@ -1,0 +1,3 @@
+package duty
+
+import _ "teahouse/node/table"
