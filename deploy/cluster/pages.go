@@ -61,7 +61,7 @@ func RunRegistry(ctx context.Context, server *embedded.Server, pages status.Conf
 		addresses["status"] = page.Addr()
 		showing.Go(func() {
 			if err := page.Serve(ctx, status.Source{Status: func() any {
-				own := server.Standing()
+				own := server.CertificateStatus()
 				until := slices.MinFunc([]time.Time{own.Until, own.IssuersUntil}, time.Time.Compare)
 				return RegistryStatus{Registry: server.Addr(), Process: status.Now(), Page: page.Stats(), Stats: server.Stats(), CertificateUntil: until}
 			}}); err != nil {

@@ -185,7 +185,7 @@ func (e *Edge) Stats() Stats {
 func (e *Edge) status() any {
 	s := Status{Gateway: e.name, Process: status.Now(), Stats: e.Stats(), Peers: e.up.Contacts(), Traces: e.tracer.Stats(), Insecure: !e.cfg.Transport.Proven()}
 	s.Upstream, s.Drained = e.up.NodeStats(), e.drained()
-	s.Status, s.CertificateUntil = e.monitor.Status(), e.cfg.Transport.Standing().Until
+	s.Status, s.CertificateUntil = e.monitor.Status(), e.cfg.Transport.CertificateStatus().Until
 	if e.cfg.TLS != nil {
 		now := e.cfg.TLS.Status()
 		s.TLS = &now

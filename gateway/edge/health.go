@@ -102,7 +102,7 @@ func observeTLS(c *health.Conditions, s certs.Status) {
 // certificates implements health.Config.Certificates.
 func (e *Edge) certificates() (all []health.Certificate) {
 	if e.cfg.Admin.Transport != nil {
-		for _, c := range health.ClusterCertificates(e.cfg.Admin.Transport.Standing()) {
+		for _, c := range health.ClusterCertificates(e.cfg.Admin.Transport.CertificateStatus()) {
 			c.Use = strings.Replace(c.Use, "cluster", "admin-cert", 1)
 			all = append(all, c)
 		}

@@ -33,16 +33,16 @@ func (n *Node) balance(ctx context.Context) error {
 		case <-phase.Next(balanceEvery):
 		}
 		n.reviewLeaderships(ctx)
-		for _, id := range n.catchUp.check(n.standings()) {
+		for _, id := range n.catchUp.check(n.replicaStatuses()) {
 			n.reclaim(ctx, game.GroupID(id))
 		}
 	}
 }
 
-// standings describes the replicas that this node runs, and reports whether it has yet to start one.
-func (n *Node) standings() (all []standing, starting bool) {
+// replicaStatuses describes the replicas that this node runs, and reports whether it has yet to start one.
+func (n *Node) replicaStatuses() (all []replicaStatus, starting bool) {
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {
-		all = append(all, standing{Status: group.Status()})
+		all = append(all, replicaStatus{Status: group.Status()})
 	}
 	for _, r := range n.Replicas() {
 		id, st := game.GroupID(r.Group.ID()), r.Group.Status()
@@ -53,7 +53,7 @@ func (n *Node) standings() (all []standing, starting bool) {
 			n.tenures.forget(id)
 		}
 		wanted := preferred && !st.Leading && n.asks(r.Group, "")
-		all = append(all, standing{st, wanted})
+		all = append(all, replicaStatus{st, wanted})
 	}
 	starting = slices.ContainsFunc(n.View().Shards, func(s coordinator.Shard) bool { return s.KeptBy(n.name, false) && n.shard(s.ID) == nil })
 	return all, starting

@@ -33,8 +33,8 @@ type progress struct {
 	keptUpFor, wantedFor int // consecutive checks at which it kept up, and at which it should have led
 }
 
-// standing is the status of a replica at one check.
-type standing struct {
+// replicaStatus is the status of a replica at one check.
+type replicaStatus struct {
 	raftgroup.Status
 	wanted bool // this node should lead the group
 }
@@ -54,7 +54,7 @@ func (c *catchUp) keepsUp(st raftgroup.Status) bool {
 //
 // A node that has just started also waits for its other replicas: their snapshots and replay take the CPU and the disk that it would
 // need as a leader.
-func (c *catchUp) check(replicas []standing, starting bool) (ready []raftgroup.GroupID) {
+func (c *catchUp) check(replicas []replicaStatus, starting bool) (ready []raftgroup.GroupID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	before, busy := c.replicas, starting

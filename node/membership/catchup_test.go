@@ -12,9 +12,9 @@ import (
 const entriesPerCheck = 10
 
 // following returns a follower's status at a check: its log is complete, but backlog entries are not applied.
-func following(id raftgroup.GroupID, check int, backlog uint64) standing {
+func following(id raftgroup.GroupID, check int, backlog uint64) replicaStatus {
 	commit := uint64(1000 + entriesPerCheck*check)
-	return standing{Status: raftgroup.Status{
+	return replicaStatus{Status: raftgroup.Status{
 		ID: id, State: raftgroup.State{Leader: "other"}, Commit: commit, LastIndex: commit, LeaderCommit: commit, Applied: commit - backlog,
 	}}
 }
@@ -29,7 +29,7 @@ func until20(check int, backlog uint64) uint64 {
 
 func TestWhenAReturningNodeRequestsItsShard(t *testing.T) {
 	type node struct {
-		own, other standing
+		own, other replicaStatus
 		starting   bool
 	}
 	for name, c := range map[string]struct {
@@ -66,7 +66,7 @@ func TestWhenAReturningNodeRequestsItsShard(t *testing.T) {
 			n := node{own: following(1, check, 0), other: following(2, check, 0)}
 			c.change(check, &n)
 			n.own.wanted = true
-			if ready := up.check([]standing{n.own, n.other}, n.starting); len(ready) == 1 && ready[0] == 1 {
+			if ready := up.check([]replicaStatus{n.own, n.other}, n.starting); len(ready) == 1 && ready[0] == 1 {
 				got = check
 			}
 		}
@@ -82,7 +82,7 @@ func TestLaterRequestsWaitOnlyForTheirShard(t *testing.T) {
 	for check := 1; check <= 3*balanceChecks; check++ {
 		own := following(1, check, 0)
 		own.wanted = true
-		ready := up.check([]standing{own}, check > balanceChecks)
+		ready := up.check([]replicaStatus{own}, check > balanceChecks)
 		if want := check%balanceChecks == 0; (len(ready) > 0) != want {
 			t.Errorf("check %d: requests %v", check, ready)
 		}
@@ -93,7 +93,7 @@ func TestLaterRequestsWaitOnlyForTheirShard(t *testing.T) {
 func TestKeepsUpBetweenChecks(t *testing.T) {
 	var up catchUp
 	for check := range 2 {
-		up.check([]standing{following(1, check, 0)}, false)
+		up.check([]replicaStatus{following(1, check, 0)}, false)
 	}
 	for backlog, want := range map[uint64]bool{entriesPerCheck: true, entriesPerCheck + 1: false} {
 		if got := up.keepsUp(following(1, 1, backlog).Status); got != want {

@@ -170,5 +170,5 @@ func (s *Server) Stats() Stats {
 	return stats
 }
 
-// Standing describes the server's certificate.
-func (s *Server) Standing() peer.Standing { return s.transport.Standing() }
+// CertificateStatus describes the server's certificate.
+func (s *Server) CertificateStatus() peer.CertificateStatus { return s.transport.CertificateStatus() }

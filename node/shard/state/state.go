@@ -100,7 +100,7 @@ func (st *State) Created() uint64 { return st.created }
 // IDs lists all tables in order, including the sleeping matches, which may be very many.
 func (st *State) IDs() []game.TableID { return slices.Sorted(st.all) }
 
-// Came returns the tables that, since the last call, were created or removed, had an arrival, or changed status (see standing).
+// Came returns the tables that, since the last call, were created or removed, had an arrival, or changed status (see tableFlags).
 // The list is valid until the next entry.
 func (st *State) Came() []game.TableID {
 	came := st.came
@@ -207,18 +207,18 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 	done(nil, table.Output{Reply: &refusal})
 }
 
-// standing holds a table's status flags. Came reports a table when they change.
-type standing struct{ over, quarantined, unplayable, incompatible, paused bool }
+// tableFlags holds a table's status flags. Came reports a table when they change.
+type tableFlags struct{ over, quarantined, unplayable, incompatible, paused bool }
 
-func standingOf(t *table.Table) standing {
-	return standing{t.Over(), t.Quarantined(), t.Unplayable(), t.Incompatible(), pausedInLog(t)}
+func flagsOf(t *table.Table) tableFlags {
+	return tableFlags{t.Over(), t.Quarantined(), t.Unplayable(), t.Incompatible(), pausedInLog(t)}
 }
 
 func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	if st.snapshot != nil {
 		st.snapshot.copy(t.ID())
 	}
-	before := standingOf(t)
+	before := flagsOf(t)
 	shared := st.shared()
 	if t.Deserted() {
 		shared.deserted = max(shared.deserted-1, 0)
@@ -232,7 +232,7 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	st.keepCommand(t, e, st.leader)
 	st.noteFault(t)
 	st.count(t, 1)
-	if standingOf(t) != before {
+	if flagsOf(t) != before {
 		st.came = append(st.came, t.ID())
 	}
 	if t.Phase() == tablepb.Phase_GONE {

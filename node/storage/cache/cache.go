@@ -42,13 +42,13 @@ type Config struct {
 // Cache is safe for concurrent use.
 type Cache struct {
 	cfg      Config
-	profiles *memo.Cache[game.PlayerID, standing]
+	profiles *memo.Cache[game.PlayerID, cachedProfile]
 	names    *memo.Cache[game.PlayerID, string]
 	counter  *stats.Counter
 }
 
-// standing is a cached profile, or the cached fact that the player has none yet.
-type standing struct {
+// cachedProfile is a cached profile, or the cached fact that the player has none yet.
+type cachedProfile struct {
 	profile store.Profile
 	found   bool
 }
@@ -75,7 +75,7 @@ func New(cfg Config) (*Cache, error) {
 		cfg.Lifetime = time.Minute
 	}
 	c := &Cache{cfg: cfg, counter: stats.NewCounter()}
-	c.profiles = memo.New(memo.Options[game.PlayerID, standing]{
+	c.profiles = memo.New(memo.Options[game.PlayerID, cachedProfile]{
 		MaximumSize: cfg.Size, Lifetime: cfg.Lifetime, Counter: c.counter,
 	})
 	c.names = memo.New(memo.Options[game.PlayerID, string]{
@@ -94,12 +94,12 @@ func (c *Cache) Close() error {
 // Profile returns a player's profile, or game.ErrNotFound.
 func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
 	// An entry that is invalidated while it loads is loaded again.
-	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (standing, error) {
+	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (cachedProfile, error) {
 		p, err := c.cfg.Source.Profile(ctx, player)
 		if errors.Is(err, store.ErrNotFound) { // cached too, because new players ask most often
-			return standing{}, nil
+			return cachedProfile{}, nil
 		}
-		return standing{p, true}, err
+		return cachedProfile{p, true}, err
 	})
 	if err == nil && !s.found {
 		err = store.ErrNotFound

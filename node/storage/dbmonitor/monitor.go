@@ -199,7 +199,7 @@ func (m *Monitor) pause() time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	switch {
-	case m.judge.standing == confirmed:
+	case m.judge.trust == confirmed:
 		return roundEvery
 	case m.verdict.problem == unproven && time.Since(m.verdict.since) < waitWithin:
 		return hurryEvery
@@ -309,14 +309,14 @@ func (m *Monitor) conclude(p poll) {
 		return
 	}
 	m.judge.decide(p, time.Now())
-	if m.judge.standing == undecided && p.missed {
+	if m.judge.trust == undecided && p.missed {
 		m.needsVote = true
 	}
 	switch {
-	case m.judge.standing == suspended:
+	case m.judge.trust == suspended:
 		others := cmp.Or(p.other.names(), "nodes that do not answer now")
 		m.decideLocked(diverged, fmt.Errorf("%s is not the database of %s", m.cfg.Store.Location(), others))
-	case m.judge.standing == confirmed, m.provenAloneLocked():
+	case m.judge.trust == confirmed, m.provenAloneLocked():
 		m.needsVote = false
 		m.decideLocked("", nil)
 	default:

@@ -27,7 +27,7 @@ const (
 func (m *Monitor) newPoll() poll {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return poll{sent: &linkpb.Beacon{Value: m.beacon, First: m.first}, doubts: m.doubts, same: side{{m.cfg.Node, m.judge.standing}}}
+	return poll{sent: &linkpb.Beacon{Value: m.beacon, First: m.first}, doubts: m.doubts, same: side{{m.cfg.Node, m.judge.trust}}}
 }
 
 // poll asks the other members whether they can read this node's beacon. Two nodes share a database if each reads the other's.
@@ -48,7 +48,7 @@ func (m *Monitor) poll(ctx context.Context, p poll, members []string) poll {
 		}
 		p.count(peer, reply, reply.Seen && !m.misses(peer))
 	}
-	if len(cutOff) > 0 && p.same[0].standing == undecided {
+	if len(cutOff) > 0 && p.same[0].trust == undecided {
 		found, err := m.cfg.Store.InspectPrimary(ctx, m.inquiry(slices.Collect(maps.Keys(cutOff))...))
 		for peer, last := range cutOff {
 			p.missed = p.missed || err == nil && found.Beacons[peer] < last
@@ -145,5 +145,5 @@ func (m *Monitor) sight(query service.Call[linkpb.Beacon], held int64, isBehind 
 	if isBehind { // this stops a peer on the same database, so a copy must not pass for one that lags
 		return &linkpb.BeaconReply{Seen: held >= query.Body.Value, Behind: true}
 	}
-	return &linkpb.BeaconReply{Seen: s.seen, Confirmed: m.judge.standing == confirmed, Suspended: m.judge.standing == suspended}
+	return &linkpb.BeaconReply{Seen: s.seen, Confirmed: m.judge.trust == confirmed, Suspended: m.judge.trust == suspended}
 }

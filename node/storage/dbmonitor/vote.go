@@ -34,25 +34,25 @@ func (s sighting) next(sent *linkpb.Beacon, held int64, now time.Time) sighting 
 	return s
 }
 
-// standing is what the polls have shown a node about its database.
-type standing int
+// trust is what the polls have shown a node about its database.
+type trust int
 
 const (
-	undecided standing = iota
+	undecided trust = iota
 	confirmed
 	suspended
 )
 
 type vote struct {
-	node     string
-	standing standing
+	node  string
+	trust trust
 }
 
 // side is a set of nodes.
 type side []vote
 
-func (s side) has(wanted standing) bool {
-	return slices.ContainsFunc(s, func(v vote) bool { return v.standing == wanted })
+func (s side) has(wanted trust) bool {
+	return slices.ContainsFunc(s, func(v vote) bool { return v.trust == wanted })
 }
 
 func (s side) names() string {
@@ -81,9 +81,9 @@ func (p *poll) count(node string, r *linkpb.BeaconReply, shares bool) {
 	v := vote{node: node}
 	switch {
 	case r.Confirmed:
-		v.standing = confirmed
+		v.trust = confirmed
 	case r.Suspended:
-		v.standing = suspended
+		v.trust = suspended
 	}
 	switch {
 	case r.Behind && shares:
@@ -105,10 +105,10 @@ func (p poll) wins() bool {
 	return p.same.has(confirmed) && !p.other.has(confirmed)
 }
 
-// judge turns polls into a standing. It reads no clock. The zero value is undecided.
+// judge decides from polls how far the node trusts its database. It reads no clock. The zero value is undecided.
 type judge struct {
-	standing standing
-	winning  time.Time // since when it has had a majority of the members in each poll; zero = it has none
+	trust   trust
+	winning time.Time // since when it has had a majority of the members in each poll; zero = it has none
 }
 
 func (j *judge) decide(p poll, now time.Time) {
@@ -124,8 +124,8 @@ func (j *judge) decide(p poll, now time.Time) {
 	proven := majority && (!doubted || now.Sub(j.winning) >= steadyFor)
 	switch {
 	case proven, p.wins() && p.same.has(confirmed):
-		j.standing = confirmed
+		j.trust = confirmed
 	case doubted:
-		j.standing = suspended
+		j.trust = suspended
 	}
 }

@@ -28,7 +28,7 @@ type Certificate struct {
 }
 
 // ClusterCertificates returns the certificate of a process and that of its CA, or none if the process runs without.
-func ClusterCertificates(s peer.Standing) []Certificate {
+func ClusterCertificates(s peer.CertificateStatus) []Certificate {
 	if s.Until.IsZero() {
 		return nil
 	}

@@ -79,8 +79,8 @@ func (m *Monitor) observe(now time.Time) {
 	if now.Sub(m.filesRead) >= readFilesEvery {
 		m.files, m.filesRead = readCertificates(m.cfg.Files()), now
 	}
-	standing := m.cfg.Transport.Standing()
-	certificates := append(ClusterCertificates(standing), m.files...)
+	certificate := m.cfg.Transport.CertificateStatus()
+	certificates := append(ClusterCertificates(certificate), m.files...)
 	if m.cfg.Certificates != nil {
 		certificates = append(certificates, m.cfg.Certificates()...)
 	}
@@ -90,8 +90,8 @@ func (m *Monitor) observe(now time.Time) {
 	for _, cert := range certificates {
 		c.addCertificate(cert, now)
 	}
-	if standing.Fault != nil {
-		c.Add(CertificateNotLoaded, useCluster, "%s", unusableFiles(standing.Fault))
+	if certificate.Fault != nil {
+		c.Add(CertificateNotLoaded, useCluster, "%s", unusableFiles(certificate.Fault))
 	}
 	m.cfg.Observe(&c)
 	m.mu.Lock()
@@ -115,15 +115,15 @@ func (m *Monitor) conditionsLocked(now time.Time) Conditions {
 
 // Report returns the part of the process's report that does not depend on its role. It does not block.
 func (m *Monitor) Report() *linkpb.ProcessReport {
-	standing, now := m.cfg.Transport.Standing(), time.Now()
+	certificate, now := m.cfg.Transport.CertificateStatus(), time.Now()
 	r := &linkpb.ProcessReport{Run: m.cfg.Transport.Run(), NowUnixMs: now.UnixMilli(), Release: m.release}
 	r.Pauses = uint32(len(m.cfg.Transport.Pauses().Since(now.Add(-time.Minute))))
-	if !standing.Until.IsZero() {
-		until := min(standing.Until.UnixMilli(), standing.IssuersUntil.UnixMilli())
-		r.Certificate = &linkpb.ClusterCertificate{Serial: standing.Serial, UntilUnixMs: until, Issuers: standing.Issuers, Trusted: standing.Trusted}
+	if !certificate.Until.IsZero() {
+		until := min(certificate.Until.UnixMilli(), certificate.IssuersUntil.UnixMilli())
+		r.Certificate = &linkpb.ClusterCertificate{Serial: certificate.Serial, UntilUnixMs: until, Issuers: certificate.Issuers, Trusted: certificate.Trusted}
 	}
-	if standing.Fault != nil {
-		r.RestartObstacles = append(r.RestartObstacles, unusableFiles(standing.Fault))
+	if certificate.Fault != nil {
+		r.RestartObstacles = append(r.RestartObstacles, unusableFiles(certificate.Fault))
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()

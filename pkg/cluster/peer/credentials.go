@@ -51,7 +51,7 @@ type material struct {
 	cert  tls.Certificate
 	roots *x509.CertPool
 
-	standing Standing // without Fault
+	certificate CertificateStatus // without Fault
 }
 
 // Load reads a process's credentials from a directory in the layout of Bundle.Write and cert-manager. It refuses files that are
@@ -207,7 +207,7 @@ func (b Bundle) parse() (*material, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.standing = standingOf(chains, roots)
+	m.certificate = statusOf(chains, roots)
 	return m, nil
 }
 

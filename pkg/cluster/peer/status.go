@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// Standing holds what decides whether peers accept a process's next handshake. Its slices must not be modified.
-type Standing struct {
+// CertificateStatus holds what decides whether peers accept a process's next handshake. Its slices must not be modified.
+type CertificateStatus struct {
 	Serial string
 	// Until is when the certificate expires, and IssuersUntil when the first CA in its chain does.
 	Until, IssuersUntil time.Time
@@ -19,23 +19,23 @@ type Standing struct {
 	Fault error
 }
 
-// Standing describes this process's certificate. It is the zero value for a Transport without Credentials.
-func (t *Transport) Standing() Standing {
+// CertificateStatus describes this process's certificate. It is the zero value for a Transport without Credentials.
+func (t *Transport) CertificateStatus() CertificateStatus {
 	c := t.cfg.Credentials
 	if c == nil {
-		return Standing{}
+		return CertificateStatus{}
 	}
-	s := c.current().standing
+	s := c.current().certificate
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s.Fault = c.fault
 	return s
 }
 
-// standingOf goes by the chain that lasts longest.
-func standingOf(chains [][]*x509.Certificate, roots []*x509.Certificate) Standing {
+// statusOf goes by the chain that lasts longest.
+func statusOf(chains [][]*x509.Certificate, roots []*x509.Certificate) CertificateStatus {
 	leaf := chains[0][0]
-	s := Standing{Serial: leaf.SerialNumber.Text(16), Until: leaf.NotAfter, Trusted: keyDigests(roots)}
+	s := CertificateStatus{Serial: leaf.SerialNumber.Text(16), Until: leaf.NotAfter, Trusted: keyDigests(roots)}
 	for _, chain := range chains {
 		issuers := chain[min(1, len(chain)-1):] // a certificate that is itself trusted is its own issuer
 		first := slices.MinFunc(issuers, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
