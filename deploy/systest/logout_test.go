@@ -65,7 +65,7 @@ func TestLoginsEnd(t *testing.T) {
 	if _, err := dial(banned.Token()); err == nil || !strings.Contains(err.Error(), "banned indefinitely") {
 		t.Errorf("a banned guest is told: %v", err)
 	}
-	if err := operate(t, now).Suspend(t.Context(), banned.Player(), time.Millisecond); err != nil {
+	if _, _, err := operate(t, now).BanFor(t.Context(), banned.Player(), time.Millisecond); err != nil {
 		t.Fatal(err)
 	}
 	for deadline := time.Now().Add(patience); ; time.Sleep(200 * time.Millisecond) {

@@ -25,8 +25,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// fake is a Cluster that records its calls.
+// fake is a Cluster that records its calls. Methods that it does not define panic.
 type fake struct {
+	Cluster
 	mu    sync.Mutex
 	asked []string
 	fails error
@@ -87,6 +88,14 @@ func (f *fake) Rebuild(context.Context) error { return f.note("rebuild") }
 
 func (f *fake) Ban(_ context.Context, player game.PlayerID, what linkpb.Ban_What) (string, error) {
 	return "code", f.note("%v %d", what, player)
+}
+
+func (f *fake) BanFor(_ context.Context, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
+	return 2, 3, f.note("ban %d %v", player, lasts)
+}
+
+func (f *fake) ReadEvent(_ context.Context, table game.TableID, event string) (json.RawMessage, error) {
+	return json.RawMessage("{}\n"), f.note("event %d %s", table, event)
 }
 
 func (f *fake) Mute(_ context.Context, player game.PlayerID, lasts time.Duration) error {
@@ -194,12 +203,16 @@ func TestClientAndServer(t *testing.T) {
 		},
 		"check":  func(c Cluster) (any, error) { return c.Check(ctx, "a/b") },
 		"audit":  func(c Cluster) (any, error) { return c.Audit(ctx, 7, 3) },
-		"ban":    func(c Cluster) (any, error) { return c.Ban(ctx, 1<<63+1, linkpb.Ban_BAN) },
+		"event":  func(c Cluster) (any, error) { return c.ReadEvent(ctx, 7, "a&b") },
 		"reset":  func(c Cluster) (any, error) { return c.Ban(ctx, 1<<63+1, linkpb.Ban_RESET) },
 		"kept":   func(c Cluster) (any, error) { return c.Retention(ctx, false) },
 		"due":    func(c Cluster) (any, error) { return c.Retention(ctx, true) },
 		"mute":   func(c Cluster) (any, error) { return nil, c.Mute(ctx, 1<<63+1, 90*time.Second) },
 		"revoke": func(c Cluster) (any, error) { return nil, c.Revoke(ctx, "ab01", time.Unix(1<<32, 0)) },
+		"ban": func(c Cluster) (any, error) {
+			resigned, kept, err := c.BanFor(ctx, 1<<63+1, time.Minute)
+			return []int{resigned, kept}, err
+		},
 		"announce": func(c Cluster) (any, error) {
 			return c.Announce(ctx, &linkpb.Announcement{En: "tea", Zh: "茶", UntilUnixMs: 1 << 60, AtLogin: true})
 		},

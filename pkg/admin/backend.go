@@ -16,32 +16,14 @@ import (
 // Backend is the part of a Cluster that serves an operator's backend; operator.Links describes the methods.
 type Backend interface {
 	OpenTable(context.Context, operator.TableOrder) (operator.OpenedTable, error)
+	ReadTable(context.Context, game.TableID) (json.RawMessage, error)
+	ReadEvent(ctx context.Context, table game.TableID, event string) (json.RawMessage, error)
+	CancelTable(ctx context.Context, table game.TableID, reason string) error
+	SeatPlayer(context.Context, game.TableID, operator.Arrival) (bool, error)
+	RemovePlayer(ctx context.Context, table game.TableID, player string) (bool, error)
 	Webhooks(ctx context.Context, state string, before uint64, limit int) (operator.Outbox, error)
 	Redeliver(context.Context, operator.Redelivery) (operator.Redelivered, error)
 }
-
-// BackendTables is the part of a Cluster with which a backend follows its tables; operator.Links describes the methods.
-type BackendTables interface {
-	ReadTable(context.Context, game.TableID) (json.RawMessage, error)
-	CancelTable(ctx context.Context, table game.TableID, reason string) error
-}
-
-var _, _ BackendTables = (*operator.Links)(nil), Client{}
-
-// eventReader is a BackendTables that also reads a table by the id of its last webhook.
-type eventReader interface {
-	ReadEvent(ctx context.Context, table game.TableID, event string) (json.RawMessage, error)
-}
-
-var _ eventReader = (*operator.Links)(nil)
-
-// seater is a BackendTables that also changes the players of open tables.
-type seater interface {
-	SeatPlayer(context.Context, game.TableID, operator.Arrival) (bool, error)
-	RemovePlayer(ctx context.Context, table game.TableID, player string) (bool, error)
-}
-
-var _, _ seater = (*operator.Links)(nil), Client{}
 
 type seated struct {
 	Seated bool `json:"seated"`
@@ -55,7 +37,7 @@ type cancellation struct {
 	Reason string `json:"reason,omitempty"`
 }
 
-func tableRoutes(mux *http.ServeMux, b BackendTables) {
+func tableRoutes(mux *http.ServeMux, cluster Cluster) {
 	handle := func(verb, path string, do func(http.ResponseWriter, *http.Request, game.TableID) (any, error)) {
 		mux.HandleFunc(verb+" "+prefix+path, func(w http.ResponseWriter, r *http.Request) {
 			id, err := strconv.ParseUint(r.PathValue("table"), 10, 64)
@@ -69,40 +51,34 @@ func tableRoutes(mux *http.ServeMux, b BackendTables) {
 	}
 	handle(http.MethodGet, "tables/{table}", func(_ http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
 		event := strings.ToValidUTF8(r.URL.Query().Get("event"), "?")
-		if events, ok := b.(eventReader); ok && event != "" {
-			return events.ReadEvent(r.Context(), id, event)
+		if event != "" {
+			return cluster.ReadEvent(r.Context(), id, event)
 		}
-		return b.ReadTable(r.Context(), id)
+		return cluster.ReadTable(r.Context(), id)
 	})
 	handle(http.MethodPost, "tables/{table}/cancel", func(w http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
 		var c cancellation
 		if err := decodeBody(w, r, &c); err != nil {
 			return nil, err
 		}
-		return struct{}{}, b.CancelTable(r.Context(), id, c.Reason)
+		return struct{}{}, cluster.CancelTable(r.Context(), id, c.Reason)
 	})
-	if cluster, ok := b.(Asker); ok {
-		handle(http.MethodGet, "tables/{table}/hands/{hand}", func(_ http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
-			return readHand(r, b, cluster, id)
-		})
-	}
-	s, ok := b.(seater)
-	if !ok {
-		return
-	}
+	handle(http.MethodGet, "tables/{table}/hands/{hand}", func(_ http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
+		return readHand(r, cluster, id)
+	})
 	handle(http.MethodPost, "tables/{table}/players", func(w http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
 		var a operator.Arrival
 		if err := decodeBody(w, r, &a); err != nil {
 			return nil, err
 		}
-		done, err := s.SeatPlayer(r.Context(), id, a)
+		done, err := cluster.SeatPlayer(r.Context(), id, a)
 		return seated{done}, err
 	})
 	handle(http.MethodPost, "tables/{table}/players/{player}/remove", func(w http.ResponseWriter, r *http.Request, id game.TableID) (any, error) {
 		if err := decodeBody(w, r, &struct{}{}); err != nil {
 			return nil, err
 		}
-		done, err := s.RemovePlayer(r.Context(), id, strings.ToValidUTF8(r.PathValue("player"), "?"))
+		done, err := cluster.RemovePlayer(r.Context(), id, strings.ToValidUTF8(r.PathValue("player"), "?"))
 		return removed{done}, err
 	})
 }
@@ -135,31 +111,27 @@ func (c Client) ReadTable(ctx context.Context, table game.TableID) (out json.Raw
 	return out, err
 }
 
+// ReadEvent is as in operator.Links.
+func (c Client) ReadEvent(ctx context.Context, table game.TableID, event string) (out json.RawMessage, err error) {
+	err = c.do(ctx, http.MethodGet, fmt.Sprintf("tables/%d?event=%s", uint64(table), url.QueryEscape(event)), nil, &out)
+	return out, err
+}
+
 // CancelTable is as in operator.Links.
 func (c Client) CancelTable(ctx context.Context, table game.TableID, reason string) error {
 	return c.post(ctx, fmt.Sprintf("tables/%d/cancel", uint64(table)), cancellation{reason}, &struct{}{})
 }
 
-var _, _ Backend = (*operator.Links)(nil), Client{}
-
-func (s *Server) backendRoutes(mux *http.ServeMux) {
-	if cluster, ok := s.cfg.Cluster.(Asker); ok {
-		inventoryRoutes(mux, cluster)
-	}
-	if b, ok := s.cfg.Cluster.(BackendTables); ok {
-		tableRoutes(mux, b)
-	}
-	b, ok := s.cfg.Cluster.(Backend)
-	if !ok {
-		return
-	}
-	post(mux, "tables", func(ctx context.Context, o operator.TableOrder) (any, error) { return b.OpenTable(ctx, o) })
-	post(mux, "webhooks/redeliver", func(ctx context.Context, r operator.Redelivery) (any, error) { return b.Redeliver(ctx, r) })
+func backendRoutes(mux *http.ServeMux, cluster Cluster) {
+	inventoryRoutes(mux, cluster)
+	tableRoutes(mux, cluster)
+	post(mux, "tables", func(ctx context.Context, o operator.TableOrder) (any, error) { return cluster.OpenTable(ctx, o) })
+	post(mux, "webhooks/redeliver", func(ctx context.Context, r operator.Redelivery) (any, error) { return cluster.Redeliver(ctx, r) })
 	mux.HandleFunc("GET "+prefix+"webhooks", func(w http.ResponseWriter, r *http.Request) {
 		before, limit, err := page(r.URL.Query())
 		var out operator.Outbox
 		if err == nil {
-			out, err = b.Webhooks(r.Context(), r.URL.Query().Get("state"), before, limit)
+			out, err = cluster.Webhooks(r.Context(), r.URL.Query().Get("state"), before, limit)
 		}
 		answer(w, out, err)
 	})

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/pkg/admin/health"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/httpcall"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -90,6 +91,12 @@ func (c Client) Queues(ctx context.Context, file []byte, dryRun bool) ([]byte, e
 	var now json.RawMessage
 	err := c.do(ctx, method, path, file, &now)
 	return now, err
+}
+
+// Health is as in operator.Links.
+func (c Client) Health(ctx context.Context) (out health.Result, err error) {
+	err = c.do(ctx, http.MethodGet, "health", nil, &out)
+	return out, err
 }
 
 // Ban is as in operator.Links.

@@ -17,13 +17,13 @@ import (
 )
 
 // readHand returns a page of a hand's events with every seat, to the backend that has created the table.
-func readHand(r *http.Request, tables BackendTables, cluster Asker, id game.TableID) (json.RawMessage, error) {
+func readHand(r *http.Request, cluster Cluster, id game.TableID) (json.RawMessage, error) {
 	hand, badHand := strconv.ParseUint(r.PathValue("hand"), 10, 32)
 	from, badFrom := strconv.ParseUint(cmp.Or(r.URL.Query().Get("from"), "0"), 10, 32)
 	if badHand != nil || badFrom != nil {
 		return nil, badRequest("the hand and from must be whole numbers")
 	}
-	text, err := tables.ReadTable(r.Context(), id) // refuses another backend's table
+	text, err := cluster.ReadTable(r.Context(), id) // refuses another backend's table
 	if err != nil {
 		return nil, err
 	}

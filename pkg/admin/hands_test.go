@@ -18,7 +18,7 @@ import (
 
 // ownTables has the records of all tables, and the states of those that the caller may read.
 type ownTables struct {
-	BackendTables
+	Cluster
 	states map[game.TableID]string
 }
 

@@ -15,7 +15,7 @@ type versionedInventory struct {
 	Version   string          `json:"version"`
 }
 
-func inventoryRoutes(mux *http.ServeMux, cluster Asker) {
+func inventoryRoutes(mux *http.ServeMux, cluster Cluster) {
 	ask := func(w http.ResponseWriter, r *http.Request, method string, in versionedInventory) {
 		valid := func(text string) string { return strings.ToValidUTF8(text, "?") }
 		req := &linkpb.Inventory{Player: valid(r.PathValue("player")), Game: valid(r.PathValue("game")), Json: in.Inventory, Version: in.Version}

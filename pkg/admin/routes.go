@@ -328,19 +328,15 @@ func (s *Server) routes() *http.ServeMux {
 		}
 		return c.Place(ctx, operator.Placement{Players: players, Queue: b.Queue, Mode: b.Mode, Stake: b.Stake, Hands: b.Hands})
 	})
-	s.backendRoutes(mux)
+	backendRoutes(mux, c)
 	if s.cfg.Restart != nil {
 		post(mux, restartPath, func(ctx context.Context, _ struct{}) (any, error) {
 			pid, err := s.cfg.Restart(ctx)
 			return restarted{pid}, err
 		})
 	}
-	if checker, ok := c.(HealthChecker); ok {
-		get(mux, "health", func(ctx context.Context) (any, error) { return checker.Health(ctx) })
-	}
-	if asker, ok := c.(Asker); ok {
-		rpcRoutes(mux, asker, link.Methods())
-	}
+	get(mux, "health", func(ctx context.Context) (any, error) { return c.Health(ctx) })
+	rpcRoutes(mux, c, link.Methods())
 	if s.cfg.Also != nil {
 		s.cfg.Also(mux)
 	}

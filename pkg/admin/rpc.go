@@ -12,16 +12,10 @@ import (
 	"teahouse/pkg/cluster/link"
 )
 
-// Asker calls a cluster method by name. operator.Links and Client implement it; Client reaches only the methods that
-// link.Method publishes.
-type Asker interface {
-	Ask(ctx context.Context, method string, req, reply proto.Message) error
-}
-
 func rpcPath(method string) string { return "rpc/" + strings.TrimPrefix(method, "cluster.") }
 
 // rpcRoutes serves each published method at POST rpc/NAME, with its messages as JSON.
-func rpcRoutes(mux *http.ServeMux, cluster Asker, methods []link.Method) {
+func rpcRoutes(mux *http.ServeMux, cluster Cluster, methods []link.Method) {
 	for _, m := range methods {
 		if m.Request == nil {
 			continue

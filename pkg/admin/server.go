@@ -14,6 +14,9 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/admin/health"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -27,6 +30,7 @@ type Cluster interface {
 	Level(ctx context.Context, raise uint32, without []string, dryRun bool) (operator.Level, error)
 	Queues(ctx context.Context, file []byte, dryRun bool) ([]byte, error)
 	Ban(ctx context.Context, player game.PlayerID, what linkpb.Ban_What) (code string, err error)
+	BanFor(ctx context.Context, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error)
 	Mute(ctx context.Context, player game.PlayerID, lasts time.Duration) error
 	Announce(ctx context.Context, what *linkpb.Announcement) (id uint64, err error)
 	Rebuild(ctx context.Context) error
@@ -39,6 +43,10 @@ type Cluster interface {
 	Revoke(ctx context.Context, serial string, until time.Time) error
 	LogLevels(ctx context.Context, w operator.Verbosity) ([]operator.LogLevel, error)
 	Objects(*http.Request) (*http.Response, error)
+	Health(ctx context.Context) (health.Result, error)
+	// Ask calls a cluster method by name. Client reaches only the methods that link.Method publishes.
+	Ask(ctx context.Context, method string, req, reply proto.Message) error
+	Backend
 }
 
 // Config is what a Server needs.

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -33,6 +35,8 @@ func (s *small) Nodes(_ context.Context, change *linkpb.Nodes) (operator.Nodes, 
 	}
 	return n, nil
 }
+
+func (*small) Ask(context.Context, string, proto.Message, proto.Message) error { return nil }
 
 func (s *small) Check(_ context.Context, node string) (operator.Check, error) {
 	if node == "node-2" {

@@ -69,12 +69,8 @@ only come back. If it is interrupted, the current round of moves still ends by i
 }
 
 func askRebalance(ctx context.Context, cluster admin.Cluster, dryRun bool) (*linkpb.RebalanceGatewaysReply, error) {
-	asker, ok := cluster.(admin.Asker)
-	if !ok {
-		return nil, errors.New("this command needs --server")
-	}
 	state := new(linkpb.RebalanceGatewaysReply)
-	err := asker.Ask(ctx, link.MethodRebalanceGateways, &linkpb.RebalanceGateways{DryRun: dryRun}, state)
+	err := cluster.Ask(ctx, link.MethodRebalanceGateways, &linkpb.RebalanceGateways{DryRun: dryRun}, state)
 	if refusal, _ := errors.AsType[operator.Refusal](err); refusal.Code == wirepb.Code_UNKNOWN_METHOD {
 		return nil, errors.New("a node runs release 0.8.0 or earlier, which cannot rebalance gateways; upgrade the nodes first")
 	}

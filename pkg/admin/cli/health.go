@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/process"
 )
@@ -31,13 +30,9 @@ Exits with status 1 if there is a problem. It needs no leader, works through any
 			if err != nil {
 				return err
 			}
-			checker, ok := asked.(admin.HealthChecker)
-			if !ok {
-				return errors.New("this cluster cannot be checked: set --server HOST:PORT to a gateway's admin listener (gateway --admin)")
-			}
 			ctx, cancel := context.WithTimeout(cmd.Context(), healthWithin)
 			defer cancel()
-			result, err := checker.Health(ctx)
+			result, err := asked.Health(ctx)
 			if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, syscall.ECONNREFUSED) {
 				return fmt.Errorf("this gateway does not answer; ask another gateway: %w", err)
 			}

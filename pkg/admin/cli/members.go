@@ -13,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -59,9 +58,8 @@ func openGames(ctx context.Context, t *target) *linkpb.ListGamesReply {
 	ctx, cancel := context.WithTimeout(ctx, gamesWait)
 	defer cancel()
 	games := new(linkpb.ListGamesReply)
-	cluster, err := t.open(ctx)
-	if asker, can := cluster.(admin.Asker); can && err == nil {
-		_ = asker.Ask(ctx, link.MethodGames, &linkpb.ListGames{}, games) // ignore errors: the member list must print even when shards are down
+	if cluster, err := t.open(ctx); err == nil {
+		_ = cluster.Ask(ctx, link.MethodGames, &linkpb.ListGames{}, games) // ignore errors: the member list must print even when shards are down
 	}
 	return games
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -14,7 +13,6 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -46,13 +44,9 @@ func runCall[R proto.Message](t *target, method string, request func(args []stri
 		if err != nil {
 			return err
 		}
-		asker, ok := cluster.(admin.Asker)
-		if !ok {
-			return errors.New("this command needs --server")
-		}
 		var none R
 		reply := none.ProtoReflect().Type().New().Interface().(R)
-		if err := asker.Ask(cmd.Context(), method, req, reply); err != nil {
+		if err := cluster.Ask(cmd.Context(), method, req, reply); err != nil {
 			return err
 		}
 		if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {

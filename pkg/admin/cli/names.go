@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/text/unicode/norm"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -30,12 +29,8 @@ func (t *target) player(ctx context.Context, text string) (game.PlayerID, error)
 	if err != nil {
 		return 0, err
 	}
-	asker, ok := cluster.(admin.Asker)
-	if !ok {
-		return 0, fmt.Errorf("%q is not a player ID, and looking up a name needs --server", text)
-	}
 	var found linkpb.SearchReply // lists exact matches before prefix matches
-	if err := asker.Ask(ctx, link.MethodSearch, &linkpb.Search{Query: name}, &found); err != nil {
+	if err := cluster.Ask(ctx, link.MethodSearch, &linkpb.Search{Query: name}, &found); err != nil {
 		return 0, fmt.Errorf("looking up player %q: %w", text, err)
 	}
 	var exact []*linkpb.PlayerMatch

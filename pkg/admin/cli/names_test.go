@@ -41,6 +41,10 @@ func (directory) Ban(_ context.Context, id game.PlayerID, _ linkpb.Ban_What) (st
 	return "", reached(id)
 }
 
+func (directory) BanFor(_ context.Context, id game.PlayerID, _ time.Duration) (resigned, kept int, err error) {
+	return 0, 0, reached(id)
+}
+
 func (directory) Mute(_ context.Context, id game.PlayerID, _ time.Duration) error { return reached(id) }
 
 func (directory) Maintenance(_ context.Context, w operator.Works) (operator.Maintenance, error) {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -9,9 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/game"
 )
 
 // playerCommands returns the commands ban, kick, unban, unmute and reset.
@@ -75,7 +72,7 @@ Correspondence matches are resigned, except those in which the ban ends before t
 			if err != nil {
 				return err
 			}
-			resigned, kept, err := banFor(cmd.Context(), cluster, player, lasts)
+			resigned, kept, err := cluster.BanFor(cmd.Context(), player, lasts)
 			if err != nil {
 				return err
 			}
@@ -92,24 +89,6 @@ Correspondence matches are resigned, except those in which the ban ends before t
 	}
 	cmd.Flags().DurationVar(&lasts, "for", 0, "`TIME` until the ban expires, such as 24h (default: never)")
 	return cmd
-}
-
-// banFor calls the cluster's BanFor method, which also counts the player's matches. Without that method it bans and counts none.
-func banFor(ctx context.Context, cluster admin.Cluster, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
-	counter, counts := cluster.(interface {
-		BanFor(context.Context, game.PlayerID, time.Duration) (resigned, kept int, err error)
-	})
-	switch suspender, suspends := cluster.(admin.Suspender); {
-	case counts:
-		return counter.BanFor(ctx, player, lasts)
-	case lasts == 0:
-		_, err = cluster.Ban(ctx, player, linkpb.Ban_BAN)
-	case suspends:
-		err = suspender.Suspend(ctx, player, lasts)
-	default:
-		err = errors.New("--for needs --server")
-	}
-	return 0, 0, err
 }
 
 // whyCommand shows a player's ticket or table.

@@ -1,14 +1,12 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/encoding/protojson"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/cluster/link"
 )
 
@@ -38,11 +36,7 @@ func rpcCommand(t *target) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			asker, ok := cluster.(admin.Asker)
-			if !ok {
-				return errors.New("this connection cannot call methods by name; use --server")
-			}
-			if err := asker.Ask(cmd.Context(), m.Name, req, reply); err != nil {
+			if err := cluster.Ask(cmd.Context(), m.Name, req, reply); err != nil {
 				return err
 			}
 			_, err = fmt.Fprintln(cmd.OutOrStdout(), protojson.MarshalOptions{Multiline: true, UseProtoNames: true, EmitDefaultValues: true}.Format(reply))

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -14,7 +13,6 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -47,11 +45,11 @@ func awaitMatches(cmd *cobra.Command, t *target, file string) error {
 	if err != nil {
 		return fmt.Errorf("--since needs the output of admin games --json: %w", err)
 	}
-	asker, err := t.asker(cmd.Context())
+	cluster, err := t.open(cmd.Context())
 	if err != nil {
 		return err
 	}
-	return operator.AwaitMatches(cmd.Context(), asker.Ask, before, func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "…", what) })
+	return operator.AwaitMatches(cmd.Context(), cluster.Ask, before, func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "…", what) })
 }
 
 // maxGamesFile is the size of the admin API's largest answer.
@@ -150,28 +148,15 @@ With --game and --version instead of TABLE, it ends all live tables of that vers
 
 // endVersion voids the live tables of a game version.
 func endVersion(cmd *cobra.Command, t *target, name string, version uint32, reason string) error {
-	asker, err := t.asker(cmd.Context())
+	cluster, err := t.open(cmd.Context())
 	if err != nil {
 		return err
 	}
-	ended, err := operator.EndLiveTables(cmd.Context(), asker.Ask, name, version, reason)
+	ended, err := operator.EndLiveTables(cmd.Context(), cluster.Ask, name, version, reason)
 	format := "live tables ended: %d\n"
 	if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {
 		format = "{\"ended\": %d}\n"
 	}
 	fmt.Fprintf(cmd.OutOrStdout(), format, ended)
 	return err
-}
-
-// asker opens a cluster that takes any admin call.
-func (t *target) asker(ctx context.Context) (admin.Asker, error) {
-	cluster, err := t.open(ctx)
-	if err != nil {
-		return nil, err
-	}
-	asker, ok := cluster.(admin.Asker)
-	if !ok {
-		return nil, errors.New("this command needs --server")
-	}
-	return asker, nil
 }

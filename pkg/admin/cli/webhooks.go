@@ -1,27 +1,15 @@
 package cli
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/process"
 )
-
-func (t *target) backend(ctx context.Context) (admin.Backend, error) {
-	asked, err := t.open(ctx)
-	b, ok := asked.(admin.Backend)
-	if err == nil && !ok {
-		err = errors.New("this cluster connection does not support webhooks; use --server")
-	}
-	return b, err
-}
 
 func webhooksCommand(t *target) *cobra.Command {
 	var state string
@@ -34,11 +22,11 @@ func webhooksCommand(t *target) *cobra.Command {
 			if number < 1 || number > 1000 {
 				return fmt.Errorf("--number %d: want 1 to 1000", number)
 			}
-			b, err := t.backend(cmd.Context())
+			cluster, err := t.open(cmd.Context())
 			if err != nil {
 				return err
 			}
-			out, err := b.Webhooks(cmd.Context(), state, before, number)
+			out, err := cluster.Webhooks(cmd.Context(), state, before, number)
 			if err != nil {
 				return err
 			}
@@ -79,12 +67,12 @@ func redeliverCommand(t *target) *cobra.Command {
 			if last > 0 {
 				which.Since = time.Now().Add(-last)
 			}
-			b, err := t.backend(cmd.Context())
+			cluster, err := t.open(cmd.Context())
 			if err != nil {
 				return err
 			}
 			for queued := uint64(0); ; {
-				done, err := b.Redeliver(cmd.Context(), which)
+				done, err := cluster.Redeliver(cmd.Context(), which)
 				if err != nil {
 					return err
 				}

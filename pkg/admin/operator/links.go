@@ -117,12 +117,6 @@ func (l *Links) Ban(ctx context.Context, player game.PlayerID, what linkpb.Ban_W
 	return reply.Code, err
 }
 
-// Suspend bans a player for a limited time.
-func (l *Links) Suspend(ctx context.Context, player game.PlayerID, lasts time.Duration) error {
-	_, _, err := l.BanFor(ctx, player, max(lasts, time.Millisecond))
-	return err
-}
-
 // BanFor bans a player for a time; 0 = indefinitely. It counts the correspondence matches that the ban resigns, and those that continue.
 func (l *Links) BanFor(ctx context.Context, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
 	ban, reply := &linkpb.Ban{Player: uint64(player)}, new(linkpb.BanReply)
