@@ -81,7 +81,7 @@ func (s *session) completeLocked(req *linkpb.Request, fields []wirepb.Handling_F
 		case wirepb.Handling_LAG:
 			req.LagMs = s.lag.ms()
 		case wirepb.Handling_ORIGIN:
-			req.Origin, req.OriginLimited = s.origin, LoginsChosen(s.visitor)
+			req.Origin, req.OriginLimited = s.origin, s.visitor.LoginsChosen()
 		}
 	}
 }

@@ -118,6 +118,13 @@ func (u *fakeUpstream) heard(req *linkpb.Request, scope wirepb.Scope, done func(
 	upCall{done: done}.answer(wirepb.Code_OK, reply)
 }
 
+// Locate knows no correspondence match.
+func (*fakeUpstream) Locate(_ game.TableID, done func(*linkpb.Response)) {
+	done(&linkpb.Response{Code: wirepb.Code_NOT_FOUND})
+}
+
+func (*fakeUpstream) Withdraw(uint64) {}
+
 func (u *fakeUpstream) SessionClosed(m *linkpb.SessionClosed) { u.closed <- m }
 
 func (c upCall) answer(code wirepb.Code, m proto.Message) {

@@ -278,8 +278,8 @@ func TestIdleGatewayForgetsRevocations(t *testing.T) {
 	c.sweep(askRevokedEvery)
 	receive(t, d.up.revoked).answer(wirepb.Code_OK, &linkpb.RevokedReply{Forgotten: 1000})
 	c.sweep(askRevokedEvery)
-	if d.hub.Len() != 0 || d.hub.Ended(1, 11) || len(d.up.revoked) > 0 {
-		t.Errorf("%d sessions, revoked %t, %d further polls", d.hub.Len(), d.hub.Ended(1, 11), len(d.up.revoked))
+	if d.hub.Len() != 0 || d.hub.RevocationReason(1, 11) != "" || len(d.up.revoked) > 0 {
+		t.Errorf("%d sessions, revoked %q, %d further polls", d.hub.Len(), d.hub.RevocationReason(1, 11), len(d.up.revoked))
 	}
 }
 

@@ -27,24 +27,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Upstream sends calls to the nodes; gateway/upstream implements it.
+// Upstream sends calls to the nodes; gateway/edge builds it from gateway/upstream and the admission gate.
+// Callers must not hold a lock that any call's done function takes.
 type Upstream interface {
 	// Call calls done with the answer exactly once, from any goroutine, perhaps before it returns.
-	// Callers of both methods must not hold a lock that any call's done function takes.
 	Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response))
+	// Locate asks the coordinator for the current table of a correspondence match. It calls done as Call does.
+	Locate(table game.TableID, done func(*linkpb.Response))
+	// Withdraw rejects the session's call that waits for admission, if it has one.
+	Withdraw(session uint64)
 	// SessionClosed tells the leader of the table that the client is gone.
 	SessionClosed(*linkpb.SessionClosed)
 }
 
-// gated is an Upstream that makes some calls wait for admission.
-type gated interface {
-	// Withdraw rejects the session's waiting call, if it has one. The caller must not hold the session's lock.
-	Withdraw(session uint64)
-}
-
 func (h *Hub) withdraw(s *session) {
-	if up, ok := h.up.(gated); ok && s.id != 0 {
-		up.Withdraw(s.id)
+	if s.id != 0 {
+		h.up.Withdraw(s.id)
 	}
 }
 
@@ -154,6 +152,10 @@ func (c Config) withDefaults() (Config, error) {
 type Visitor interface {
 	// Trusted reports whether the client is exempt from Config.Calls and Config.Frames.
 	Trusted() bool
+	// Secure reports whether the client uses TLS.
+	Secure() bool
+	// LoginsChosen reports whether the operator has set the address's login rate. The nodes then skip their own limit per address.
+	LoginsChosen() bool
 	// Login and Resume report whether the address may log in or resume now. Resume is called before the token is verified,
 	// and Resumed reports whether the token was valid.
 	Login() bool
@@ -182,12 +184,14 @@ type Via struct {
 // anybody is a Visitor without per-address limits.
 type anybody struct{}
 
-func (anybody) Trusted() bool { return false }
-func (anybody) Login() bool   { return true }
-func (anybody) Resume() bool  { return true }
-func (anybody) Resumed(bool)  {}
-func (anybody) Hold(int) bool { return true }
-func (anybody) Leave()        {}
+func (anybody) Trusted() bool      { return false }
+func (anybody) Secure() bool       { return false }
+func (anybody) LoginsChosen() bool { return false }
+func (anybody) Login() bool        { return true }
+func (anybody) Resume() bool       { return true }
+func (anybody) Resumed(bool)       {}
+func (anybody) Hold(int) bool      { return true }
+func (anybody) Leave()             {}
 
 // rates holds Config.Calls and Config.Frames, which may change while the Hub runs.
 type rates struct{ calls, frames limit.Rate }

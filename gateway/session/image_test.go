@@ -123,6 +123,12 @@ func (k *talk) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Respo
 	done(r)
 }
 
+func (*talk) Locate(_ game.TableID, done func(*linkpb.Response)) {
+	done(&linkpb.Response{Code: wirepb.Code_NOT_FOUND})
+}
+
+func (*talk) Withdraw(uint64) {}
+
 func (k *talk) SessionClosed(m *linkpb.SessionClosed) {
 	k.t.Errorf("the table was told that %v is gone", m)
 }

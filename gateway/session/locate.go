@@ -15,11 +15,6 @@ import (
 // A correspondence match keeps the id of its first table when it continues at another one. A client may use that id for as long as the
 // match lasts: when a shard does not have the table, the gateway asks the coordinator where the match is.
 
-// locator is an Upstream that can make the call cluster.locate.
-type locator interface {
-	Locate(table game.TableID, done func(*linkpb.Response))
-}
-
 // whereabouts is the outcome of a call to a table: either the answer, or the table to which the match has moved.
 type whereabouts struct {
 	answer    *linkpb.Response // nil = the match has moved
@@ -42,13 +37,11 @@ func notLocated() *linkpb.Response {
 // locate interprets the answer r of the table tried, which the client knows as clientTable. If that table is missing, it asks the
 // coordinator where the match is. It calls done once, perhaps before it returns.
 func (h *Hub) locate(clientTable, tried game.TableID, r *linkpb.Response, done func(whereabouts)) {
-	up, locates := h.up.(locator)
-	missing := r.Code == wirepb.Code_TABLE_GONE || r.Code == wirepb.Code_TABLE_UNAVAILABLE
-	if !missing || !locates {
+	if r.Code != wirepb.Code_TABLE_GONE && r.Code != wirepb.Code_TABLE_UNAVAILABLE {
 		done(whereabouts{answer: r})
 		return
 	}
-	up.Locate(clientTable, func(located *linkpb.Response) {
+	h.up.Locate(clientTable, func(located *linkpb.Response) {
 		at := new(linkpb.LocateReply)
 		switch {
 		case located.Code == wirepb.Code_TABLE_GONE:

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// locating is a fakeUpstream that also implements Locate.
+// locating is a fakeUpstream that passes Locate to the test.
 type locating struct{ *fakeUpstream }
 
 func (u locating) Locate(table game.TableID, done func(*linkpb.Response)) {

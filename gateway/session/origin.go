@@ -18,9 +18,3 @@ func Origin(addr net.Addr) uint64 {
 	}
 	return origin.Of(at.Addr())
 }
-
-// LoginsChosen reports whether the operator has set the login rate that applies to from. The nodes then skip their own limit per address.
-func LoginsChosen(from Visitor) bool {
-	v, ok := from.(interface{ LoginsChosen() bool })
-	return ok && v.LoginsChosen()
-}

@@ -2,9 +2,6 @@ package session
 
 // These methods serve requests that have no session, such as those of the HTTP API.
 
-// Ended reports whether this gateway knows that a login has been revoked.
-func (h *Hub) Ended(player, family uint64) bool { return h.revoked.reason(player, family) != "" }
-
 // RevocationReason returns why a login was revoked, or "" if this gateway knows of no revocation.
 func (h *Hub) RevocationReason(player, family uint64) string { return h.revoked.reason(player, family) }
 

@@ -109,12 +109,9 @@ func newSession(h *Hub, from Visitor, via Via, addr net.Addr) *session {
 		via.Framer = wire.Binary{}
 	}
 	now := h.moment(h.cfg.Now())
-	s := &session{hub: h, visitor: from, record: access.Of(from), framer: via.Framer, token: via.Token, heard: now, came: now}
+	s := &session{hub: h, visitor: from, record: access.Of(from), framer: via.Framer, token: via.Token, secure: from.Secure(), heard: now, came: now}
 	if !from.Trusted() {
 		s.origin = Origin(addr)
-	}
-	if v, ok := from.(interface{ Secure() bool }); ok {
-		s.secure = v.Secure()
 	}
 	s.out.said = now
 	if len(via.Input) > 0 {

@@ -32,7 +32,9 @@ func (p *place) Trusted() bool { return p.trusted }
 func (p *place) Login() bool   { return !p.closed }
 func (p *place) Resume() bool  { return !p.closed }
 
-func (p *place) Leave() {}
+func (p *place) Secure() bool       { return false }
+func (p *place) LoginsChosen() bool { return false }
+func (p *place) Leave()             {}
 
 func (p *place) Resumed(good bool) {
 	p.mu.Lock()

@@ -65,6 +65,7 @@ func (p *probe) Locate(_ game.TableID, done func(*linkpb.Response)) {
 	done(&linkpb.Response{Code: wirepb.Code_TABLE_GONE})
 }
 
+func (p *probe) Withdraw(uint64)                     {}
 func (p *probe) SessionClosed(*linkpb.SessionClosed) {}
 func (p *probe) Login() bool                         { p.logins++; return true }
 func (p *probe) Resume() bool                        { p.resumes++; return true }

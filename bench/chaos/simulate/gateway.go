@@ -97,6 +97,9 @@ func (g *gateway) Locate(table game.TableID, done func(*linkpb.Response)) {
 	g.Call(&linkpb.Request{Method: link.MethodLocate, Payload: payload}, wirepb.Scope_CLUSTER, done)
 }
 
+// Withdraw implements session.Upstream. No call waits for admission.
+func (g *gateway) Withdraw(uint64) {}
+
 // SessionClosed implements session.Upstream.
 func (g *gateway) SessionClosed(m *linkpb.SessionClosed) {
 	id := game.TableID(m.Table)

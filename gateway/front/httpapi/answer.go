@@ -99,11 +99,9 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 		if check.ForBalancers() && a.answerCheck() {
 			return nil
 		}
-		if via, ok := a.from.from.(relay); ok {
-			if proxy, trusted := via.Proxy(); trusted {
-				s.relayed(a, via, proxy)
-				return nil
-			}
+		if proxy, trusted := a.from.from.Proxy(); trusted {
+			s.relayed(a, proxy)
+			return nil
 		}
 		s.noteUntrustedProxy(a)
 		s.serve(a)

@@ -8,24 +8,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// explainer is an optional interface of Config.Logins.
-type explainer interface {
-	RevocationReason(player, family uint64) string
-}
-
-var _ explainer = (*session.Hub)(nil)
-
-// revocationReason returns why a login was revoked, or "" if this gateway knows of no revocation.
-func (s *Server) revocationReason(c token.Claims) string {
-	if logins, ok := s.cfg.Logins.(explainer); ok {
-		return logins.RevocationReason(c.Player, c.Family)
-	}
-	if s.cfg.Logins.Ended(c.Player, c.Family) {
-		return "this login was revoked: log in again"
-	}
-	return ""
-}
-
 // confirm asks a node whether a login is revoked. The gateway knows only recent revocations, and none while it has no sessions.
 func (s *Server) confirm(a *ask, claims token.Claims) (refusal *linkpb.Response) {
 	family := session.FamilyOf(claims)

@@ -1,29 +1,20 @@
 package httpapi
 
 import (
-	"io"
-	"net"
 	"net/http"
 
 	"teahouse/gateway/conn/availability"
 )
 
-// checker is a Visitor that knows the gateway's availability; *front.Visit is one.
-type checker interface {
-	Check(availability.Check) (status int, body string)
-	AnswerCheck(conn net.Conn, read io.Writer) bool
-}
-
 // answerCheck answers the request if it is a health check, outside the client's limits. It then closes the connection, which
 // frees the slot and subjects the next check to the limit on new connections.
 func (a *ask) answerCheck() bool {
-	from, knows := a.from.from.(checker)
 	check, asked := requestedCheck(a.r)
-	if !knows || !asked {
+	if !asked {
 		return false
 	}
 	a.last()
-	a.text(from.Check(check))
+	a.text(a.from.from.Check(check))
 	return true
 }
 

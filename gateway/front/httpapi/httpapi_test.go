@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"strings"
 	"sync"
 	"testing"
@@ -17,6 +18,7 @@ import (
 	"go.uber.org/goleak"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/gateway/conn/availability"
 	"teahouse/gateway/session"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
@@ -129,10 +131,13 @@ func (n *nodes) last() *linkpb.Request {
 	return n.calls[len(n.calls)-1]
 }
 
-func (n *nodes) Ended(_, family uint64) bool {
+func (n *nodes) RevocationReason(_, family uint64) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return n.ended[family]
+	if n.ended[family] {
+		return "this login was revoked: log in again"
+	}
+	return ""
 }
 
 func (n *nodes) Number() uint64 { return 77 }
@@ -168,6 +173,13 @@ func (v *visit) Login() bool   { return v.take(&v.logins) }
 func (v *visit) Resume() bool  { return v.take(&v.resumes) }
 func (v *visit) Known()        { v.set(func(v *visit) { v.asked++ }) }
 func (v *visit) Request() bool { return v.take(&v.asked) }
+
+func (*visit) LoginsChosen() bool                        { return false }
+func (*visit) Check(availability.Check) (int, string)    { return http.StatusOK, "ok" }
+func (*visit) AnswerCheck(net.Conn, io.Writer) bool      { return false }
+func (*visit) Proxy() (netip.Addr, bool)                 { return netip.Addr{}, false }
+func (*visit) Assign(netip.Addr, bool, bool) *wirepb.Bye { return nil }
+func (*visit) Release()                                  {}
 
 func (v *visit) Secure() bool {
 	v.mu.Lock()

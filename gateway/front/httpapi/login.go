@@ -114,7 +114,7 @@ func (s *Server) verifyToken(a *ask, verify func(string, time.Time) (token.Claim
 	case err != nil:
 		return claims, &linkpb.Response{Code: wirepb.Code_TOKEN_INVALID, Detail: "log in again"}
 	}
-	if why := s.revocationReason(claims); why != "" {
+	if why := s.cfg.Logins.RevocationReason(claims.Player, claims.Family); why != "" {
 		return claims, &linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: why}
 	}
 	return claims, nil
@@ -160,7 +160,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 		req.Player, req.Family = claims.Player, session.FamilyOf(claims)
 	}
 	if !a.from.from.Trusted() {
-		req.Origin, req.OriginLimited = session.Origin(a.addr), session.LoginsChosen(a.from.from)
+		req.Origin, req.OriginLimited = session.Origin(a.addr), a.from.from.LoginsChosen()
 	}
 	login := &wirepb.LoginReply{}
 	if refusal := s.call(a, req, m.Scope, login); refusal != nil {

@@ -13,15 +13,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// relay is a Visitor whose peer may be a trusted HTTP proxy; *front.Visit is one.
-type relay interface {
-	Proxy() (netip.Addr, bool)
-	Assign(client netip.Addr, secure, dedicated bool) (refusal *wirepb.Bye)
-	Release()
-}
-
 // relayed serves a request from a trusted proxy as if its client had connected directly.
-func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
+func (s *Server) relayed(a *ask, proxy netip.Addr) {
+	via := a.from.from
 	client := clientHop(s.hops(a.r.Header), proxy, s.cfg.Proxies)
 	a.addr, a.host = net.TCPAddrFromAddrPort(netip.AddrPortFrom(client.addr, 0)), client.host
 	if client.proto != "" {

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"teahouse/gateway/conn/access"
+	"teahouse/gateway/conn/availability"
 	"teahouse/gateway/front/cors"
 	"teahouse/gateway/session"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -88,8 +89,8 @@ type Upstream interface {
 
 // Logins provides the gateway's revocation list and session ids; *session.Hub implements it.
 type Logins interface {
-	// Ended reports whether a login is known to be revoked.
-	Ended(player, family uint64) bool
+	// RevocationReason returns why a login was revoked, or "" if this gateway knows of no revocation.
+	RevocationReason(player, family uint64) string
 	// Number returns an unused session id, so that nodes can distinguish callers.
 	Number() uint64
 }
@@ -103,12 +104,21 @@ type Verifier interface {
 // Visitor holds the limits that a client shares with others from the same address; *front.Visit implements it.
 type Visitor interface {
 	session.Visitor
-	// Secure reports whether the client uses TLS.
-	Secure() bool
 	// Request reports whether the address may make a request now, and if so counts it.
 	Request() bool
 	// Known refunds the last Request, because it was signed with a valid S3 key.
 	Known()
+
+	// Check returns the response to a health check.
+	Check(availability.Check) (status int, body string)
+	// AnswerCheck answers the request on conn if it is a health check, and reports whether it was. It copies what it reads to read.
+	AnswerCheck(conn net.Conn, read io.Writer) bool
+
+	// Proxy returns the peer's address, and whether it is a trusted HTTP proxy.
+	Proxy() (netip.Addr, bool)
+	// Assign applies a client's limits to a proxy's connection, until Release.
+	Assign(client netip.Addr, secure, dedicated bool) (refusal *wirepb.Bye)
+	Release()
 }
 
 // Server serves HTTP on the connections that are passed to Serve.
@@ -269,7 +279,7 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 	if !from.Hold(connRoom) {
 		defer from.Leave()
 		var start bytes.Buffer
-		if health, ok := from.(checker); ok && health.AnswerCheck(conn, &start) {
+		if from.AnswerCheck(conn, &start) {
 			return
 		}
 		s.stats.full.Add(1)
