@@ -159,7 +159,7 @@ func (s *Supervisor) specs() ([]roleSpec, error) {
 		specs = append(specs, s.nodeSpec(n))
 	}
 	flags := s.cfg.GatewayFlags
-	if s.cfg.TimeoutMultiplier > 1 { // earlier releases lack the flag
+	if s.cfg.TimeoutMultiplier > 1 {
 		flags = append([]string{"--timeout-multiplier=" + s.cfg.TimeoutMultiplier.String()}, flags...)
 	}
 	for i := range s.cfg.Gateways {

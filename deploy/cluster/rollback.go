@@ -64,7 +64,7 @@ func (c *Client) awaitWithdrawn(ctx context.Context, limit time.Duration, say fu
 // the game version of a live table, because no other replica would play that table.
 func (c *Client) checkRelease(ctx context.Context, state State, binary string, single bool) error {
 	body, err := c.do(ctx, http.MethodPost, "/probe", url.Values{"file": {binary}})
-	if errors.Is(err, ErrUnknownProcess) { // the supervisor runs release 0.9.0 or earlier
+	if errors.Is(err, ErrUnknownProcess) { // the supervisor runs release 0.9.0
 		return nil
 	}
 	if err != nil || !single {

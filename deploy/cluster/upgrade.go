@@ -130,7 +130,7 @@ func (s State) games(ctx context.Context) *linkpb.ListGamesReply {
 const gamesWithin = 15 * time.Second
 
 // awaitMatches fails if the upgrade has paused a correspondence match (see operator.AwaitMatches). It skips the check if the cluster
-// has no matches, for example because its release does not support them.
+// has no matches.
 func (c *Client) awaitMatches(ctx context.Context, before *linkpb.ListGamesReply, say func(string)) error {
 	state, err := c.State(ctx)
 	if err != nil || state.withoutMatches(ctx) {

@@ -285,8 +285,6 @@ func (b *Board) answered(h *nodeState, r *linkpb.Response, err error) {
 	switch {
 	case err != nil:
 		fails = err.Error()
-	case r.Code == wirepb.Code_UNKNOWN_METHOD:
-		fails = "its build is older than this gateway's and does not report this"
 	case r.Code != wirepb.Code_OK:
 		fails = r.Code.String()
 	default:

@@ -2,10 +2,8 @@ package edge
 
 import (
 	"fmt"
-	"net/netip"
 	"os"
 	"syscall"
-	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -69,43 +67,6 @@ func (e *Edge) adopt(fd int, visit *front.Visit, image *imagepb.Session) bool {
 	syscall.Close(fd)
 	visit.Leave()
 	return false
-}
-
-// resumeRecord continues the access record of a connection inherited in a hot restart. Release 0.6.0 sends no record, so one
-// is then rebuilt from the socket and the session state.
-func resumeRecord(record *access.Conn, c handover.Client) {
-	if c.Connection != nil {
-		record.Resume(c.Connection)
-		return
-	}
-	record.Resume(&linkpb.ClientConnection{DurationMs: time.Duration(c.Session.GetCame()).Milliseconds(), Partial: true})
-	home, _ := netip.AddrFromSlice(c.Home)
-	record.SetClient(inheritedClient(peerOf(c.FD), home))
-	transport := access.TCP
-	if len(c.Session.GetFramer()) > 0 {
-		transport = access.WS
-	}
-	record.SetTransport(transport, c.Secure)
-}
-
-// inheritedClient returns the client's address: the socket's peer, or home if the peer is a proxy. home is the IPv4 address or
-// IPv6 /64 that the limits apply to.
-func inheritedClient(peer netip.AddrPort, home netip.Addr) netip.AddrPort {
-	if !home.IsValid() || netip.PrefixFrom(home, min(home.BitLen(), 64)).Contains(peer.Addr()) {
-		return peer
-	}
-	return netip.AddrPortFrom(home, 0)
-}
-
-func peerOf(fd int) netip.AddrPort {
-	peer, _ := syscall.Getpeername(fd) // nil if the client has gone
-	switch a := peer.(type) {
-	case *syscall.SockaddrInet4:
-		return netip.AddrPortFrom(netip.AddrFrom4(a.Addr), uint16(a.Port))
-	case *syscall.SockaddrInet6:
-		return netip.AddrPortFrom(netip.AddrFrom16(a.Addr).Unmap(), uint16(a.Port))
-	}
-	return netip.AddrPort{}
 }
 
 // successor is the process that has taken this one's place. It treats the closing of their channel as the exit of this process.

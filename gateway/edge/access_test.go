@@ -273,15 +273,3 @@ func TestAccessLogWithoutLogin(t *testing.T) {
 		g.expect("tcp peer closed")
 	}
 }
-
-func TestInheritedClient(t *testing.T) {
-	for _, c := range [][3]string{
-		{"192.0.2.7:5", "192.0.2.7", "192.0.2.7:5"}, {"192.0.2.1:5", "192.0.2.7", "192.0.2.7:0"},
-		{"[2001:db8::7]:5", "2001:db8::", "[2001:db8::7]:5"}, {"192.0.2.7:5", "", "192.0.2.7:5"},
-	} {
-		home, _ := netip.ParseAddr(c[1])
-		if got := inheritedClient(netip.MustParseAddrPort(c[0]), home); got.String() != c[2] {
-			t.Errorf("%v: got %v", c, got)
-		}
-	}
-}

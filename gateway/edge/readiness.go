@@ -66,8 +66,8 @@ func (r *readiness) check(routes *route.Snapshot, now time.Time) availability.St
 }
 
 // succeeds reports whether this process can take over in a hot restart, and if so leaves the Starting state. It must reach the
-// groups that the previous process reached (before), unless they need no leader or are declared leaderless. If before is empty, as from
-// releases up to 0.4.0, it must pass the usual readiness check.
+// groups that the previous process reached (before), unless they need no leader or are declared leaderless. If before is empty,
+// it must pass the usual readiness check.
 func (r *readiness) succeeds(before []uint32, routes *route.Snapshot, now time.Time) bool {
 	if len(before) == 0 {
 		return r.check(routes, now) == 0

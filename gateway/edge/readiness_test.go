@@ -66,7 +66,7 @@ func TestSuccessorReachesWhatItsPredecessorDid(t *testing.T) {
 		"without the coordinator": {before: groups{1, 2}, led: groups{1, 2}, want: true},
 		"one is missing":          {before: groups{0, 1, 2}, led: groups{0, 1, 3}},
 		"one has stalled since":   {before: groups{0, 1, 2}, led: groups{0, 1}, stalled: groups{2}, want: true},
-		"an older release":        {led: groups{0, 1, 2}},
+		"none was reached":        {led: groups{0, 1, 2}},
 		"the same, with a stall":  {led: groups{0, 1, 2}, stalled: groups{3}, want: true},
 	} {
 		var r readiness

@@ -330,7 +330,7 @@ func (e *Edge) takeOver() {
 		for _, c := range group {
 			home, _ := netip.AddrFromSlice(c.Home)
 			visit := e.door.Readmit(front.Pass{Home: home, Trusted: c.Trusted, Secure: c.Secure})
-			resumeRecord(visit.Access(), c)
+			visit.Access().Resume(c.Connection)
 			if e.adopt(c.FD, visit, c.Session) {
 				taken++
 			}

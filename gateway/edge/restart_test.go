@@ -80,7 +80,7 @@ func record(pipe string) error {
 	}
 }
 
-// This build can take over the recorded handover of every release, and the clients' sessions continue.
+// This build can take over the recorded handover of release 0.9.0, and the clients' sessions continue.
 func TestHandoverOfOldBuilds(t *testing.T) {
 	now := capture(t)
 	if *update {
@@ -88,7 +88,7 @@ func TestHandoverOfOldBuilds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	t.Run("this build", func(t *testing.T) { replay(t, now, false) })
+	t.Run("this build", func(t *testing.T) { replay(t, now) })
 	old, err := filepath.Glob("testdata/handover-*.bin")
 	if err != nil || len(old) == 0 {
 		t.Fatalf("no captured ones: %v", err)
@@ -99,7 +99,7 @@ func TestHandoverOfOldBuilds(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			replay(t, all, true)
+			replay(t, all)
 		})
 	}
 }
@@ -169,8 +169,8 @@ func capture(t *testing.T) []byte {
 	return all
 }
 
-// replay makes a gateway take over from the captured messages. partial means that they contain no access log records.
-func replay(t *testing.T, all []byte, partial bool) {
+// replay makes a gateway take over from the captured messages.
+func replay(t *testing.T, all []byte) {
 	log := filepath.Join(t.TempDir(), "access.log")
 	signer := newSigner(t)
 	reg := newFakeRegistry()
@@ -288,7 +288,7 @@ func replay(t *testing.T, all []byte, partial bool) {
 	var transports []string
 	for _, line := range readAccessLog(log) {
 		transports = append(transports, line.Transport)
-		if line.Reason != "drained" || line.Player == "" || !strings.HasPrefix(line.Client, "127.0.0.1") || line.Partial != partial || (line.Calls == 0) != partial {
+		if line.Reason != "drained" || line.Player == "" || !strings.HasPrefix(line.Client, "127.0.0.1") || line.Partial || line.Calls == 0 {
 			t.Errorf("the new process logs %+v", line)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 	"teahouse/registry"
 )
 
-// Keys of a gateway's entry. Release 0.6.0 writes none.
+// Keys of a gateway's entry.
 const (
 	Accepting   = "accepting"   // whether it takes new clients: "true", "false" or "standby". Package reach reads it too
 	Fallback    = "fallback"    // "true" if it refuses clients only because another gateway seems better. For package reach
@@ -88,8 +88,7 @@ func (v *View) Complete(own map[string]string, listed []registry.Instance) (all 
 			delete(v.others, name)
 			continue
 		}
-		relayed := o.load != nil && len(v.leader.GetSigningKey()) > 0 // release 0.7.0 passes no reports on
-		expected := o.listed == nil || relayed                        // an entry in the registry may outlive the gateway's links
+		expected := o.listed == nil || o.load != nil // an entry in the registry may outlive the gateway's links
 		unheard := expected && v.leader.at.Sub(o.heard) > unheardAfter
 		mayBeBack := isolated && o.listed != nil // no node can report its return
 		if !unheard || mayBeBack {               // a gateway that the leader does not hear can log no client in
@@ -181,8 +180,7 @@ func (v *View) ClockAhead() time.Duration {
 func (v *View) Room() int {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	knows := v.leader.GetDrained() || len(v.leader.GetSigningKey()) > 0 // release 0.7.0 tells only a drained gateway
-	if knows && v.leader.recent() {
+	if v.leader.recent() {
 		return int(v.leader.Room)
 	}
 	for _, o := range v.others {
@@ -194,18 +192,17 @@ func (v *View) Room() int {
 }
 
 // Logins returns the login counters of the gateways that the coordinator's leader hears and that are not drained. known is false if
-// one of them does not count its logins, or the leader does not pass reports on, as in release 0.7.0.
+// the leader has never answered.
 func (v *View) Logins() (byGateway map[string]uint64, known bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	byGateway, known = make(map[string]uint64), len(v.leader.GetSigningKey()) > 0
+	byGateway = make(map[string]uint64)
 	for _, g := range v.leader.GetOthers() {
 		if !g.Drained {
 			byGateway[g.Gateway] = g.Load.GetLogins()
-			known = known && len(g.Load.GetTokenKeys()) > 0
 		}
 	}
-	return byGateway, known
+	return byGateway, v.leader.LoadReply != nil
 }
 
 // ExpiredAlone reports whether a certificate that ends at until has expired, and another gateway's has not. If all have expired, all must

@@ -70,7 +70,7 @@ func TestRoom(t *testing.T) {
 			v.Complete(nil, []registry.Instance{{Name: "0", Meta: map[string]string{Accepting: accepting}}})
 			got = append(got, v.Room())
 		}
-		for _, reply := range []*linkpb.LoadReply{{}, {Drained: true, Room: 7}, {SigningKey: []byte{1}}} {
+		for _, reply := range []*linkpb.LoadReply{{Room: 7}, {}} {
 			v.Answered("node", true, reply)
 			v.Answered("follower", false, &linkpb.LoadReply{Room: 99, Impaired: true})
 			got = append(got, v.Room())
@@ -78,7 +78,7 @@ func TestRoom(t *testing.T) {
 		impaired := v.ImpairedNodes()
 		time.Sleep(answerLifetime + 1)
 		v.Answered("other", false, new(linkpb.LoadReply))
-		if got := fmt.Sprint(append(got, v.Room()), impaired, v.ImpairedNodes()); got != "[0 0 1 1 7 0 1] [follower] []" {
+		if got := fmt.Sprint(append(got, v.Room()), impaired, v.ImpairedNodes()); got != "[0 0 1 7 0 1] [follower] []" {
 			t.Error(got)
 		}
 	})
@@ -86,11 +86,14 @@ func TestRoom(t *testing.T) {
 
 func TestLogins(t *testing.T) {
 	var v View
-	counts := &linkpb.Load{Logins: 3, TokenKeys: [][]byte{{1}}}
+	if _, known := v.Logins(); known {
+		t.Error("the logins are known before the leader has answered")
+	}
+	counts := &linkpb.Load{Logins: 3}
 	drained := passesOn([]byte{1}, counts, counts)
 	drained.Others[0].Drained = true
 	for want, reply := range map[string]*linkpb.LoadReply{
-		"map[] false": {}, "map[0:3] true": passesOn([]byte{1}, counts), "map[0:0] false": passesOn([]byte{1}, new(linkpb.Load)), "map[1:3] true": drained,
+		"map[0:3] true": passesOn([]byte{1}, counts), "map[1:3] true": drained,
 	} {
 		v.Answered("node", true, reply)
 		if got := fmt.Sprint(v.Logins()); got != want {
@@ -201,11 +204,9 @@ func TestListedGatewayThatTheLeaderNoLongerHearsIsNoAlternative(t *testing.T) {
 		var v View
 		v.Answered("node", true, passesOn([]byte("key"), new(linkpb.Load)))
 		time.Sleep(answerLifetime + time.Second)
-		for key, want := range map[string]int{"key": 0, "": 1} { // a leader of release 0.7.0 sends neither its key nor reports
-			v.Answered("node", true, passesOn([]byte(key)))
-			if others := v.Complete(nil, []registry.Instance{{Name: "0", Meta: map[string]string{Accepting: "true"}}}); len(others) != want {
-				t.Errorf("key %q: %v", key, others)
-			}
+		v.Answered("node", true, passesOn([]byte("key")))
+		if others := v.Complete(nil, []registry.Instance{{Name: "0", Meta: map[string]string{Accepting: "true"}}}); len(others) != 0 {
+			t.Errorf("the alternatives are %v", others)
 		}
 	})
 }

@@ -69,7 +69,7 @@ type fakeUpstream struct {
 	// present answers the presence reports; nil = every reported ticket has changed.
 	present func(*linkpb.Present) *linkpb.Response
 
-	bulk    chan upCall // gets the bulk reattaches; nil = the node is of release 0.3.0, which rejects them
+	bulk    chan upCall // gets the bulk reattaches; nil = they fail
 	revoked chan upCall // receives the polls for revoked logins; nil = no login is revoked
 }
 
@@ -85,7 +85,7 @@ func (u *fakeUpstream) Call(req *linkpb.Request, scope wirepb.Scope, done func(*
 		u.heard(req, scope, done)
 	case link.MethodReattach:
 		if u.bulk == nil {
-			done(&linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD})
+			done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE})
 			return
 		}
 		u.bulk <- upCall{req, scope, done}

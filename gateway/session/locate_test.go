@@ -89,7 +89,7 @@ func TestAttachToAMissingTable(t *testing.T) {
 		"being restored": {wirepb.Code_OK, &linkpb.LocateReply{}, wirepb.Code_TABLE_UNAVAILABLE},
 		"lost":           {wirepb.Code_TABLE_GONE, nil, wirepb.Code_TABLE_GONE},
 		"unknown":        {wirepb.Code_NOT_FOUND, nil, wirepb.Code_TABLE_UNAVAILABLE},
-		"older node":     {wirepb.Code_UNKNOWN_METHOD, nil, wirepb.Code_TABLE_UNAVAILABLE},
+		"other refusal":  {wirepb.Code_UNKNOWN_METHOD, nil, wirepb.Code_TABLE_UNAVAILABLE},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newLocatingHub(t)

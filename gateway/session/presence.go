@@ -65,13 +65,12 @@ func (h *Hub) tellPresent(here []holder) {
 
 func (h *Hub) presenceReported(told []holder, r *linkpb.Response) {
 	reply := &linkpb.PresentReply{}
-	unknown := r.Code == wirepb.Code_UNKNOWN_METHOD // an older node, which infers presence from queue.binding calls
 	failed := r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil
 	for _, t := range told {
 		if slices.Contains(reply.Rooms, t.session.epoch.Load()) {
 			t.session.readRoom()
 		}
-		if t.ticket != 0 && (unknown || !failed && slices.Contains(reply.Changed, t.ticket)) {
+		if t.ticket != 0 && !failed && slices.Contains(reply.Changed, t.ticket) {
 			t.session.readBinding(t.ticket)
 			continue
 		}

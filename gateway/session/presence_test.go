@@ -104,11 +104,7 @@ func TestPresence(t *testing.T) {
 	if n := w.hub.Stats().BindingsRead; n != 0 {
 		t.Errorf("%d bindings read without news", n)
 	}
-	w.reply = func(*linkpb.Present) *linkpb.Response { return &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD} }
-	w.pass(readBindingEvery)
-	if c := receive(t, w.up.calls); c.Method != "queue.binding" || c.Player != 2 {
-		t.Errorf("a node of an older build was asked %v", c.Request)
-	}
+
 }
 
 // A gateway that shuts down does not report its clients as gone, because they reconnect to another one.

@@ -46,7 +46,7 @@ func (h *Hub) reattachAll(group game.GroupID) {
 	}
 }
 
-// reattachedAll handles the leader's answer. After any failure, including a node that lacks the method, each session attaches by itself.
+// reattachedAll handles the leader's answer. After any failure, each session attaches by itself.
 func (h *Hub) reattachedAll(part []listed, r *linkpb.Response) {
 	var reply linkpb.ReattachReply
 	if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, &reply) != nil || len(reply.NextEvents) != len(part) {

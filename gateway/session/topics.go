@@ -264,8 +264,7 @@ func (h *Hub) hear(ctx context.Context) {
 		t.mu.Unlock()
 		for _, a := range answers {
 			m := new(linkpb.FollowReply)
-			old := a.r.GetCode() == wirepb.Code_UNKNOWN_METHOD // an older node without topics: no state is lost, and nothing is missed
-			if !old && (a.r == nil || a.r.Code != wirepb.Code_OK || proto.Unmarshal(a.r.Payload, m) != nil) {
+			if a.r == nil || a.r.Code != wirepb.Code_OK || proto.Unmarshal(a.r.Payload, m) != nil {
 				m = &linkpb.FollowReply{Anew: true}
 			}
 			h.tell(m.Told)
@@ -275,7 +274,7 @@ func (h *Hub) hear(ctx context.Context) {
 			if m.Anew {
 				h.doubtFriendLists()
 			}
-			if !m.Anew && !old { // poll again at once, unless the node may be gone; then Hub.sweep polls it later
+			if !m.Anew { // poll again at once, unless the node may be gone; then Hub.sweep polls it later
 				h.askNode(a.node)
 			}
 		}

@@ -171,23 +171,6 @@ func TestMissedInTurns(t *testing.T) {
 	}
 }
 
-// UNKNOWN_METHOD from an older node does not mean lost state, so no client gets the notice Missed.
-func TestTopicsOfAnOlderNode(t *testing.T) {
-	d, nodes := following(t)
-	one := d.client().login(9, 4)
-	first := nodes.heard(t)
-	first.done(&linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD}, nil)
-	d.client().login(8, 5)
-	c := nodes.heard(t)
-	if c.Run != first.Run || len(c.Followers) != 1 {
-		t.Errorf("after a refusal the node is told %v", c.Follow)
-	}
-	c.answer(&linkpb.FollowReply{Told: []*linkpb.Told{{Players: []uint64{9}, Notice: news("for one")}}})
-	if n := one.notice(); n.GetRenewed().GetToken() != "for one" {
-		t.Errorf("told %v", n)
-	}
-}
-
 // countingNodes is a single fake node that checks the sequence numbers of the calls.
 type countingNodes struct {
 	mu          sync.Mutex

@@ -118,9 +118,6 @@ func (n *node) fetchReports(ctx context.Context, names []string) []*linkpb.NodeR
 }
 
 func reportIn(r *linkpb.Response, err error) *linkpb.NodeReport {
-	if r.GetCode() == wirepb.Code_UNKNOWN_METHOD {
-		return &linkpb.NodeReport{OldRelease: true}
-	}
 	report := new(linkpb.NodeReport)
 	if err == nil {
 		err = service.Refusal(link.MethodNodeReport, r)

@@ -19,9 +19,6 @@ func (c *Client) Archive(ctx context.Context, table game.TableID, hand uint32) (
 		if err := c.Repeat(ctx, "archive.hand", 0, want, part); err != nil {
 			return nil, err
 		}
-		if part.Size == 0 { // a node of release 0.3.0 ignores the offset
-			return part.Archive, nil
-		}
 		if record = append(record, part.Archive...); len(record) < int(part.Size) && len(part.Archive) > 0 {
 			continue
 		}

@@ -84,9 +84,7 @@ func (c *Client) FinishedMatches(ctx context.Context, before uint64) ([]*wirepb.
 	if err := c.Repeat(ctx, "match.list", 0, &wirepb.MatchListRequest{Finished: true, Before: before}, list); err != nil {
 		return nil, err
 	}
-	// Release 0.5.0 ignores Finished and Before, so filter and page the list here.
-	finished := slices.DeleteFunc(list.Matches, func(m *wirepb.Match) bool { return m.GetState() != wirepb.Match_FINISHED })
-	return finished[1+slices.IndexFunc(finished, func(m *wirepb.Match) bool { return m.GetId() == before }):], nil
+	return list.Matches, nil
 }
 
 // MatchResult returns the final view of a finished match, seen or not.

@@ -45,17 +45,17 @@ func (e *entry) message() *linkpb.ClientConnection {
 
 // entryOf reverses entry.message. A reason or transport of a later release becomes Internal or Unknown.
 func entryOf(m *linkpb.ClientConnection) entry {
-	client, err := netip.ParseAddrPort(m.Client)
+	client, err := netip.ParseAddrPort(m.GetClient())
 	if err != nil {
-		addr, _ := netip.ParseAddr(m.Client) // invalid if unknown
+		addr, _ := netip.ParseAddr(m.GetClient()) // invalid if unknown
 		client = netip.AddrPortFrom(addr, 0)
 	}
 	ms := func(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
 	return entry{
-		Cause:   Cause{Reason: reasonNamed(m.Reason), ByPeer: m.ClosedBy == byPeer, Detail: shorten(m.Detail)},
-		Session: Session{Player: m.Player, Silent: ms(m.SilentMs), Idle: ms(m.IdleMs), Unanswered: ms(m.UnansweredMs)},
-		client:  client, closed: int64(ms(m.ClosedUnixMs)), duration: ms(m.DurationMs), in: m.BytesIn, out: m.BytesOut, calls: m.Calls,
-		transport: Transport(max(0, slices.Index(transportNames, m.Transport))), partial: m.Partial,
+		Cause:   Cause{Reason: reasonNamed(m.GetReason()), ByPeer: m.GetClosedBy() == byPeer, Detail: shorten(m.GetDetail())},
+		Session: Session{Player: m.GetPlayer(), Silent: ms(m.GetSilentMs()), Idle: ms(m.GetIdleMs()), Unanswered: ms(m.GetUnansweredMs())},
+		client:  client, closed: int64(ms(m.GetClosedUnixMs())), duration: ms(m.GetDurationMs()), in: m.GetBytesIn(), out: m.GetBytesOut(), calls: m.GetCalls(),
+		transport: Transport(max(0, slices.Index(transportNames, m.GetTransport()))), partial: m.GetPartial(),
 	}
 }
 

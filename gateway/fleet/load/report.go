@@ -126,11 +126,7 @@ func (r *reporter) send(node string, load *linkpb.Load, leads bool) {
 	err = r.nodes.Probe(node, &linkpb.Request{Method: link.MethodLoad, Payload: payload}, func(resp *linkpb.Response, err error) {
 		r.unanswered.Delete(node)
 		advice := new(linkpb.LoadReply)
-		switch {
-		case err != nil:
-			return
-		case resp.Code == wirepb.Code_UNKNOWN_METHOD: // a node of release 0.6.0 has no advice
-		case resp.Code != wirepb.Code_OK, proto.Unmarshal(resp.Payload, advice) != nil:
+		if err != nil || resp.Code != wirepb.Code_OK || proto.Unmarshal(resp.Payload, advice) != nil {
 			return
 		}
 		select {

@@ -1,7 +1,6 @@
 package reach
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,7 +11,7 @@ import (
 
 // failedGroups returns the groups that another gateway is known not to reach at all.
 func (e *entry) failedGroups(other registry.Instance) string {
-	known := cmp.Or(other.Meta[failedKey], other.Meta[metaKey])
+	known := other.Meta[failedKey]
 	if known != "" && e.cfg.CutOff != nil && e.cfg.CutOff() {
 		return none
 	}

@@ -10,7 +10,7 @@ import (
 
 func TestGradesOfGateways(t *testing.T) {
 	type meta = map[string]string
-	healthy, failed := meta{metaKey: none}, meta{metaKey: "1"} // as release 0.8.0 writes them
+	healthy, failed := meta{metaKey: none, failedKey: none}, meta{metaKey: "1", failedKey: "1"}
 	suspect := meta{metaKey: "1", failedKey: none, acceptingKey: "false", fallbackKey: "true"}
 	for name, c := range map[string]struct {
 		failed           []game.GroupID // otherwise the group is suspect
@@ -25,8 +25,8 @@ func TestGradesOfGateways(t *testing.T) {
 		"both failed":                    {[]game.GroupID{1}, 0, failed, nil, false, false},
 		"cut off since":                  {[]game.GroupID{1}, 0, failed, nil, true, true},
 		"failed beside suspect and full": {[]game.GroupID{1}, 0, meta{metaKey: "1", failedKey: none, acceptingKey: "false"}, nil, false, false},
-		"shared faults":                  {nil, 1, meta{metaKey: none, commonKey: "1"}, nil, false, false},
-		"much worse faults":              {nil, 2, meta{metaKey: none, commonKey: "1"}, nil, true, true},
+		"shared faults":                  {nil, 1, meta{metaKey: none, failedKey: none, commonKey: "1"}, nil, false, false},
+		"much worse faults":              {nil, 2, meta{metaKey: none, failedKey: none, commonKey: "1"}, nil, true, true},
 		"first of two suspects":          {nil, 1, healthy, suspect, true, true},
 		"second of two suspects":         {nil, 1, suspect, healthy, false, false},
 		"suspect for different groups":   {nil, 1, meta{metaKey: "2", failedKey: none}, nil, true, false},

@@ -39,10 +39,10 @@ const (
 )
 
 // acceptingKey is part of Config.Meta. A gateway that sets it to "false" takes no clients, so none are diverted to it. Once it takes
-// them again, divertAfter restarts, which keeps a briefly free slot from causing a diversion. Release 0.6.0 lacks the key.
+// them again, divertAfter restarts, which keeps a briefly free slot from causing a diversion.
 const acceptingKey = "accepting"
 
-// Release 0.8.0 and earlier write none of these keys.
+// The keys that grade a gateway's faults.
 const (
 	failedKey   = "failed"   // the groups of metaKey that the gateway does not reach at all, in the same form. The others are suspect
 	commonKey   = "faults"   // common of Config.Faults

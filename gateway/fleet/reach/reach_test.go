@@ -125,7 +125,7 @@ func TestOnlyPeersThatTakeClientsCount(t *testing.T) {
 			{"false", 60, stays}, {"true", 4, stays}, {"false", 1, stays}, {"true", 4, stays}, {"true", 2, diverts},
 			{"false", 1, stays}, {"", 6, diverts}, {"standby", 6, diverts},
 		} {
-			w.Register(t.Context(), registry.Instance{ID: "b", Name: "b", Meta: map[string]string{metaKey: none, "accepting": step.accepting}})
+			w.Register(t.Context(), registry.Instance{ID: "b", Name: "b", Meta: map[string]string{metaKey: none, failedKey: none, "accepting": step.accepting}})
 			time.Sleep(step.seconds * time.Second)
 			synctest.Wait()
 			w.mu.Lock()

@@ -31,7 +31,7 @@ type cluster struct {
 	*Gate   // the first of gates
 	gates   []*Gate
 	speed   time.Duration            // divides the CPU times
-	engaged func(player uint64) bool // answers the gate's lookups; nil = they fail, as with release 0.4.0
+	engaged func(player uint64) bool // answers the gate's lookups; nil = they fail
 	rand    *rand.Rand
 
 	mu       sync.Mutex

@@ -40,8 +40,8 @@ func (l *lookup) next() (resumes []resume) {
 	return resumes
 }
 
-// ask asks the coordinator which players are engaged, and moves their resumes to the engaged lane. If the call fails, as it
-// does with release 0.4.0, all count as engaged.
+// ask asks the coordinator which players are engaged, and moves their resumes to the engaged lane. If the call fails,
+// all count as engaged.
 func (g *Gate) ask(resumes []resume) {
 	if len(resumes) == 0 {
 		return

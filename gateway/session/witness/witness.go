@@ -95,8 +95,6 @@ func (j *Journal) answered(r *linkpb.Response, sent int, began time.Time) {
 	j.calling = false
 	reply := new(linkpb.ReportMatchesReply)
 	switch {
-	case r.Code == wirepb.Code_UNKNOWN_METHOD: // the leader is of an earlier release
-		j.unreported, j.generation = 0, 0
 	case r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil:
 		j.suspected, j.retry = true, began.Add(retryAfter)
 	case reply.Generation > j.generation:

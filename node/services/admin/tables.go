@@ -144,11 +144,11 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 	})
 }
 
-// pendingMatches adds up the matches that the shards have yet to check, pause or resume. It returns nil unless all have reported theirs.
+// pendingMatches adds up the matches that the shards have yet to check, pause or resume. It returns nil unless all have answered.
 func pendingMatches(counts []*linkpb.ListGamesReply) *uint32 {
 	var sum uint32
 	for _, count := range counts {
-		if count == nil || count.PendingMatches == nil {
+		if count == nil {
 			return nil
 		}
 		sum += count.GetPendingMatches()

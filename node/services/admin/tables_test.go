@@ -69,11 +69,11 @@ func TestListGames(t *testing.T) {
 }
 
 func TestPendingMatchesNeedAllShards(t *testing.T) {
-	two, earlierRelease := &linkpb.ListGamesReply{PendingMatches: new(uint32(2))}, new(linkpb.ListGamesReply)
+	two := &linkpb.ListGamesReply{PendingMatches: new(uint32(2))}
 	if got := pendingMatches([]*linkpb.ListGamesReply{two, two}); got == nil || *got != 4 {
 		t.Errorf("the sum is %v", got)
 	}
-	if got := pendingMatches([]*linkpb.ListGamesReply{two, earlierRelease}); got != nil {
-		t.Errorf("with an earlier release, the sum is %d", *got)
+	if got := pendingMatches([]*linkpb.ListGamesReply{two, nil}); got != nil {
+		t.Errorf("without one shard, the sum is %d", *got)
 	}
 }

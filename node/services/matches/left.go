@@ -19,11 +19,8 @@ const maxLeft = 100
 // locate returns the ids and tables of the open ones among some matches.
 func (s *Service) locate(ctx context.Context, player game.PlayerID, ids []uint64) ([]*wirepb.Match, error) {
 	var open linkpb.PlayerMatchesReply
-	if err := s.call(ctx, game.Coordinator, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(player), Ids: ids}, &open); err != nil {
-		return nil, err
-	}
-	// A leader of an earlier release lists all of the player's matches.
-	return slices.DeleteFunc(open.Matches, func(m *wirepb.Match) bool { return !slices.Contains(ids, m.GetId()) }), nil
+	err := s.call(ctx, game.Coordinator, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(player), Ids: ids}, &open)
+	return open.Matches, err
 }
 
 // readLeft describes the matches that the player is out of but that others still play, except those already in listed.

@@ -151,7 +151,7 @@ func (s *Service) openAudience(ctx context.Context, by speaker, sending bool) (*
 	switch listed := len(read.GetMatches()) > 0; {
 	case read.GetAudience() != nil:
 		return read.GetAudience(), nil
-	case listed && sending: // the shard's leader runs an earlier release
+	case listed && sending: // the shard could not determine the audience
 		return nil, unavailable
 	case listed:
 		return &linkpb.Audience{Seats: []*linkpb.Audience_Listener{{Player: uint64(by.player)}}}, nil

@@ -28,11 +28,11 @@ type chatRoom struct {
 	*testing.T
 	service *Service
 
-	finished, finishes bool // finishes = the match ends during the next call to the coordinator
-	unknown, unlisted  bool // the coordinator (unknown) or the shard (unlisted) lacks the match
-	noTable, oldShard  bool
-	down               game.GroupID // the unreachable group; 0 = none, 9 = the coordinator
-	muted              bool
+	finished, finishes  bool // finishes = the match ends during the next call to the coordinator
+	unknown, unlisted   bool // the coordinator (unknown) or the shard (unlisted) lacks the match
+	noTable, noAudience bool
+	down                game.GroupID // the unreachable group; 0 = none, 9 = the coordinator
+	muted               bool
 
 	lines []store.MatchLine
 	sent  chan string
@@ -94,7 +94,7 @@ func (r *chatRoom) call(_ context.Context, group game.GroupID, _ string, req, re
 			return nil
 		}
 		reply.Matches = []*wirepb.Match{match}
-		if asked.Audience && !r.oldShard {
+		if asked.Audience && !r.noAudience {
 			reply.Audience = &linkpb.Audience{Match: talkedIn, Seats: []*linkpb.Audience_Listener{
 				{Player: 1, Hears: true}, {Player: 2, Hears: true, Gateway: "gw", Session: 22}, {Player: 3, Hears: true}, {Player: 4},
 			}}
@@ -166,7 +166,7 @@ func TestMessageReachesItsHearersOrSaysWhyNot(t *testing.T) {
 		"no shard":               {&chatRoom{down: 1}, 7, unavailable, unavailable, ""},
 		"it waits for a restore": {&chatRoom{noTable: true}, 1, unavailable, unavailable, ""},
 		"it is in a transfer":    {&chatRoom{unlisted: true}, 1, unavailable, unavailable, ""},
-		"an earlier release":     {&chatRoom{oldShard: true}, 1, unavailable, ok, ""},
+		"no audience":            {&chatRoom{noAudience: true}, 1, unavailable, ok, ""},
 		"a muted player":         {&chatRoom{muted: true}, 1, wirepb.Code_MUTED, ok, ""},
 	} {
 		inChatRoom(t, c.room, func() {

@@ -76,7 +76,7 @@ func (t *Topics) askRelays(ctx context.Context, node string, m *linkpb.Tell) *li
 		callCtx, cancel := context.WithTimeout(ctx, relayWithin)
 		reply := t.ask(callCtx, relay, forward)
 		cancel()
-		if reply.GetRelayed() {
+		if reply != nil {
 			return reply
 		}
 		tried = append(tried, relay)
@@ -133,7 +133,7 @@ func (t *Topics) relay(ctx context.Context) {
 				r.reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "that node did not answer"})
 				continue
 			}
-			reply.Relayed = true
+			reply.Relayed = true // release 0.9.0 requires it
 			respond(r.reply, reply)
 		}
 	}

@@ -356,7 +356,7 @@ func TestPoorLinkBetweenNodes(t *testing.T) {
 	}
 }
 
-// A slow link still counts if no other node can relay, as with nodes of release 0.8.0, which answer for themselves.
+// A slow link still counts if no other node can relay.
 func TestSlowLinkWithoutARelay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, "a", "b", "c")
@@ -365,7 +365,7 @@ func TestSlowLinkWithoutARelay(t *testing.T) {
 		ask := sender.cfg.Ask
 		sender.cfg.Ask = func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
 			if node != home {
-				return &linkpb.Response{Code: wirepb.Code_OK}, nil
+				return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE}, nil
 			}
 			time.Sleep(time.Second)
 			if ctx.Err() != nil {

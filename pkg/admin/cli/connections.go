@@ -10,11 +10,8 @@ import (
 	"teahouse/pkg/admin/operator"
 )
 
-// connectionsText is the part of "why" that comes from the gateways. c is nil if the admin API runs an earlier release.
+// connectionsText is the part of "why" that comes from the gateways.
 func connectionsText(c *operator.Connections) string {
-	if c == nil {
-		return "incomplete: the gateway that serves the admin API runs a release that does not report disconnects\n"
-	}
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	if len(c.Recent) > 0 {

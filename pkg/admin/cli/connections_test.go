@@ -18,7 +18,6 @@ func TestConnectionsText(t *testing.T) {
 		"REASON open g - tcp 0s 0s 0s - -":                             {Recent: []operator.Connection{{Gateway: "g", Transport: "tcp"}}},
 		"^incomplete: m":                                               {Missing: []string{"m"}},
 		"^no gateway has":                                              {},
-		"^incomplete: the gateway":                                     nil,
 	} {
 		if got := "^" + strings.Join(strings.Fields(connectionsText(c)), " "); !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q", got, want)

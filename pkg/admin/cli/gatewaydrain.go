@@ -27,7 +27,7 @@ func listGatewaysCommand(t *target) *cobra.Command {
 
 func printGateways(w io.Writer, n operator.Nodes) {
 	if len(n.Gateways) == 0 {
-		fmt.Fprintln(w, "no gateway is linked to the coordinator's leader, or that node runs release 0.6.0 or earlier")
+		fmt.Fprintln(w, "no gateway is linked to the coordinator's leader")
 		return
 	}
 	fmt.Fprintln(w, "gateway\tclients\tlimit\tstate")
@@ -84,8 +84,7 @@ and it could link to the nodes again after a restart.`,
 				return err
 			}
 			check, err := asked.Check(cmd.Context(), peer.RoleGateway+"/"+req.Gateway)
-			refusal, _ := errors.AsType[operator.Refusal](err)
-			if err != nil && refusal.Code != wirepb.Code_NOT_FOUND { // release 0.7.0 does not know this form of a name
+			if err != nil {
 				return err
 			}
 			if len(check.Stops) > 0 {

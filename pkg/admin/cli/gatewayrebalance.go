@@ -15,7 +15,6 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/process"
-	"teahouse/pkg/wire/wirepb"
 )
 
 const (
@@ -71,9 +70,6 @@ only come back. If it is interrupted, the current round of moves still ends by i
 func askRebalance(ctx context.Context, cluster admin.Cluster, dryRun bool) (*linkpb.RebalanceGatewaysReply, error) {
 	state := new(linkpb.RebalanceGatewaysReply)
 	err := cluster.Ask(ctx, link.MethodRebalanceGateways, &linkpb.RebalanceGateways{DryRun: dryRun}, state)
-	if refusal, _ := errors.AsType[operator.Refusal](err); refusal.Code == wirepb.Code_UNKNOWN_METHOD {
-		return nil, errors.New("a node runs release 0.8.0 or earlier, which cannot rebalance gateways; upgrade the nodes first")
-	}
 	return state, err
 }
 
@@ -140,7 +136,7 @@ func printShares(w io.Writer, gateways []*linkpb.GatewayShare) {
 	}
 }
 
-// hintAtRebalance prints a line if the gateways are clearly uneven. It prints none if that is unknown, as with release 0.8.0.
+// hintAtRebalance prints a line if the gateways are clearly uneven. It prints none if that is unknown.
 func hintAtRebalance(cmd *cobra.Command, t *target) {
 	if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {
 		return

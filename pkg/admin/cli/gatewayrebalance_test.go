@@ -12,10 +12,9 @@ import (
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/wire/wirepb"
 )
 
-// rebalancingGateways answers with its replies in turn, and repeats the last. Without any it is a node of release 0.8.0.
+// rebalancingGateways answers with its replies in turn, and repeats the last. Without any it fails.
 type rebalancingGateways struct {
 	fixedGateways
 	replies []*linkpb.RebalanceGatewaysReply
@@ -24,7 +23,7 @@ type rebalancingGateways struct {
 
 func (g *rebalancingGateways) Ask(_ context.Context, _ string, req, reply proto.Message) error {
 	if len(g.replies) == 0 {
-		return operator.Refusal{Code: wirepb.Code_UNKNOWN_METHOD}
+		return operator.ErrNoLeader
 	}
 	if !req.(*linkpb.RebalanceGateways).DryRun {
 		g.starts++
@@ -64,7 +63,6 @@ func TestRebalanceMessages(t *testing.T) {
 		{"rebalance", replies{running(1, 20), {Round: 1, Failure: "b has dropped out"}}, "stopped: b has dropped out", 1, true},
 		{"rebalance", replies{running(1, 20), ended(0, 0)}, "leader has changed", 1, true},
 		{"rebalance", replies{running(1, 20)}, "deadline exceeded", 1, true},
-		{"rebalance", nil, "upgrade the nodes first", 0, true},
 		{"list", replies{{Surplus: 10, Gateways: []*linkpb.GatewayShare{{Clients: 40, Share: 30}, {Clients: 20, Share: 30}}}}, "run admin gateway rebalance to move 10 clients", 0, false},
 		{"list", replies{{Surplus: 4, Gateways: []*linkpb.GatewayShare{{Clients: 34, Share: 30}, {Clients: 26, Share: 30}}}}, "up\n", 0, false},
 		{"list", replies{running(1, 20)}, "hint: admin gateway rebalance is moving clients", 0, false},

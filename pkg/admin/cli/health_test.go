@@ -12,7 +12,6 @@ import (
 	"teahouse/pkg/admin/health"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/wire/wirepb"
 )
 
 type examined struct {
@@ -26,7 +25,7 @@ func (examined) Check(_ context.Context, name string) (operator.Check, error) {
 	if name == "gateway/expired" {
 		return operator.Check{Stops: []string{"its certificate"}}, nil
 	}
-	return operator.Check{}, operator.Refusal{Code: wirepb.Code_NOT_FOUND} // as release 0.7.0 answers
+	return operator.Check{}, nil
 }
 
 // frozen is a gateway that never answers.

@@ -61,11 +61,11 @@ func printLevel(w io.Writer, l operator.Level) error {
 		}
 	}
 	if len(l.Gateways) == 0 {
-		_, err := fmt.Fprintln(w, "gateways are not listed: none is linked, or --server or the coordinator's leader runs release 0.5.0 or earlier")
+		_, err := fmt.Fprintln(w, "no gateway is linked to the coordinator's leader")
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(l.Gateways)) {
-		supports := "runs release 0.5.0 or earlier"
+		supports := "has not reported its levels"
 		if level := l.Gateways[name]; level != 0 {
 			supports = fmt.Sprint("supports levels up to ", level)
 		}

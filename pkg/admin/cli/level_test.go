@@ -11,7 +11,7 @@ func TestLevelExplainsMissingGateways(t *testing.T) {
 	for want, gateways := range map[bool]map[string]uint32{true: nil, false: {"gateway-1": 13}} {
 		var out strings.Builder
 		err := printLevel(&out, operator.Level{Gateways: gateways})
-		if err != nil || strings.Contains(out.String(), "gateways are not listed") != want {
+		if err != nil || strings.Contains(out.String(), "no gateway is linked") != want {
 			t.Errorf("%v: %v\n%s", gateways, err, &out)
 		}
 	}

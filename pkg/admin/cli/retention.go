@@ -48,7 +48,7 @@ take minutes in a large database.`,
 				}
 				fmt.Fprintf(w, "\n%s\t%s\t%d", k.What, days, k.Gone)
 				if due {
-					fmt.Fprintf(w, "\t%s", dueText(k))
+					fmt.Fprintf(w, "\t%d", k.Due)
 				}
 			}
 			last := "not yet"
@@ -72,15 +72,4 @@ func printCounting(w io.Writer, kept operator.Retention) {
 			return
 		}
 	}
-}
-
-// dueText formats how much a dry run would delete. Only a leader of release 0.4.0 or earlier leaves the count incomplete.
-func dueText(k operator.Kept) string {
-	switch {
-	case !k.More:
-		return fmt.Sprint(k.Due)
-	case k.Due == 0:
-		return "not counted"
-	}
-	return fmt.Sprint(k.Due, " or more")
 }

@@ -25,21 +25,15 @@ func (c *counting) Retention(context.Context, bool) (operator.Retention, error) 
 func TestRetentionDryRun(t *testing.T) {
 	partial := []operator.Kept{{What: "hands", Due: 200, More: true}, {What: "chat", More: true}}
 	whole := []operator.Kept{{What: "hands", Due: 950}, {What: "chat", Due: 31}}
-	for name, c := range map[string]struct {
-		answers         []operator.Retention
-		table, progress string
-	}{
-		"long count":      {[]operator.Retention{{Kinds: partial, Counting: true}, {Kinds: whole}}, "0 950 chat until it expires 0 31 last", "counting hands: 200 so far\n"},
-		"earlier release": {[]operator.Retention{{Kinds: partial}}, "0 200 or more chat until it expires 0 not counted last", ""},
-	} {
-		cmd := New(func(context.Context) (admin.Cluster, error) { return &counting{answers: c.answers}, nil })
-		var out, progress bytes.Buffer
-		cmd.SetOut(&out)
-		cmd.SetErr(&progress)
-		cmd.SetArgs([]string{"retention", "--dry-run"})
-		err := cmd.ExecuteContext(t.Context())
-		if table := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(table, c.table) || progress.String() != c.progress {
-			t.Errorf("%s: %v\n%s%s", name, err, &progress, &out)
-		}
+	cluster := &counting{answers: []operator.Retention{{Kinds: partial, Counting: true}, {Kinds: whole}}}
+	cmd := New(func(context.Context) (admin.Cluster, error) { return cluster, nil })
+	var out, progress bytes.Buffer
+	cmd.SetOut(&out)
+	cmd.SetErr(&progress)
+	cmd.SetArgs([]string{"retention", "--dry-run"})
+	err := cmd.ExecuteContext(t.Context())
+	table := strings.Join(strings.Fields(out.String()), " ")
+	if err != nil || !strings.Contains(table, "0 950 chat until it expires 0 31 last") || progress.String() != "counting hands: 200 so far\n" {
+		t.Errorf("%v\n%s%s", err, &progress, &out)
 	}
 }

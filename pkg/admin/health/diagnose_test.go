@@ -107,7 +107,6 @@ func summary(r Result) string {
 
 func TestDiagnose(t *testing.T) {
 	timeout, expired := os.ErrDeadlineExceeded, fmt.Errorf("link: %w", x509.CertificateInvalidError{Reason: x509.Expired})
-	old := Answer{Report: &linkpb.NodeReport{OldRelease: true}}
 	for name, test := range map[string]struct {
 		spoil       func(*cluster)
 		want, words string
@@ -312,18 +311,11 @@ func TestDiagnose(t *testing.T) {
 		"game's own build": {func(c *cluster) { c.reports["gateway-1"].Release, c.reports["gateway-2"].Release = "v2", "v2" }, "", ""},
 		"level":            {func(c *cluster) { c.reports["gateway-2"].MaxLevel, c.reports["gateway-2"].Release = 16, "v2" }, "ticket ReleasesDiffer gateway-2 3600", "16, but 15"},
 
-		"old node":             {func(c *cluster) { c.Nodes["node-2"] = old }, "unchecked node-2", ""},
-		"link to an old node":  {func(c *cluster) { c.Nodes["node-2"] = old; c.have("node-1", NodeUnlinked, 9, "node-2") }, "ticket NodeUnlinked node-1+node-2 9; unchecked node-2", ""},
-		"old gateway":          {func(c *cluster) { c.gateways["gateway-2"].Process = nil }, "unchecked gateway-2", ""},
-		"old gateway has gone": {func(c *cluster) { c.gateways["gateway-2"].Process = nil; c.silence("gateway-2", 60); c.unregister() }, "unchecked gateway-2", ""},
-		"old gateway is cut":   {func(c *cluster) { c.gateways["gateway-2"].Process = nil; c.silence("gateway-2", 60) }, "ticket NodeUnlinked gateway-2 60", ""},
+		"a gateway that has not reported": {func(c *cluster) { c.gateways["gateway-2"].Process = nil }, "unchecked gateway-2", ""},
 		"a node that has just been dialed": {func(c *cluster) {
 			c.gateways["gateway-2"].AgeMs = 900
 			c.Nodes["node-1"].Report.Gateways[1] = &linkpb.HeardGateway{Name: "gateway-2", Linked: true}
 		}, "", ""},
-		"only old nodes": {func(c *cluster) {
-			c.Own, c.Nodes = c.gateways["gateway-1"], map[string]Answer{"node-1": old, "node-2": {Err: syscall.ECONNREFUSED}}
-		}, "ticket ProcessDown node-2 0; unchecked node-1; unchecked gateways", ""},
 	} {
 		c := healthy()
 		test.spoil(c)

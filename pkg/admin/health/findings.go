@@ -37,7 +37,7 @@ type Answer struct {
 }
 
 // Answered reports whether the node is known to run.
-func (a Answer) Answered() bool { return a.Report.GetProcess() != nil || a.Report.GetOldRelease() }
+func (a Answer) Answered() bool { return a.Report.GetProcess() != nil }
 
 // members returns the newest member list, or nil.
 func (f Findings) members() (newest *linkpb.Members) {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"
 )
 
@@ -134,11 +133,6 @@ func (f Findings) PausingNodes() []string {
 // checkLinks reports the faulty links between processes that have no other problem to explain them.
 func (d *diagnosis) checkLinks() {
 	var ends []*reporter
-	for _, name := range d.Members() {
-		if d.Nodes[name].Report.GetOldRelease() { // its peers still know their links to it
-			ends = append(ends, &reporter{role: peer.RoleNode, name: name, ProcessReport: &linkpb.ProcessReport{UptimeMs: uint64(settling.Milliseconds())}})
-		}
-	}
 	for _, r := range d.live {
 		if !d.cutOff[r] && !Conditions(r.Conditions).Has(ProcessPausing) {
 			ends = append(ends, r)

@@ -12,11 +12,8 @@ import (
 	"teahouse/pkg/cluster/peer"
 )
 
-const (
-	oldRelease = "it runs release 0.7.0 or earlier, which does not report its health"
-	// unregisteredAfter is the time in which the registry drops a dead gateway, and the other gateways report that.
-	unregisteredAfter = 10 * time.Second
-)
+// unregisteredAfter is the time in which the registry drops a dead gateway, and the other gateways report that.
+const unregisteredAfter = 10 * time.Second
 
 func refused(err error) bool { return errors.Is(err, syscall.ECONNREFUSED) }
 
@@ -35,8 +32,6 @@ func (d *diagnosis) callNodes() {
 		down := func(kind, what string) { lost = append(lost, newProblem(kind, since, what, where)) }
 		switch {
 		case a.Report.GetProcess() != nil:
-		case a.Report.GetOldRelease():
-			d.unchecked(where, oldRelease)
 		case refused(a.Err) && (a.Report != nil || !hasPeer):
 			down(ProcessDown, "is not running: it refuses connections")
 		case outOfDate(a.Err):
@@ -102,12 +97,10 @@ func (d *diagnosis) callGateways() {
 		case !g.silent() && g.Process == nil && !informed:
 			mayMissOne = true
 		case !g.silent() && g.Process == nil:
-			d.unchecked(where, oldRelease)
+			d.unchecked(where, "it is linked to a node, but has not reported its health yet")
 		case !g.silent():
 		case g.at.IsZero() && !informed:
 			mayMissOne = true
-		case g.Process == nil && !g.registered:
-			d.unchecked(where, "it is stopped or cut off, and its release does not announce a graceful shutdown")
 		default:
 			p := d.lostGateway(g)
 			if !inService {
@@ -119,7 +112,7 @@ func (d *diagnosis) callGateways() {
 	}
 	switch {
 	case !informed && mayMissOne:
-		d.unchecked("gateways", "the nodes have just started, or run release 0.7.0 or earlier, so some gateways may be missing")
+		d.unchecked("gateways", "the nodes have just started, so some gateways may be missing")
 	case inService, lost > 0:
 	case len(gateways) == 0:
 		d.add(newProblem(AllGatewaysDown, d.Now, "no gateway is running", wholeCluster), false)

@@ -105,8 +105,6 @@ func (l *Links) listConnections(ctx context.Context, addr string, player game.Pl
 	switch {
 	case err != nil:
 		return nil, err
-	case r.Code == wirepb.Code_UNKNOWN_METHOD:
-		return nil, errors.New("its release does not relay this query")
 	case r.Code != wirepb.Code_OK:
 		return nil, Refusal{r.Code, r.Detail}
 	}

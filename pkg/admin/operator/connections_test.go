@@ -45,7 +45,7 @@ func TestWhyAsksAllGateways(t *testing.T) {
 		return func(c *link.Conn, req *linkpb.Request) { respond(c, req, answer) }
 	}
 	for name, handle := range map[string]func(*link.Conn, *linkpb.Request){
-		"a": closedAt(1, 2, 3, 4, 20), "b": closedAt(5, 6, 7, 8, 9, 0), "frozen": func(*link.Conn, *linkpb.Request) {}, "old": nil, "stopped": nil,
+		"a": closedAt(1, 2, 3, 4, 20), "b": closedAt(5, 6, 7, 8, 9, 0), "frozen": func(*link.Conn, *linkpb.Request) {}, "refusing": nil, "stopped": nil,
 	} {
 		cfg := link.Config{Transport: peertest.Transport(t, peer.RoleGateway, name), DeadAfter: time.Minute}
 		c, err := link.Dial(t.Context(), cfg, port.Addr().String(), peer.Target{Role: peer.RoleNode}, link.Handler{Request: handle})
@@ -68,7 +68,7 @@ func TestWhyAsksAllGateways(t *testing.T) {
 	for _, c := range w.Connections.Recent {
 		order += c.Gateway
 	}
-	want := []string{"frozen did not answer: timed out", "old did not answer: its release", "stopped did not answer: stopped or unreachable for"}
+	want := []string{"frozen did not answer: timed out", "refusing did not answer: UNKNOWN_METHOD", "stopped did not answer: stopped or unreachable for"}
 	if w.Player != 7 || order != "babbbbbaaa" || !slices.EqualFunc(w.Connections.Missing, want, strings.HasPrefix) || w.Connections.Hints != nil {
 		t.Errorf("%s: %+v", order, w.Connections)
 	}

@@ -23,9 +23,6 @@ const (
 	// pauseLasts is how long AwaitMatches waits before a newly paused match fails the deploy. A match also pauses briefly if its
 	// game worker restarts during a call.
 	pauseLasts = 3 * time.Second
-	// unreportedChecks is how long AwaitMatches waits for nodes up to release 0.6.0, which do not report when they have checked
-	// all matches. They take 5 s to pause a match.
-	unreportedChecks = 10 * time.Second
 	// shownPaused is the most match IDs that DescribePaused lists.
 	shownPaused = 10
 )
@@ -80,8 +77,6 @@ func (w *matchWatch) judge(now *linkpb.ListGamesReply) (missing string, err erro
 	}
 	settled, paused := time.Since(w.unsettled), newlyPaused(w.before, now)
 	switch {
-	case now.PendingMatches == nil && settled < unreportedChecks:
-		return "an earlier release does not report the end of its checks, so matches may still pause later; see admin games", nil
 	case len(paused) == 0:
 		return "", nil
 	case settled < pauseLasts:

@@ -56,15 +56,13 @@ func TestAwaitMatches(t *testing.T) {
 		phases []phase
 		want   string
 	}{
-		"a long check":       {[]phase{{time.Minute, pending(3)}, {time.Minute, pending(2)}, {time.Minute, pending(1)}, paused}, "the release that ran before"},
-		"a stuck check":      {[]phase{{3 * time.Minute, pending(1)}, healthy}, "cannot tell"},
-		"a brief pause":      {[]phase{{time.Minute, pending(1)}, {time.Second, paused.answer}, healthy}, "<nil>"},
-		"a missing shard":    {[]phase{{time.Hour, &linkpb.ListGamesReply{UnreachableShards: []uint32{2}}}}, "shard 2 does not answer"},
-		"an election":        {[]phase{{time.Second, ErrNoLeader}, {time.Second, Refusal{Code: wirepb.Code_BUSY}}, healthy}, "<nil>"},
-		"no leader":          {[]phase{{time.Hour, ErrNoLeader}}, "cannot tell"},
-		"a wrong token":      {[]phase{{time.Second, errors.New("wrong token")}, healthy}, "wrong token"},
-		"an earlier release": {[]phase{{7 * time.Second, new(linkpb.ListGamesReply)}, paused}, "quiz"},
-		"a healthy one":      {[]phase{{time.Hour, new(linkpb.ListGamesReply)}}, "<nil>"},
+		"a long check":    {[]phase{{time.Minute, pending(3)}, {time.Minute, pending(2)}, {time.Minute, pending(1)}, paused}, "the release that ran before"},
+		"a stuck check":   {[]phase{{3 * time.Minute, pending(1)}, healthy}, "cannot tell"},
+		"a brief pause":   {[]phase{{time.Minute, pending(1)}, {time.Second, paused.answer}, healthy}, "<nil>"},
+		"a missing shard": {[]phase{{time.Hour, &linkpb.ListGamesReply{UnreachableShards: []uint32{2}}}}, "shard 2 does not answer"},
+		"an election":     {[]phase{{time.Second, ErrNoLeader}, {time.Second, Refusal{Code: wirepb.Code_BUSY}}, healthy}, "<nil>"},
+		"no leader":       {[]phase{{time.Hour, ErrNoLeader}}, "cannot tell"},
+		"a wrong token":   {[]phase{{time.Second, errors.New("wrong token")}, healthy}, "wrong token"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()

@@ -2,7 +2,6 @@ package operator
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -30,9 +29,6 @@ func (l *Links) findings(ctx context.Context) health.Findings {
 	f := health.Findings{Asker: l.Name, Nodes: make(map[string]health.Answer)}
 	l.askNodes(ctx, askWithin, addresses, nil, func(name string, reply *linkpb.HealthReply, err error) {
 		a := health.Answer{At: time.Now(), Err: err}
-		if refusal, _ := errors.AsType[Refusal](err); refusal.Code == wirepb.Code_UNKNOWN_METHOD {
-			a.Report = &linkpb.NodeReport{OldRelease: true}
-		}
 		for _, report := range reply.GetNodes() {
 			if report.Name == name { // a stale address may belong to another node by now
 				a.Report = report

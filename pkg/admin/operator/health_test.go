@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The operator reaches node-1, which reaches node-3 and not node-4. node-2 runs an old release. No node leads the coordinator.
+// The operator reaches node-1, which reaches node-3 and not node-4. node-2 refuses to answer. No node leads the coordinator.
 func TestHealthThroughOneNode(t *testing.T) { synctest.Test(t, testHealthThroughOneNode) }
 
 func testHealthThroughOneNode(t *testing.T) {
@@ -39,7 +39,7 @@ func testHealthThroughOneNode(t *testing.T) {
 			return &linkpb.Response{Code: wirepb.Code_BUSY}
 		case query.Relay == nil:
 			reply.Nodes = []*linkpb.NodeReport{{Name: "node-1", Process: process(), Members: members}}
-		case slices.Equal(query.Relay, []string{"node-3", "node-4"}):
+		case slices.Equal(query.Relay, []string{"node-2", "node-3", "node-4"}):
 			reply.Nodes = []*linkpb.NodeReport{{Name: "node-3", Process: process("has lost its key")}, {Name: "node-4", Failure: "no link"}}
 		}
 		payload, _ := proto.Marshal(reply)
@@ -47,7 +47,7 @@ func testHealthThroughOneNode(t *testing.T) {
 	}
 	network, addresses := simnet.New(1), make(map[string]string)
 	for name, answer := range map[string]func(*linkpb.Request) *linkpb.Response{
-		"node-1": answer, "node-2": func(*linkpb.Request) *linkpb.Response { return &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD} },
+		"node-1": answer, "node-2": func(*linkpb.Request) *linkpb.Response { return &linkpb.Response{Code: wirepb.Code_BUSY} },
 	} {
 		host, transport, served := network.Start(name), peertest.Transport(t, peer.RoleNode, name), make(chan error, 1)
 		addresses[name] = host.Addr(7800)

@@ -124,9 +124,6 @@ func (l *Links) BanFor(ctx context.Context, player game.PlayerID, lasts time.Dur
 		ban.LastsMs = uint64(max(1, lasts.Milliseconds()))
 	}
 	err = l.Ask(ctx, link.MethodBan, ban, reply)
-	if err == nil && lasts != 0 && reply.UntilUnixMs == 0 {
-		err = errors.New("the player is banned indefinitely, because the coordinator's leader runs an earlier release; repeat the ban after the upgrade")
-	}
 	return int(reply.MatchesResigned), int(reply.MatchesKept), err
 }
 

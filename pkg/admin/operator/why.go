@@ -22,7 +22,7 @@ type Whereabouts struct {
 	Says    string        `json:"says"`    // a readable summary of the player's room and the other fields, except Connections
 
 	Correspondence *Correspondence `json:"correspondence,omitempty"` // absent = no such match or ticket
-	Connections    *Connections    `json:"connections,omitempty"`    // absent = the admin API runs release 0.6.0 or an earlier one
+	Connections    *Connections    `json:"connections,omitempty"`
 }
 
 // Correspondence lists a player's correspondence matches and tickets.

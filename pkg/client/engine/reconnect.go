@@ -51,7 +51,7 @@ func (e *Engine) ComeBack(err error) (wait time.Duration, final error) {
 		return 0, err
 	case wirepb.Code_TOKEN_INVALID, wirepb.Code_BAD_REQUEST, wirepb.Code_SUPERSEDED, wirepb.Code_LOGGED_OUT,
 		wirepb.Code_LOGIN_WRONG, wirepb.Code_BANNED, wirepb.Code_NAME_TAKEN, wirepb.Code_NAME_INVALID, wirepb.Code_PASSWORD_WEAK, wirepb.Code_HAS_ACCOUNT,
-		wirepb.Code_VERSION_UNSUPPORTED, wirepb.Code_UNKNOWN_METHOD: // a gateway of an earlier release lacks auth.return
+		wirepb.Code_VERSION_UNSUPPORTED, wirepb.Code_UNKNOWN_METHOD:
 		return 0, err
 	}
 	return 0, nil

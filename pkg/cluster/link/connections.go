@@ -75,8 +75,6 @@ func gatewayAnswer(r *linkpb.Response, err error) *linkpb.GatewayConnections {
 	switch {
 	case err != nil:
 		answer.Failed = err.Error()
-	case r.Code == wirepb.Code_UNKNOWN_METHOD:
-		answer.Failed = "its release does not record disconnects"
 	case r.Code != wirepb.Code_OK:
 		answer.Failed = r.Code.String()
 	case proto.Unmarshal(r.Payload, answer) != nil:

@@ -34,8 +34,7 @@ const (
 )
 
 // Probe reports which process listens at addr. Unlike Dial it works between processes of the same name, does not call
-// Config.Admit at either end and replaces no connection. The Peer is set only for Answered. Releases without probes answer
-// after half the handshake timeout, and leave Server and Run empty.
+// Config.Admit at either end and replaces no connection. The Peer is set only for Answered.
 //
 // The wait for an answer is shorter than the handshake timeout, so Config.Admit may call Probe.
 func (t *Transport) Probe(ctx context.Context, addr string) (Peer, Presence) {
