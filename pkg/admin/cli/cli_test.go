@@ -72,7 +72,8 @@ func TestCommands(t *testing.T) {
 		{line: "weigh node-1 2 --wiat", fails: "unknown flag"},
 		{line: "hold on --wait", asks: "hold:true"}, // must not wait: a paused cluster would never converge
 		{line: "hold perhaps", fails: "invalid argument"},
-		{line: "ban alice", fails: "not a player ID"},
+		{line: "ban alice", fails: "no player is named"},
+		{line: "ban 0", fails: "not a player ID"},
 		{line: "mute 7 --for -1h", fails: "a positive duration"},
 		{line: "announce tea --until yesterday", fails: "--until yesterday"},
 		{line: "member", fails: "did you mean members"},

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/pkg/admin"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -26,6 +28,8 @@ func (garbled) Audit(context.Context, uint64, int) ([]operator.Deed, error) {
 func (garbled) Nodes(context.Context, *linkpb.Nodes) (operator.Nodes, error) {
 	return operator.Nodes{Nodes: []operator.Node{{Name: controls}}, RedisProblem: controls}, nil
 }
+
+func (garbled) Ask(context.Context, string, proto.Message, proto.Message) error { return nil }
 
 func (garbled) Check(context.Context, string) (operator.Check, error) {
 	return operator.Check{}, errors.New(controls)
