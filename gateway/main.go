@@ -18,7 +18,7 @@ func main() { process.Main(command) }
 
 func command(p *process.Process) *cobra.Command {
 	var flags edge.Flags
-	p.Role, p.Renamed, p.Changed = peer.RoleGateway, edge.OldFlags(), flags.Adjust
+	p.Role, p.Changed = peer.RoleGateway, flags.Adjust
 	cmd := &cobra.Command{
 		Use:   "gateway --certs DIR --token-public-file FILE",
 		Short: "Accept Teahouse clients and route their calls to the nodes",

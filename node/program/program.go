@@ -36,7 +36,7 @@ func CommandWith(rpcs app.Handlers, games ...game.Game) func(*process.Process) *
 		cfg := host.Config{RPCs: rpcs, Games: games}
 		var async teardown.Options
 		var idle bool
-		p.Role, p.Renamed = peer.RoleNode, host.OldFlags()
+		p.Role = peer.RoleNode
 		cmd := &cobra.Command{
 			Use:   "node --certs DIR --data DIR --db DATABASE --token-key-file FILE",
 			Short: "Run a game node of a Teahouse cluster",

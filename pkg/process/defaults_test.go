@@ -74,7 +74,7 @@ func TestRandomLookingPathIsNotScrubbed(t *testing.T) {
 
 func TestUnknownFlagIsNotEchoedToTheTerminal(t *testing.T) {
 	cmd := new(cobra.Command)
-	if text := new(Process).explain(cmd, cmd.Flags().Parse([]string{"--x\x1b[31m"})).Error(); !strings.Contains(text, `--x\x1b[31m`) {
+	if text := explain(cmd, cmd.Flags().Parse([]string{"--x\x1b[31m"})).Error(); !strings.Contains(text, `--x\x1b[31m`) {
 		t.Errorf("%q", text)
 	}
 }

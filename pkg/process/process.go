@@ -36,8 +36,6 @@ import (
 type Process struct {
 	// Log holds the defaults of the log flags. The command may set it before Main parses them.
 	Log logging.Config
-	// Renamed maps flags of earlier releases to their current names: "secret": "secret-file".
-	Renamed map[string]string
 	// Role is a server's role. If it is set, settings also come from --config and the environment.
 	Role string
 	// Changed is called on SIGHUP with the reloaded settings, if any has changed. It returns the names of those that it
@@ -125,7 +123,7 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.Version = Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
-	root.SetFlagErrorFunc(p.explain)
+	root.SetFlagErrorFunc(explain)
 	root.SetHelpFunc(printHelp)
 	markUsage(root)
 	p.Log.AddFlags(root.PersistentFlags())
@@ -232,16 +230,14 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 }
 
 // explain adds a suggested correction to a flag error.
-func (p *Process) explain(cmd *cobra.Command, err error) error {
+func explain(cmd *cobra.Command, err error) error {
 	hint := "see: " + cmd.CommandPath() + " --help"
 	if missing, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		name := missing.GetSpecifiedName()
 		if group := missing.GetSpecifiedShortnames(); group != "" {
 			name, _, _ = strings.Cut(group, "=") // the user may have written a long flag with one dash, as for Go's flag package
 		}
-		if now := p.Renamed[name]; now != "" {
-			hint = "it is called --" + now + " now"
-		} else if len(name) > 1 && cmd.Flags().Lookup(name) != nil {
+		if len(name) > 1 && cmd.Flags().Lookup(name) != nil {
 			hint = "write --" + name
 		}
 	}

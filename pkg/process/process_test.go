@@ -35,7 +35,6 @@ func TestMain(m *testing.M) {
 
 // program prints "ready", and "ending" once it is signalled to stop, but does not exit at once. It logs each line of its input.
 func program(p *Process) *cobra.Command {
-	p.Renamed = map[string]string{"secret": "secret-file"}
 	cmd := &cobra.Command{Use: "program [flags]", Short: "A program", Args: NoArgs, RunE: func(cmd *cobra.Command, _ []string) error {
 		fmt.Println("ready")
 		stop := context.AfterFunc(cmd.Context(), func() {
@@ -225,9 +224,7 @@ func TestCommandLine(t *testing.T) {
 	}{
 		{[]string{"--help"}, 0, ""},
 		{[]string{"--version"}, 0, ""},
-		{[]string{"--secret", "x"}, 2, "unknown flag: --secret; it is called --secret-file now"},
-		{[]string{"--secret=x"}, 2, "it is called --secret-file now"},
-		{[]string{"-secret", "x"}, 2, "it is called --secret-file now"},
+		{[]string{"--secret", "x"}, 2, "unknown flag: --secret; see: "},
 		{[]string{"-secret-file", "x"}, 2, "write --secret-file"},
 		{[]string{"--nothing"}, 2, "unknown flag: --nothing; see: "},
 		{[]string{"--log-level", "loud"}, 2, "log-level"},
