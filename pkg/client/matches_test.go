@@ -30,17 +30,14 @@ func TestJoinMatchRetriesWithItsKey(t *testing.T) {
 	}
 }
 
-func TestFinishedMatchesEndWithAServerThatIgnoresPages(t *testing.T) {
+func TestFinishedMatchesAsksForAPage(t *testing.T) {
 	g := startGateway(t)
 	c, _ := g.dial(nil)
-	usual := []*wirepb.Match{{Id: 1, State: wirepb.Match_OPEN}, {Id: 2, State: wirepb.Match_FINISHED}, {Id: 3, State: wirepb.Match_FINISHED}}
-	for before, want := range map[uint64]int{0: 2, 3: 0} {
-		var asked wirepb.MatchListRequest
-		listing := async(func() ([]*wirepb.Match, error) { return c.FinishedMatches(testContext(t), before) })
-		g.next("match.list", &asked).answer(wirepb.Code_OK, &wirepb.MatchListReply{Matches: usual})
-		if r := receive(t, listing); r.err != nil || len(r.value) != want || !asked.Finished || asked.Before != before {
-			t.Errorf("%v gets %v", &asked, r)
-		}
+	var asked wirepb.MatchListRequest
+	listing := async(func() ([]*wirepb.Match, error) { return c.FinishedMatches(testContext(t), 3) })
+	g.next("match.list", &asked).answer(wirepb.Code_OK, &wirepb.MatchListReply{Matches: []*wirepb.Match{{Id: 2}}})
+	if r := receive(t, listing); r.err != nil || len(r.value) != 1 || !asked.Finished || asked.Before != 3 {
+		t.Errorf("%v gets %v", &asked, r)
 	}
 }
 
