@@ -41,8 +41,7 @@ type openCall struct {
 	Splits  bool   `json:"splits,omitempty"`  // framer.splits; likewise
 }
 
-// optionsID is the entry of a saved state that holds the connection's options. Earlier releases take it for an open call, so a
-// hot restart to one of them keeps the connection.
+// optionsID is the entry of a saved state that holds the connection's options.
 const optionsID = math.MaxUint64
 
 func (c *jsonCalls) parse(message []byte) (*wirepb.Envelope, error) {
@@ -171,7 +170,7 @@ func withPayload(kind string, body proto.Message, d protoreflect.MessageDescript
 	return utf8json.Marshal(map[string]object{kind: o})
 }
 
-// appendState appends the open calls and the options, or nothing if JSON payloads are base64: to earlier releases any entry means
+// appendState appends the open calls and the options, or nothing if JSON payloads are base64: in a saved state, any entry means
 // that they are not. Such a connection continues with unsplit messages, which every client accepts.
 func (f *framer) appendState(b []byte) ([]byte, error) {
 	c := &f.calls

@@ -66,7 +66,7 @@ func TestPlayerHasOneHome(t *testing.T) {
 			}
 			h.call(player, before.Number)
 			h.call(player, after.Number) // the gateway had to skip the player's home node
-			h.call(player, 0)            // an older gateway sends no member list number
+			h.call(player, 0)            // without a member list number
 			if got := h.answered(); !slices.Equal(got, []wirepb.Code{want, wirepb.Code_OK, wirepb.Code_OK}) {
 				t.Errorf("player %d: %v, want %v first", player, got, want)
 			}

@@ -18,7 +18,6 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
-	"teahouse/pkg/wire/wirepb"
 )
 
 var errDown = errors.New("down")
@@ -73,7 +72,6 @@ type node struct {
 	*cluster
 	name, disk, data string
 	db               *database
-	old              bool // it runs release 0.8.0
 	monitor          *Monitor
 	stop             func()
 	proofs           atomic.Int64 // how often it has begun to use its database since its start
@@ -176,12 +174,9 @@ func (n *node) Redial()                                  {}
 
 func (n *node) ask(ctx context.Context, name string, req *linkpb.Request) (*linkpb.Response, error) {
 	n.mu.Lock()
-	old, peer := n.nodes[name].old, n.nodes[name].monitor
+	peer := n.nodes[name].monitor
 	n.mu.Unlock()
-	switch {
-	case old:
-		return &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD}, nil
-	case peer == nil:
+	if peer == nil {
 		return nil, errors.New("no link")
 	}
 	replies := make(chan *linkpb.Response, 1)

@@ -246,12 +246,6 @@ func TestVerdicts(t *testing.T) {
 			c.want(soon, "b")
 			c.wantRefusal("a", "before the cluster's last restore")
 		}},
-		"nodes of release 0.8.0 have no vote": {"abc", func(c *cluster) {
-			c.stop("bc")
-			c.change(func() { c.nodes["b"].old, c.nodes["c"].old = true, true })
-			c.start("a", c.original)
-			c.want(atOnce, "+  ")
-		}},
 	} {
 		t.Run(name, func(t *testing.T) { withCluster(t, s.members, s.play) })
 	}

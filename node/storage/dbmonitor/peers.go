@@ -39,9 +39,6 @@ func (m *Monitor) poll(ctx context.Context, p poll, members []string) poll {
 		if r.GetCode() == wirepb.Code_UNAVAILABLE && proto.Unmarshal(r.Payload, last) == nil && last.Value != 0 {
 			cutOff[peer] = last.Value
 		}
-		if r.GetCode() == wirepb.Code_UNKNOWN_METHOD {
-			continue
-		}
 		if r == nil || r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil {
 			p.silent++
 			continue

@@ -8,7 +8,6 @@ import (
 
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"
-	"teahouse/pkg/wire"
 )
 
 // The cluster's internal methods, which players cannot call. Each comment names the request message, from cluster.proto unless
@@ -288,17 +287,4 @@ var methodsByName = sync.OnceValue(func() map[string]Method {
 func LookupMethod(name string) (Method, bool) {
 	m, ok := methodsByName()[name]
 	return m, ok
-}
-
-var clientMethods = sync.OnceValue(wire.NewMethods)
-
-// CallerOf is the role of the processes that may call a method; "" if the method is not declared.
-func CallerOf(method string) string {
-	if m, ok := LookupMethod(method); ok {
-		return m.Caller
-	}
-	if _, ok := clientMethods().Lookup(method); ok {
-		return peer.RoleGateway // on behalf of a player
-	}
-	return ""
 }

@@ -91,14 +91,9 @@ func TestMethodMatrix(t *testing.T) {
 		{"admin", link.ToNode, "collect verbose connections health"},
 	} {
 		for name := range strings.FieldsSeq(c.names) {
-			if m, _ := link.LookupMethod("cluster." + name); m.Target != c.target || link.CallerOf(m.Name) != c.caller {
+			if m, _ := link.LookupMethod("cluster." + name); m.Target != c.target || m.Caller != c.caller {
 				t.Errorf("%s: caller %q and target %d, want %q and %d", name, m.Caller, m.Target, c.caller, c.target)
 			}
-		}
-	}
-	for name, want := range map[string]string{"queue.join": "gateway", "cluster.undeclared": "", "no.such": "", "": ""} {
-		if got := link.CallerOf(name); got != want {
-			t.Errorf("%q may be called by %q, want %q", name, got, want)
 		}
 	}
 	seen := make(map[string]bool)

@@ -64,11 +64,6 @@ type Claim struct {
 	key       []byte // signing key for the chunks of a body; set by Verify
 }
 
-// Signed reports whether a request claims a Signature Version 4 signature. No other kind of request has these markers.
-func Signed(r *http.Request) bool {
-	return strings.HasPrefix(r.Header.Get("Authorization"), algorithm+" ") || strings.Contains(r.URL.RawQuery, "X-Amz-Signature=")
-}
-
 // Read parses the request's signature, and checks that it is valid at this time.
 func Read(r *http.Request, now time.Time) (*Claim, error) {
 	query, err := url.ParseQuery(r.URL.RawQuery)

@@ -1,4 +1,4 @@
-// What is said in one place, as pkg/wire/chat's Follower has it: pushed in any order and with losses, and read; each line once.
+// A client's view of one chat. It merges pushed messages, which may be reordered or lost, with fetched ones, and removes duplicates.
 import type { ChatLine } from "../../proto/people";
 
 export interface Lines {
