@@ -2,6 +2,7 @@ package state
 
 import (
 	"cmp"
+	"slices"
 
 	"teahouse/node/table"
 	"teahouse/node/table/creation"
@@ -66,6 +67,9 @@ func (st *State) withdraw(term uint64, t *table.Table, a *linkpb.Arrival) table.
 // applyDerived applies a command that is derived from a logged one. Every replica computes the reply, not only the leader.
 func (st *State) applyDerived(t *table.Table, term uint64, c *tablepb.Command) (out table.Output) {
 	c.Table = uint64(t.ID())
-	st.applyTable(t, term, c, nil, false, func(_ *table.Table, o table.Output) { out = o })
+	st.applyTable(t, term, c, nil, false, func(_ *table.Table, o table.Output) {
+		out = o
+		out.Pushes = slices.Clone(o.Pushes) // applyTable takes its buffer back
+	})
 	return out
 }

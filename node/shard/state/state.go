@@ -150,7 +150,7 @@ func (st *State) Counts() Counts {
 func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
 
 // Apply applies one command, to a single table or to all live ones, and calls done for each table. unheard omits the reply and the
-// pushes from the output, for a replica that will not send them. The next command reuses the slice of pushes.
+// pushes from the output, for a replica that will not send them. The slice of pushes is valid only until done returns.
 func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_TookOver:
