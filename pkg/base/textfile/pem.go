@@ -23,7 +23,7 @@ func ReadPEM(path string) ([]byte, error) {
 // damaged block, which those packages would skip. Text outside the blocks is a comment and need not
 // be valid UTF-8.
 func PEM(name string, raw []byte) ([]byte, error) {
-	if encoding, _ := detect(raw); (encoding == plain || encoding == utf8BOM) && bytes.Contains(raw, pemBegin) {
+	if bytes.Contains(raw, pemBegin) {
 		raw = bytes.ToValidUTF8(bytes.TrimRight(raw, "\x00"), []byte{'?'})
 	}
 	text, err := Decode(name, raw)

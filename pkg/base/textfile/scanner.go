@@ -38,14 +38,14 @@ func (s *Scanner) Scan() bool {
 	return false
 }
 
-// Skip lets Scan continue after a line that is too long or wrongly encoded, by discarding the rest
-// of it. It reports whether the scan stopped at such a line.
+// Skip lets Scan continue after a line that is too long, by discarding the rest of it.
+// It reports whether the scan stopped at such a line.
 func (s *Scanner) Skip() bool {
-	ofLine := func() bool { return errors.Is(s.err, errLongLine) || errors.Is(s.err, errEncoding) }
-	if !ofLine() {
+	if !errors.Is(s.err, errLongLine) {
 		return false
 	}
-	for c := rune(0); c != '\n' && (s.err == nil || ofLine()); {
+	s.err = nil
+	for c := rune(0); c != '\n' && s.err == nil; {
 		c, s.err = s.in.next()
 	}
 	return true
@@ -56,9 +56,6 @@ func (s *Scanner) Bytes() []byte { return s.text }
 
 // Text returns the current line without its ending.
 func (s *Scanner) Text() string { return string(s.text) }
-
-// Line returns the number of the current line, from 1.
-func (s *Scanner) Line() int { return s.line }
 
 // Err returns the error that ended the scan, or nil at the end of the stream.
 func (s *Scanner) Err() error {

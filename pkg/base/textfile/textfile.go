@@ -7,7 +7,7 @@
 // encoding is an error, because guessing would turn names and words into garbage.
 //
 // Errors name the file, the line and the cause. Encoding errors never quote the content, so the
-// package is safe for secrets. It imports nothing local, and any package may import it.
+// package is safe for secrets. Any package may import it.
 package textfile
 
 import (
@@ -18,6 +18,9 @@ import (
 	"os"
 	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Error is a problem with the content of a file.
@@ -46,10 +49,7 @@ func Errorf(name string, line int, format string, args ...any) error {
 }
 
 var (
-	errEncoding = errors.New("the text is not valid UTF-8 (it may be GBK or Windows-1252); save the file as UTF-8")
-	errNUL      = errors.New("the text contains a NUL byte (it may be binary, or UTF-16 without a byte order mark); save the file as UTF-8")
-	errUTF16    = errors.New("the text is truncated or invalid UTF-16; save the file as UTF-8")
-	errUTF32    = errors.New("the text is UTF-32, which is not supported; save the file as UTF-8")
+	errEncoding = errors.New("the text is not valid UTF-8; save the file as UTF-8")
 	errLongLine = errors.New("the line is too long")
 )
 
@@ -125,14 +125,11 @@ func Decode(name string, raw []byte) ([]byte, error) {
 // Secret returns the password, token or DSN in raw without surrounding white space. Content with a
 // BOM is decoded. Other content keeps its bytes, since a password need not be UTF-8.
 func Secret(name string, raw []byte) (string, error) {
-	encoding, _ := detect(raw)
-	if encoding != plain {
-		var err error
-		if raw, err = Decode(name, raw); err != nil {
-			return "", err
-		}
-	} else if len(raw) >= 8 && bytes.Count(raw, []byte{0}) >= len(raw)/2 { // ASCII as UTF-16 without a BOM
-		return "", &Error{Name: name, Line: 1, Err: errNUL}
+	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), raw)
+	hasBOM := !bytes.Equal(text, raw)
+	halfNUL := len(raw) >= 8 && bytes.Count(raw, []byte{0}) >= len(raw)/2 // not a password; Decode refuses it
+	if hasBOM || halfNUL {
+		text, err = Decode(name, raw)
 	}
-	return strings.TrimSpace(string(raw)), nil
+	return strings.TrimSpace(string(text)), err
 }

@@ -69,18 +69,18 @@ func TestPEM(t *testing.T) {
 }
 
 func TestScanner(t *testing.T) {
-	s := NewScanner("f", iotest.OneByteReader(strings.NewReader("\ufeffa\r\n\rtoo long\n\xff\xff\nz")), 4)
+	s := NewScanner("f", iotest.OneByteReader(strings.NewReader("\ufeffa\r\n\rtoo long\nz\n\xff\xff\ny")), 4)
 	var got []string
 	for {
 		if s.Scan() {
-			got = append(got, fmt.Sprint(s.Line(), s.Text()))
+			got = append(got, fmt.Sprint(s.line, s.Text()))
 		} else if err := s.Err(); s.Skip() {
 			got = append(got, err.Error()[:19])
 		} else {
 			break
 		}
 	}
-	if want := []string{"1a", "2", "f: line 3: the line", "f: line 4: the text", "5z"}; !slices.Equal(got, want) || s.Err() != nil {
+	if want := []string{"1a", "2", "f: line 3: the line", "4z"}; !slices.Equal(got, want) || fmt.Sprint(s.Err()) != "f: line 5: "+errEncoding.Error() {
 		t.Errorf("got %q, %v; want %q", got, s.Err(), want)
 	}
 	s = NewScanner("f", io.MultiReader(strings.NewReader("a\npart"), iotest.ErrReader(io.ErrClosedPipe)), 9)
@@ -106,7 +106,8 @@ func TestJSON(t *testing.T) {
 	options := JSONOptions{Required: []string{"win", "melds[].T"}}
 	textfiletest.Check(t, "{\n\"WIN\": 3, \"id\": \"万\", \"named\": {\"a\": 1, \"A\": 2}\n}\n", document{embedded: embedded{"万"}, Win: 3, Named: map[string]int{"a": 1, "A": 2}},
 		func(path string) (d document, err error) {
-			err = ReadJSON(path, 1<<10, &d, options)
+			raw, _ := os.ReadFile(path)
+			err = JSON(path, raw, &d, options)
 			return d, err
 		})
 	for text, want := range map[string]string{
@@ -114,17 +115,24 @@ func TestJSON(t *testing.T) {
 		"null":                           `line 1: required field "win"`,
 		`{"win": null}`:                  `line 1: required field "win"`,
 		"{\"win\": 1,\n\"melds\": [{}]}": `line 2: required field "melds[].T"`,
-		"{\"win\": 1,\n\"Win\": 2}":      `line 2: field "win" is given twice`,
+		"{\"win\": 1,\n\"Win\": 2}":      `line 2: field "Win" is given twice`,
 		`{"win":1,"raw":{"a":1,"a":2}}`:  `line 1: field "raw.a" is given twice`,
 		"{\n\"wim\": 1}":                 `line 2: unknown field "wim"`,
 		"{\"win\": 1}\n{}":               "line 2: invalid JSON: unexpected data after",
-		"{\"win\": 1,\n}":                "line 2: invalid JSON: remove the comma",
+		"{\"win\": 1,\n}":                "line 1: invalid JSON: remove the comma",
 		"{\n// note\n}":                  "line 2: invalid JSON: comments",
-		`{“win”: 1}`:                     "line 1: invalid JSON: unexpected character '“'",
-		"{\n\"win\": 256}":               "line 2: win: expected an integer from 0 to 255",
-		`{"win": 1, "pair": [1, 2, 3]}`:  "line 1: pair: expected 2 items",
-		`{"win": 1, "pair": [1, null]}`:  "line 1: pair[1]: expected a 64-bit integer, found null",
-		strings.Repeat("[", 100_000):     "line 1: lists and objects are nested deeper",
+		`{"win": 1, "pair": [1, 2, ]}`:   "line 1: invalid JSON: remove the comma before ']'",
+		"{\"win\": 1 # note\n}":          "line 1: invalid JSON: comments",
+		"{\n\"win\": 1\n":                "line 2: invalid JSON: the input ends",
+		"{\n\"win\": \"1\"}":             "line 2: win: expected an integer from 0 to 255, found a string",
+		`{"win": 1, "melds": [{"t": 1}, {"t": null}]}`:      `line 1: required field "melds[].T"`,
+		`{"win": 1, "melds": [{"t": 1}, {"t": 1, "u": 1}]}`: `line 1: unknown field "melds[1].u"; the fields are [T]`,
+		`{"win": 1, "pair": [1]}`:                           "line 1: pair: expected a list of 2 items",
+		`{“win”: 1}`:                                        "line 1: invalid JSON: unexpected character '“'",
+		"{\n\"win\": 256}":                                  "line 2: win: expected an integer from 0 to 255",
+		`{"win": 1, "pair": [1, 2, 3]}`:                     "line 1: pair: expected a list of 2 items",
+		`{"win": 1, "pair": [1, null]}`:                     "line 1: pair[1]: expected a 64-bit integer, found null",
+		strings.Repeat("[", 100_000):                        "line 1: lists and objects are nested deeper",
 		`{"raw":` + strings.Repeat("[", MaxDepth) + strings.Repeat("]", MaxDepth) + "}": "line 1: lists and objects are nested deeper",
 	} {
 		if err := JSON("f", []byte(text), new(document), options); err == nil || !strings.HasPrefix(err.Error(), "f: "+want) {
