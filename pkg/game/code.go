@@ -25,8 +25,7 @@ func Errorf(code Code, format string, args ...any) error {
 
 // CodeOf is the code that err carries, or fallback.
 func CodeOf(err error, fallback Code) Code {
-	var e *Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Code
 	}
 	return fallback

@@ -1,9 +1,6 @@
 package game
 
-// UploadedOf reports whether t is the id of a hand that a player has uploaded. Such hands belong to no shard, and no table has such
-// an id.
-func UploadedOf(t TableID) bool { return t >= firstUploaded && t <= LastUploaded }
-
+// The ids of hands that players have uploaded. Such hands belong to no shard, and no table has such an id.
 const (
 	// firstUploaded is above the ids of all daily hands; see DailyOf.
 	firstUploaded TableID = 1 << (tableBits - 1)

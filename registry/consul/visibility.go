@@ -21,7 +21,7 @@ func failing(e *api.ServiceEntry) *api.HealthCheck {
 // and omits what a token may not read, and it reports the filtering only to requests that carry a token.
 func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
 	service := w.registry.service(w.role)
-	own := w.registry.ownStanding(service, entries)
+	own := w.registry.ownExclusion(service, entries)
 	found := own.problem
 	if filtered {
 		found = filteredOut
@@ -46,17 +46,17 @@ func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
 	}
 }
 
-// standing says why an instance is left out of snapshots. The zero value means that it is listed.
-type standing struct {
+// exclusion says why an instance is left out of snapshots. The zero value means that it is listed.
+type exclusion struct {
 	problem   problem
 	instance  string
 	check     string // id of the failing check, if problem is failingCheck
 	serviceID string // the argument for `consul maint -service`, if problem is maintenance
 }
 
-// ownStanding returns the standing of this process's instance of the service. The catalog lags behind the agent, so anything but
+// ownExclusion returns the exclusion of this process's instance of the service. The catalog lags behind the agent, so anything but
 // maintenance counts only after the agent has accepted the instance for two TTLs.
-func (r *Registry) ownStanding(service string, entries []*api.ServiceEntry) standing {
+func (r *Registry) ownExclusion(service string, entries []*api.ServiceEntry) exclusion {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, g := range r.kept {
@@ -69,13 +69,13 @@ func (r *Registry) ownStanding(service string, entries []*api.ServiceEntry) stan
 		switch {
 		case slices.ContainsFunc(own, func(e *api.ServiceEntry) bool { return failing(e) == nil }):
 		case slices.ContainsFunc(own, func(e *api.ServiceEntry) bool { return e.Checks.AggregatedStatus() == api.HealthMaint }):
-			return standing{problem: maintenance, instance: id, serviceID: g.service.ID}
+			return exclusion{problem: maintenance, instance: id, serviceID: g.service.ID}
 		case since == nil || time.Since(*since) <= 2*r.cfg.TTL:
 		case len(own) == 0:
-			return standing{problem: filteredOut, instance: id}
+			return exclusion{problem: filteredOut, instance: id}
 		default:
-			return standing{problem: failingCheck, instance: id, check: failing(own[0]).CheckID}
+			return exclusion{problem: failingCheck, instance: id, check: failing(own[0]).CheckID}
 		}
 	}
-	return standing{}
+	return exclusion{}
 }

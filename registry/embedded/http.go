@@ -206,8 +206,7 @@ func (b *book) decode(w http.ResponseWriter, r *http.Request, into any) bool {
 		return true
 	}
 	b.refusedBodies.Add(1)
-	var tooLong *http.MaxBytesError
-	if errors.As(err, &tooLong) {
+	if _, tooLong := errors.AsType[*http.MaxBytesError](err); tooLong {
 		http.Error(w, "body too long", http.StatusRequestEntityTooLarge)
 	} else {
 		http.Error(w, "body is not the expected JSON", http.StatusBadRequest)

@@ -22,7 +22,7 @@ import (
 type setup struct {
 	name  string
 	ways  []way
-	start func(ctx context.Context, dir string) (*standing, error)
+	start func(ctx context.Context, dir string) (*runningSetup, error)
 }
 
 // way is one client transport of a setup.
@@ -31,8 +31,8 @@ type way struct {
 	transport string // gateway transport; "" = plain length-prefixed frames instead of the gateway protocol
 }
 
-// standing is a running setup.
-type standing struct {
+// runningSetup is a setup whose processes have started.
+type runningSetup struct {
 	addr func(transport string) string // the address that clients connect to
 	used func() (proxy, backend time.Duration, err error)
 	stop func() error
@@ -48,7 +48,7 @@ var plainly = []way{{}}
 // setups lists all setups, in the order of the first round.
 func setups(cfg Config) []setup {
 	all := []setup{
-		{"direct", plainly, func(ctx context.Context, dir string) (*standing, error) { return startPlain(ctx, cfg, dir, nil) }},
+		{"direct", plainly, func(ctx context.Context, dir string) (*runningSetup, error) { return startPlain(ctx, cfg, dir, nil) }},
 		proxied(cfg, "io.Copy", func(_, listen, to string) (child.Program, error) {
 			return child.Program{Name: cfg.Executable, Args: []string{"relay", "--listen", listen, "--to", to}}, nil
 		}),
@@ -66,10 +66,10 @@ func setups(cfg Config) []setup {
 	for _, flags := range cfg.GatewayFlags {
 		name := strings.TrimSpace("gateway " + flags)
 		all = append(all,
-			setup{name, []way{{"", "tcp"}, {", TLS", "tls"}, {", WebSocket", "ws"}, {", WebSocket over TLS", "wss"}}, func(ctx context.Context, dir string) (*standing, error) {
+			setup{name, []way{{"", "tcp"}, {", TLS", "tls"}, {", WebSocket", "ws"}, {", WebSocket over TLS", "wss"}}, func(ctx context.Context, dir string) (*runningSetup, error) {
 				return startGateway(ctx, cfg, dir, flags, false)
 			}},
-			setup{name + ", peers in the clear", []way{{"", "tcp"}}, func(ctx context.Context, dir string) (*standing, error) {
+			setup{name + ", peers in the clear", []way{{"", "tcp"}}, func(ctx context.Context, dir string) (*runningSetup, error) {
 				return startGateway(ctx, cfg, dir, flags, true)
 			}})
 	}
@@ -77,12 +77,12 @@ func setups(cfg Config) []setup {
 }
 
 // startGateway starts a gateway in front of one node.
-func startGateway(ctx context.Context, cfg Config, dir, flags string, insecure bool) (*standing, error) {
+func startGateway(ctx context.Context, cfg Config, dir, flags string, insecure bool) (*runningSetup, error) {
 	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: cfg.Executable, Nodes: 1, GatewayFlags: strings.Fields(flags), InsecurePeers: insecure})
 	if err != nil {
 		return nil, err
 	}
-	return &standing{addr: c.Addr, stop: c.Stop, used: func() (proxy, backend time.Duration, err error) {
+	return &runningSetup{addr: c.Addr, stop: c.Stop, used: func() (proxy, backend time.Duration, err error) {
 		for _, p := range c.State.Processes {
 			used, err := cpu.Process(p.PID)
 			if err != nil {
@@ -100,11 +100,11 @@ func startGateway(ctx context.Context, cfg Config, dir, flags string, insecure b
 
 // proxied is the setup of a TCP proxy in front of the echo server.
 func proxied(cfg Config, name string, program func(dir, listen, to string) (child.Program, error)) setup {
-	return setup{name, plainly, func(ctx context.Context, dir string) (*standing, error) { return startPlain(ctx, cfg, dir, program) }}
+	return setup{name, plainly, func(ctx context.Context, dir string) (*runningSetup, error) { return startPlain(ctx, cfg, dir, program) }}
 }
 
 // startPlain starts the echo server and, if program is set, a proxy in front of it.
-func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, listen, to string) (child.Program, error)) (_ *standing, err error) {
+func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, listen, to string) (child.Program, error)) (_ *runningSetup, err error) {
 	var running []*child.Process
 	stop := func() error {
 		var all error
@@ -154,7 +154,7 @@ func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, l
 		}
 		return proxy, backend, err
 	}
-	return &standing{addr: func(string) string { return addr }, used: used, stop: stop}, nil
+	return &runningSetup{addr: func(string) string { return addr }, used: used, stop: stop}, nil
 }
 
 // upWithin is the timeout for a program to start listening.

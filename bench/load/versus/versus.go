@@ -155,8 +155,7 @@ func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 				run.Round = round
 				result.Runs = append(result.Runs, run)
 			}
-			var missing missingError
-			if errors.As(err, &missing) {
+			if missing, ok := errors.AsType[missingError](err); ok {
 				if !slices.Contains(result.Missing, missing.Error()) {
 					result.Missing = append(result.Missing, missing.Error())
 				}
@@ -179,14 +178,14 @@ func (r *Runner) measure(ctx context.Context, s setup, dir string) (runs []Run, 
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	standing, err := s.start(ctx, dir)
+	running, err := s.start(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, standing.stop()) }()
+	defer func() { err = errors.Join(err, running.stop()) }()
 	for _, load := range r.cfg.Loads {
 		for _, w := range s.ways {
-			run, err := r.through(ctx, standing, w, load)
+			run, err := r.through(ctx, running, w, load)
 			if err != nil {
 				return runs, fmt.Errorf("%s%s, %v: %w", s.name, w.name, load, err)
 			}
@@ -198,7 +197,7 @@ func (r *Runner) measure(ctx context.Context, s setup, dir string) (runs []Run, 
 }
 
 // through sends one load through a running setup over one transport, and measures the CPU time per round trip.
-func (r *Runner) through(ctx context.Context, s *standing, w way, load Load) (run Run, err error) {
+func (r *Runner) through(ctx context.Context, s *runningSetup, w way, load Load) (run Run, err error) {
 	crowd, err := echo.Open(ctx, echo.Config{Addr: s.addr(w.transport), Plain: w.transport == "", Connections: load.Connections, Payload: r.cfg.Payload})
 	if err != nil {
 		return run, err

@@ -96,7 +96,7 @@ func TestUploadSamples(t *testing.T) {
 			continue
 		}
 		told := d.retold()
-		if !slices.Equal(told.Info.Scores, want.Scores) || !game.UploadedOf(game.TableID(reply.Table)) || told.Info.Table != reply.Table {
+		if !slices.Equal(told.Info.Scores, want.Scores) || game.UploadedTable(reply.Table) != game.TableID(reply.Table) || told.Info.Table != reply.Table {
 			t.Errorf("%v: table %d ends with %v, want %v", want.ID, reply.Table, told.Info.Scores, want.Scores)
 		}
 		// Uploading the stored record again, raw or wrapped in JSON, gives the same reply.

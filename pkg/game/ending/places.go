@@ -14,12 +14,12 @@ const never = math.MaxInt
 // Places returns the places by seat, from 1. The seats of a team share the place of their mean total. A seat that has resigned falls
 // behind all that were still playing then. Against those that had finished, the totals decide.
 func (r Round) Places() []int {
-	all := make([]standing, len(r.Seats))
-	latestFirst := make([]*standing, len(r.Seats))
+	all := make([]placeKey, len(r.Seats))
+	latestFirst := make([]*placeKey, len(r.Seats))
 	for seat := range all {
-		all[seat], latestFirst[seat] = r.standing(seat), &all[seat]
+		all[seat], latestFirst[seat] = r.placeKey(seat), &all[seat]
 	}
-	slices.SortFunc(latestFirst, func(a, b *standing) int { return cmp.Compare(b.resigned, a.resigned) })
+	slices.SortFunc(latestFirst, func(a, b *placeKey) int { return cmp.Compare(b.resigned, a.resigned) })
 	for i, s := range latestFirst {
 		for _, later := range latestFirst[:i] {
 			outlasted := later.resigned > s.resigned && later.finished > s.resigned
@@ -28,7 +28,7 @@ func (r Round) Places() []int {
 			}
 		}
 	}
-	return placesBy(all, compareStandings)
+	return placesBy(all, comparePlaceKeys)
 }
 
 // placesAfter is Places with the totals of an outcome. It ignores the default scores of a hand that a resignation has cut short,
@@ -44,8 +44,8 @@ func (r Round) placesAfter(o *Outcome) []int {
 	return r.Places()
 }
 
-// standing is the sort key for a seat's place in a round: level decides, and the seat's own results break ties.
-type standing struct {
+// placeKey is the sort key for a seat's place in a round: level decides, and the seat's own results break ties.
+type placeKey struct {
 	own                mean
 	level              level
 	resigned, finished int // when the seat gave up, and when its team's last seat that has not resigned finished
@@ -60,8 +60,8 @@ type level struct {
 // mean is a team's total per seat.
 type mean struct{ total, seats int64 }
 
-// standing returns a seat's standing before any resignation lowers it. A team that has resigned as a whole did so with its last seat.
-func (r Round) standing(seat int) (s standing) {
+// placeKey returns a seat's key before any resignation lowers it. A team that has resigned as a whole did so with its last seat.
+func (r Round) placeKey(seat int) (s placeKey) {
 	own := r.Seats[seat]
 	for i, mate := range r.Seats {
 		sameTeam := own.Team != 0 && mate.Team == own.Team
@@ -87,7 +87,7 @@ func compareLevels(a, b level) int {
 	return cmp.Or(compareMeans(a.mean, b.mean), cmp.Compare(a.below, b.below))
 }
 
-func compareStandings(a, b standing) int {
+func comparePlaceKeys(a, b placeKey) int {
 	return cmp.Or(compareLevels(a.level, b.level), compareMeans(a.own, b.own))
 }
 
