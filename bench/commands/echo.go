@@ -59,7 +59,7 @@ to "bench echo-server" or another echo server.`,
 	fromFlag(cmd, &cfg.From)
 	flags.BoolVar(&cfg.Plain, "plain", false, "connect to a plain echo server at --addr instead of a gateway")
 	flags.IntVar(&cfg.Connections, "connections", 100, "number of connections, each with one message in flight")
-	flags.IntVar(&cfg.Payload, "payload", 64, "message size in bytes")
+	flags.IntVar(&cfg.Payload, "payload", 64, "message size in `BYTES`")
 	flags.DurationVar(&load.Duration, "duration", 10*time.Second, "how long to measure")
 	flags.DurationVar(&load.Warmup, "warmup", time.Second, "unmeasured warm-up before the measurement")
 	flags.Float64Var(&load.Rate, "rate", 0, "total messages per second (open loop; latency counts from the scheduled send time); 0 = closed loop")

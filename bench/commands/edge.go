@@ -45,7 +45,7 @@ The command starts and stops every process on free ports of 127.0.0.1, and lists
 	flags := cmd.Flags()
 	flags.StringSliceVar(&loads, "load", []string{"100", "1000", "8000", "1000@10000"}, "number of connections (closed loop), or `CONNECTIONS@RATE` with RATE messages per second (open loop)")
 	flags.IntVar(&cfg.Pairs, "pairs", 5, "number of rounds; each round runs every setup once")
-	flags.IntVar(&cfg.Payload, "payload", 64, "message size in bytes")
+	flags.IntVar(&cfg.Payload, "payload", 64, "message size in `BYTES`")
 	flags.DurationVar(&cfg.Duration, "duration", 2*time.Second, "duration of each measurement")
 	flags.DurationVar(&cfg.Warmup, "warmup", 500*time.Millisecond, "unmeasured warm-up before each measurement")
 	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flags", nil, "flags of a gateway to compare, such as '--max-conns=20000'; repeatable (default: one gateway per engine)")

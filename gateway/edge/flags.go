@@ -16,6 +16,7 @@ import (
 	"teahouse/gateway/conn/limit"
 	"teahouse/gateway/edge/handover"
 	"teahouse/gateway/front/certs"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/base/value"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/peer"
@@ -43,23 +44,30 @@ type Flags struct {
 func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.adjusted = make(chan Bounds, 1)
 	f.cfg.Adjusted = f.adjusted
-	fs.StringVar(&f.certs, "certs", "", "`DIR` with this gateway's cluster certificate: tls.crt, tls.key, ca.crt (required)")
+	fs.StringVar(&f.certs, "certs", "", "`DIR` with this gateway's cluster certificate: tls.crt, tls.key, ca.crt")
+	setting.MarkRequired(fs, "certs")
 	fs.BoolVar(&f.insecure, "insecure-peers", false, "connect to nodes without mutual TLS; the nodes need the same flag; for benchmarks on one machine")
 	fs.StringVar(&f.cfg.Listen, "listen", "127.0.0.1:7700", "`HOST:PORT` to listen on for clients")
 	fs.BoolVar(&f.cfg.ReusePort, "reuseport", false, "share the listen address with other gateways on this machine (SO_REUSEPORT)")
-	fs.StringVar(&f.cfg.Engine, "engine", "", "`KIND` of connection engine: epoll (Linux), or std with one goroutine per client (default: epoll where available)")
+	fs.StringVar(&f.cfg.Engine, "engine", "", "`KIND` of connection engine: epoll (Linux), or std with one goroutine per client")
+	setting.DescribeDefault(fs, "engine", "epoll where available")
 	f.cfg.Status.AddFlags(fs)
 	fs.Lookup("status").Usage = "`HOST:PORT` for /status, /metrics, /livez, /readyz, /servez and /acceptz; an address other than loopback requires --status-token-file"
-	fs.StringVar(&f.cfg.AccessLog, "access-log", "", "`FILE` that gets one line for each client connection when it ends, in --log-format; - = standard output; it may be rotated at any time (default: off)")
+	fs.StringVar(&f.cfg.AccessLog, "access-log", "", "`FILE` that gets one line for each client connection when it ends, in --log-format; - = standard output; it may be rotated at any time")
+	setting.DescribeDefault(fs, "access-log", "off")
 	f.cfg.Traces.AddFlags(fs)
 	f.cfg.Traces.AddShare(fs)
-	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` for the admin API and dashboard, see teahouse-node admin --help (default: off)")
+	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` for the admin API and dashboard, see teahouse-node admin --help")
+	setting.DescribeDefault(fs, "admin", "off")
 	fs.StringVar(&f.adminCert, "admin-cert", "", "`DIR` with the operator certificate that the admin API presents to nodes")
-	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with admin tokens, mode 0600, one per line, each optionally preceded by its owner's name (default: admin.token in --admin-cert, created if missing)")
+	fs.StringVar(&f.cfg.Admin.TokenFile, "admin-token-file", "", "`FILE` with admin tokens, mode 0600, one per line, each optionally preceded by its owner's name")
+	setting.DescribeDefaultPath(fs, "admin-token-file", "admin.token in --admin-cert, created if missing")
 	fs.StringArrayVar(&f.cfg.Admin.Names, "admin-name", nil, "`HOST` name that the admin API accepts in addition to localhost and IP addresses; may be repeated")
 	f.registry.AddFlags(fs)
-	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down (default: known-nodes.json in --certs, if writable)")
-	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that verify session tokens; reloaded when it changes (required)")
+	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down")
+	setting.DescribeDefaultPath(fs, "known-nodes", "known-nodes.json in --certs, if writable")
+	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that verify session tokens; reloaded when it changes")
+	setting.MarkRequired(fs, "token-public-file")
 	fs.Var(&f.multiplier, "timeout-multiplier", "`FACTOR` from 1 to 10 for the timeouts that detect a failed peer, for slow hosts; failover takes that much longer. Use the same on all nodes and gateways")
 	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` for which small writes to a busy node link are batched, at both ends, while a process is short of CPU; 0 = no batching")
 	fs.DurationVar(&f.drain, "drain", 10*time.Second, "at shutdown, `TIME` to keep serving clients while they move to other gateways; 0 = disconnect them at once")
@@ -78,18 +86,23 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringArrayVar(&acme.Domains, "domain", nil, "DNS `NAME` of this gateway, such as play.example.org; its certificate is obtained and renewed by ACME (Let's Encrypt by default, whose terms you accept); may be repeated")
 	fs.StringVar(&acme.Email, "acme-email", "", "contact `ADDRESS` for the ACME account")
 	fs.StringVar(&acme.Directory, "acme-directory", "", "directory `URL` of another ACME certificate authority")
-	fs.StringVar(&acme.Authorities, "acme-ca", "", "`FILE` with the CA certificates that verify --acme-directory (default: the system's)")
-	fs.StringVar(&acme.Folder, "acme-folder", "", "`DIR` for ACME certificates, mode 0700; gateways that share it use one certificate (default: acme in --certs)")
+	fs.StringVar(&acme.Authorities, "acme-ca", "", "`FILE` with the CA certificates that verify --acme-directory")
+	setting.DescribeDefault(fs, "acme-ca", "the system's")
+	fs.StringVar(&acme.Folder, "acme-folder", "", "`DIR` for ACME certificates, mode 0700; gateways that share it use one certificate")
+	setting.DescribeDefaultPath(fs, "acme-folder", "acme in --certs")
 	fs.StringArrayVar(&acme.Challenges, "acme-challenge", nil, "`KIND` of ACME challenge when the domain's port 443 (tls-alpn-01) or 80 (http-01) is forwarded to another port of this gateway; may be repeated")
-	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets (default: keys private to this process)")
+	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets")
+	setting.DescribeDefault(fs, "tls-tickets", "keys private to this process")
 	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the CA certificates that verify client certificates")
 	fs.BoolVar(&f.tls.Required, "tls-client-required", false, "reject clients without a valid certificate")
 	f.tlsOnly = auto
-	tlsOnly := fs.VarPF(&f.tlsOnly, "tls-only", "", "reject clear-text clients and redirect browsers to https; /livez, /readyz, /servez and /acceptz still answer (default: auto; on with a certificate, except on loopback without a proxy)")
+	tlsOnly := fs.VarPF(&f.tlsOnly, "tls-only", "", "reject clear-text clients and redirect browsers to https; /livez, /readyz, /servez and /acceptz still answer")
+	setting.DescribeDefault(fs, "tls-only", "auto; on with a certificate, except on loopback without a proxy")
 	tlsOnly.NoOptDefVal, tlsOnly.DefValue = string(on), ""
 	fs.Var((*networks)(&f.cfg.Proxies), "proxy-from", "`NETWORK` of TCP proxies that start each connection with a PROXY protocol header (version 1 or 2); limits apply to the client address in it; may be repeated")
 	fs.Var((*networks)(&f.cfg.TrustedProxies), "trusted-proxy", "`NETWORK` of HTTP reverse proxies, such as nginx, whose X-Forwarded-For, -Proto and -Host or Forwarded headers are believed; limits apply to the client address in them; may be repeated")
-	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored (default: x-forwarded-for if a request has it, else forwarded)")
+	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored")
+	setting.DescribeDefault(fs, "forwarded-header", "x-forwarded-for if a request has it, else forwarded")
 }
 
 // keeper loads the certificates for clients. It returns nil if none are configured.

@@ -7,11 +7,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/membership/autoscale"
+	"teahouse/pkg/base/setting"
 )
 
 // AddFlags adds a node's flags to f. Parsing them fills c.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&c.Certs, "certs", "", "`DIRECTORY` with this node's certificate, which names the node and its cluster: tls.crt, tls.key, ca.crt (required)")
+	f.StringVar(&c.Certs, "certs", "", "`DIRECTORY` with this node's certificate, which names the node and its cluster: tls.crt, tls.key, ca.crt")
+	setting.MarkRequired(f, "certs")
 	f.StringVar(&c.Zone, "zone", "", "failure domain; a shard's replicas are placed in different zones where possible")
 	f.IntVar(&c.Expect, "expect", 0, "`NUMBER` of nodes that bootstrap a new cluster, the same on each of them; ignored once the cluster exists")
 	f.StringVar(&c.LinkListen, "link", "127.0.0.1:0", "`HOST:PORT` to listen on for gateways and other nodes")
@@ -19,15 +21,21 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	c.Status.Listen = "127.0.0.1:0"
 	c.Status.AddFlags(f)
 	c.Traces.AddFlags(f)
-	f.StringVar(&c.Advertise, "advertise", "", "`HOST` at which other processes reach this node: a name or an IP address, without a port (default: the --link address)")
+	f.StringVar(&c.Advertise, "advertise", "", "`HOST` at which other processes reach this node: a name or an IP address, without a port")
+	setting.DescribeDefault(f, "advertise", "the --link address")
 	c.Registry.AddFlags(f)
-	f.StringVar(&c.Database, "db", "", "database: sqlite:FILE for a single machine, or file:FILE, mode 0600, which contains mysql://USER:PASSWORD@HOST:PORT/DATABASE or mysql:USER:PASSWORD@tcp(HOST:PORT)/DATABASE; TLS is required beyond loopback, unless the DSN sets ssl-mode; a password on the command line is refused (required)")
-	f.StringVar(&c.Redis, "redis", "", "`URL` of the Redis for leaderboards and shared login limits: redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,HOST:PORT or redis-cluster://HOST:PORT,HOST:PORT; TLS is required beyond loopback, unless the URL ends in ?tls=false, and with rediss in place of redis also on loopback (default: no leaderboards)")
+	f.StringVar(&c.Database, "db", "", "database: sqlite:FILE for a single machine, or file:FILE, mode 0600, which contains mysql://USER:PASSWORD@HOST:PORT/DATABASE or mysql:USER:PASSWORD@tcp(HOST:PORT)/DATABASE; TLS is required beyond loopback, unless the DSN sets ssl-mode; a password on the command line is refused")
+	setting.MarkRequired(f, "db")
+	f.StringVar(&c.Redis, "redis", "", "`URL` of the Redis for leaderboards and shared login limits: redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,HOST:PORT or redis-cluster://HOST:PORT,HOST:PORT; TLS is required beyond loopback, unless the URL ends in ?tls=false, and with rediss in place of redis also on loopback")
+	setting.DescribeDefault(f, "redis", "no leaderboards")
 	f.StringVar(&c.RedisPasswordFile, "redis-password-file", "", "`FILE` with the Redis password, mode 0600")
 	c.RedisAccess.AddFlags(f)
-	f.StringVar(&c.Data, "data", "", "data `DIRECTORY`, used by this node only (required)")
-	f.StringVar(&c.TokenKeyFile, "token-key-file", "", "`FILE` with the key that signs session tokens, mode 0600; reloaded when it changes (required)")
-	f.StringToIntVar(&c.Workers, "workers", nil, "`SIZES` of the worker pools for blocking calls, as logins=128,talks=16; each pool queues 64 jobs per worker, and a client gets BUSY when that queue is full or after 1 s in it (default: tables and logins 64; lookups, boards, talks and objects 32; setups 4)")
+	f.StringVar(&c.Data, "data", "", "data `DIRECTORY`, used by this node only")
+	setting.MarkRequired(f, "data")
+	f.StringVar(&c.TokenKeyFile, "token-key-file", "", "`FILE` with the key that signs session tokens, mode 0600; reloaded when it changes")
+	setting.MarkRequired(f, "token-key-file")
+	f.StringToIntVar(&c.Workers, "workers", nil, "`SIZES` of the worker pools for blocking calls, as logins=128,talks=16; each pool queues 64 jobs per worker, and a client gets BUSY when that queue is full or after 1 s in it")
+	setting.DescribeDefault(f, "workers", "tables and logins 64; lookups, boards, talks and objects 32; setups 4")
 	c.AddTableFlags(f)
 }
 
@@ -49,12 +57,13 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.TimeZone, "time-zone", "", "time `ZONE` in which the days, weeks and months of leaderboards begin, such as Asia/Shanghai (default UTC)")
 	f.StringVar(&c.HiddenWords, "hidden-words", "", "blocklist `FILE` for chat and player names, one word per line; reloaded when it changes")
 	f.Uint64Var(&c.KeepLog, "keep-log", 0, "number of log entries that each Raft group keeps behind a snapshot, for bench logs (0 = the default)")
-	f.Int64Var(&c.MinFree, "min-free", DefaultMinFree, "free bytes on the data directory's file system below which the node accepts no new tables")
+	f.Int64Var(&c.MinFree, "min-free", DefaultMinFree, "free `BYTES` on the data directory's file system below which the node accepts no new tables")
 	f.IntVar(&c.Unsettled, "unsettled", 0, "backpressure limit: a shard deals no new hands while this many finished hands wait for the database (default 256)")
 	f.IntVar(&c.MaxTables, "max-tables", 0, "maximum `NUMBER` of tables in the cluster; the coordinator's leader replicates its value to all replicas (default 100000)")
 	f.IntVar(&c.MaxShardTables, "max-shard-tables", 0, "maximum `NUMBER` of tables in a shard that this node leads (default 8192 with one shard per node, otherwise 4096)")
 	c.Capacity.AddFullAtFlag(f, "utilization of a node's busiest resource, as a `FRACTION` from 0.1 to 1, from which it takes no new tables. Use the same on all nodes")
-	f.Float64Var(&c.Capacity.Cores, "cores", 0, "`NUMBER` of CPU cores that a node and its workers really get, such as 1.5, if steal time or a hidden quota makes that less than they can see (default: the CPU affinity or cgroup quota)")
+	f.Float64Var(&c.Capacity.Cores, "cores", 0, "`NUMBER` of CPU cores that a node and its workers really get, such as 1.5, if steal time or a hidden quota makes that less than they can see")
+	setting.DescribeDefault(f, "cores", "the CPU affinity or cgroup quota")
 	f.BoolVar(&c.Overcommit, "overcommit", false, "start new tables even if no node has headroom for them, instead of letting their players wait; all tables then become slower")
 	f.StringVar(&c.Queues, "queues", "", "queues.json `FILE` with the initial queues of a new cluster; change a running cluster's with admin queues")
 	f.DurationVar(&c.BotsAfter, "bots-after", 10*time.Second, "time that a player waits in a queue before bots fill the table, in a new cluster without --queues")

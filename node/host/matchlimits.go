@@ -17,7 +17,7 @@ type MatchLimits struct {
 func (l *MatchLimits) AddFlags(f *pflag.FlagSet) {
 	f.IntVar(&l.Cluster, "max-matches", 0, "maximum `NUMBER` of correspondence matches in the cluster, apart from --max-tables; the coordinator's leader replicates its value (default 200000)")
 	f.IntVar(&l.Shard, "max-shard-matches", 0, "maximum `NUMBER` of correspondence matches in a shard; replicated like --max-matches (default 100000)")
-	f.Int64Var(&l.ShardBytes, "max-shard-match-bytes", 0, "bytes of memory of a shard's correspondence matches at which its leader accepts no more (default 512MiB)")
+	f.Int64Var(&l.ShardBytes, "max-shard-match-bytes", 0, "`BYTES` of memory of a shard's correspondence matches at which its leader accepts no more (default 512MiB)")
 	f.IntVar(&l.Address, "max-address-matches", 0, "maximum `NUMBER` of correspondence seats and tickets that players have asked for from one client address; replicated like --max-matches (default 2000)")
 	f.IntVar(&l.TransferRate, "transfer-rate", 0, "maximum `NUMBER` of correspondence matches that move between shards in a second; the value of the coordinator's leader applies (default 500)")
 }

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/shard/scriptpool"
 	"teahouse/node/shard/scripttest"
 	"teahouse/pkg/base/latency"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 )
@@ -40,7 +41,8 @@ type Scripts struct {
 // AddFlags adds --game and its limits.
 func (s *Scripts) AddFlags(f *pflag.FlagSet) {
 	f.StringArrayVar(&s.Commands, "game", nil, "`COMMAND` that runs a game written in JavaScript or Python, such as \"node quiz.js\"; repeatable")
-	f.IntVar(&s.Workers, "game-workers", 0, "`NUMBER` of worker processes for each --game, at most 64 (default: the number of cores, but from 2 to 4)")
+	f.IntVar(&s.Workers, "game-workers", 0, "`NUMBER` of worker processes for each --game, at most 64")
+	setting.DescribeDefault(f, "game-workers", "the number of cores, but from 2 to 4")
 	f.DurationVar(&s.Timeout, "game-timeout", defaultScriptTimeout, "`TIME` that a --game worker may take for one request before it is replaced, from 10ms to 30s; a value above 2s also applies to a Go game's moves")
 	f.IntVar(&s.MemoryMiB, "game-memory", defaultScriptMiB, "`MIB` of resident memory that a --game worker may use before it is replaced")
 }

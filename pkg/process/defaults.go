@@ -3,24 +3,23 @@ package process
 import (
 	"fmt"
 	"log/slog"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/base/value"
 )
 
-// A setting's help gives a default that is a value as "(default 5s)", and describes any other as "(default: off)".
-var describedDefault = regexp.MustCompile(`\(default: ((.+?)(?:[;,] .*)?)\)$`)
-
 // acceptDescribedDefault makes the description of a setting's default, or its first clause, select that default. next may be nil.
 func acceptDescribedDefault(f *pflag.Flag, next translation) translation {
-	described := describedDefault.FindStringSubmatch(f.Usage)
+	described := f.Annotations[setting.DefaultAnnotation]
 	if described == nil {
 		return next
 	}
+	firstClause, _, _ := strings.Cut(described[0], "; ")
+	firstClause, _, _ = strings.Cut(firstClause, ", ")
 	reset := []string{f.DefValue}
 	if _, isList := f.Value.(pflag.SliceValue); isList || f.DefValue == "[]" {
 		reset = nil // each value would add an item
@@ -28,7 +27,7 @@ func acceptDescribedDefault(f *pflag.Flag, next translation) translation {
 	return func(text string) ([]string, error) {
 		typed := value.Narrow(text)
 		switch {
-		case strings.EqualFold(typed, described[1]), strings.EqualFold(typed, described[2]):
+		case strings.EqualFold(typed, described[0]), strings.EqualFold(typed, firstClause):
 			return reset, nil
 		case next == nil:
 			return []string{text}, nil
@@ -43,9 +42,6 @@ var (
 	otherSwitches = []string{"true", "yes", "on", "enable", "enabled", "stdout", "stderr"}
 )
 
-// alwaysOn matches the help of a path setting that cannot be off: it is required, or defaults to a place in another setting's directory.
-var alwaysOn = regexp.MustCompile(`\(required\)$|\(default: \S+ in --`)
-
 // readAsOff is the annotation of a path setting that was given one of offWords. It holds the word.
 const readAsOff = "read-as-off"
 
@@ -57,7 +53,7 @@ func takesPath(f *pflag.Flag) bool {
 // word as off, and otherwise it rejects the word. next may be nil.
 func readSwitches(f *pflag.Flag, isServer bool, next translation) translation {
 	isFile := placeholder(f) == "FILE" // directories are often numbered
-	canBeOff := isServer && !alwaysOn.MatchString(f.Usage)
+	canBeOff := isServer && f.Annotations[setting.AlwaysOnAnnotation] == nil
 	off := []string{""}
 	if _, isList := f.Value.(pflag.SliceValue); isList {
 		off = nil

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+
+	"teahouse/pkg/base/setting"
 )
 
 func TestWordsForPaths(t *testing.T) {
@@ -36,13 +38,18 @@ func TestWordsForPaths(t *testing.T) {
 	} {
 		cmd := new(cobra.Command)
 		f := cmd.Flags()
-		f.String("log", "", "a `FILE` (default: off)")
-		f.String("data", "", "a `DIR` (required)")
+		f.String("log", "", "a `FILE`")
+		setting.DescribeDefault(f, "log", "off")
+		f.String("data", "", "a `DIR`")
+		setting.MarkRequired(f, "data")
 		f.String("web", "", "a `DIR`")
-		f.String("cache", "", "a `FILE` (default: cache.json in --data)")
+		f.String("cache", "", "a `FILE`")
+		setting.DescribeDefaultPath(f, "cache", "cache.json in --data")
 		f.StringArray("key", nil, "a `FILE`")
-		f.StringArray("claim", nil, "a claim (default: none; the player chooses)")
-		f.Int("idle", 0, "a number (default: all)")
+		f.StringArray("claim", nil, "a claim")
+		setting.DescribeDefault(f, "claim", "none; the player chooses")
+		f.Int("idle", 0, "a number")
+		setting.DescribeDefault(f, "idle", "all")
 		f.String("zone", "", "a name")
 		translateFlags(cmd, true)
 		err := f.Parse(strings.Split(c.args, "|"))

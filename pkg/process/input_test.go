@@ -98,7 +98,7 @@ func TestFlagValues(t *testing.T) {
 	} {
 		sub := &cobra.Command{Use: "sub"}
 		f := sub.Flags()
-		f.Int64("bytes", 0, "free bytes")
+		f.Int64("bytes", 0, "free `BYTES`")
 		f.String("text", "x", "")
 		f.Int("count", 0, "")
 		f.Uint64("seed", 0, "")

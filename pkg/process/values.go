@@ -136,12 +136,9 @@ func scalar[T any](parse func(string) (T, error)) translation {
 
 func items(text string) ([]string, error) { return value.List(text), nil }
 
-var (
-	countsBytes = regexp.MustCompile(`(?i)\bbytes\b`)
-	thousands   = regexp.MustCompile(`\d,0\d\d(\D|$)`)
-)
+var thousands = regexp.MustCompile(`\d,0\d\d(\D|$)`)
 
-// integer accepts a whole number, or a quantity in the unit that the flag's help names.
+// integer accepts a whole number, or a quantity in the unit that the flag's placeholder names.
 func integer(f *pflag.Flag) translation {
 	unit := placeholder(f)
 	return scalar(func(text string) (any, error) {
@@ -162,7 +159,7 @@ func integer(f *pflag.Flag) translation {
 				return size >> 20, nil
 			}
 			err = fmt.Errorf("%q is not a whole number of MiB; write it as 64 or 64MiB", text)
-		case unit == "SIZE" || countsBytes.MatchString(f.Usage):
+		case unit == "SIZE" || unit == "BYTES":
 			return value.Size(text)
 		}
 		return n, err

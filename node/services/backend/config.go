@@ -19,6 +19,7 @@ import (
 
 	"teahouse/node/services/idp"
 	"teahouse/node/storage/retention"
+	"teahouse/pkg/base/setting"
 )
 
 const (
@@ -56,7 +57,8 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.BoolVar(&c.NoPasswords, "no-password-login", false, "refuse registration, login and recovery with a password; bots still log in with their keys")
 	c.addOIDCFlags(f)
 	f.StringVar(&c.SecretFile, "backend-secret-file", "", "`FILE` with the whsec_ secrets that sign requests to --webhook-url and --app-url, mode 0600; reloaded when it changes")
-	f.StringVar(&c.WebhookURL, "webhook-url", "", "`URL` that receives the results of hands and rounds (default: no webhooks)")
+	f.StringVar(&c.WebhookURL, "webhook-url", "", "`URL` that receives the results of hands and rounds")
+	setting.DescribeDefault(f, "webhook-url", "no webhooks")
 	f.IntVar(&c.WebhookBacklog, "webhook-backlog", 0, "`NUMBER` of undelivered webhook events beyond which the oldest are dropped; the highest value of any node applies (default 1000000)")
 	f.StringVar(&c.AppURL, "app-url", "", "`URL` that answers the app.* calls for which this program has no Go handler")
 	f.DurationVar(&c.AppTimeout, "app-timeout", 0, "`TIME` limit of an app.* call, at most 9s (default 5s)")

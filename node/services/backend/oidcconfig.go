@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/services/idp"
+	"teahouse/pkg/base/setting"
 )
 
 // OIDC holds the values of the repeatable --oidc flags. With several issuers, each list and Config.Audiences has either
@@ -26,14 +27,19 @@ type OIDC struct {
 
 func (c *Config) addOIDCFlags(f *pflag.FlagSet) {
 	o := &c.OIDC
-	f.Var(repeated{&c.Issuer, &o.Issuers, "stringArray"}, "oidc-issuer", "issuer `URL` of an OIDC provider whose ID tokens log players in, exactly as in the iss claim; repeatable, and the other --oidc flags then take ISSUER=VALUE (default: no external login)")
+	f.Var(repeated{&c.Issuer, &o.Issuers, "stringArray"}, "oidc-issuer", "issuer `URL` of an OIDC provider whose ID tokens log players in, exactly as in the iss claim; repeatable, and the other --oidc flags then take ISSUER=VALUE")
+	setting.DescribeDefault(f, "oidc-issuer", "no external login")
 	f.StringSliceVar(&c.Audiences, "oidc-audience", nil, "client `IDS`, of which an ID token's aud claim must name one (required without --oidc-client-id)")
-	f.Var(repeated{&c.JWKS, &o.JWKS, "stringLines"}, "oidc-jwks", "`URL` of the provider's signing keys (default: found by OIDC discovery)")
-	f.Var(repeated{&c.NameClaim, &o.NameClaims, "stringArray"}, "oidc-name-claim", "`CLAIM` to publish as the name of a new account (default: none; the player chooses a name)")
-	f.Var(repeated{&c.Label, &o.Labels, "stringLines"}, "oidc-label", "the provider's `NAME` on the web client's login button (default: its host)")
+	f.Var(repeated{&c.JWKS, &o.JWKS, "stringLines"}, "oidc-jwks", "`URL` of the provider's signing keys")
+	setting.DescribeDefault(f, "oidc-jwks", "found by OIDC discovery")
+	f.Var(repeated{&c.NameClaim, &o.NameClaims, "stringArray"}, "oidc-name-claim", "`CLAIM` to publish as the name of a new account")
+	setting.DescribeDefault(f, "oidc-name-claim", "none; the player chooses a name")
+	f.Var(repeated{&c.Label, &o.Labels, "stringLines"}, "oidc-label", "the provider's `NAME` on the web client's login button")
+	setting.DescribeDefault(f, "oidc-label", "its host")
 	f.Var(repeated{&c.LoginURL, &o.LoginURLs, "stringLines"}, "oidc-login-url", "`URL` of your own page that gives the web client an ID token; with --oidc-client-id, the authorization endpoint with extra parameters")
 	f.StringArrayVar(&o.ClientIDs, "oidc-client-id", nil, "client `ID` with which the web client logs in, by authorization code with PKCE; also counts as an audience")
-	f.StringArrayVar(&o.SecretFiles, "oidc-client-secret-file", nil, "`FILE` with the secret of --oidc-client-id, mode 0600; read at each login (default: a public client)")
+	f.StringArrayVar(&o.SecretFiles, "oidc-client-secret-file", nil, "`FILE` with the secret of --oidc-client-id, mode 0600; read at each login")
+	setting.DescribeDefault(f, "oidc-client-secret-file", "a public client")
 	f.StringArrayVar(&o.FormerIssuers, "oidc-former-issuer", nil, "the provider's original issuer `URL`, whose accounts and bans it keeps after a move")
 	f.StringArrayVar(&o.NewIssuers, "oidc-new-issuer", nil, "confirm that the issuer with this `URL` has other users than the one that it replaces")
 }

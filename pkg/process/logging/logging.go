@@ -40,6 +40,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/base/value"
 )
 
@@ -67,7 +68,8 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	}
 	f.TextVar((*levelName)(&c.Level), "log-level", levelName(c.Level), "minimum `LEVEL` to log: debug, info, warn or error")
 	f.StringVar(&c.Format, "log-format", c.Format, "`FORMAT` of log lines: text or json")
-	f.StringVar(&c.File, "log-file", c.File, "`FILE` to append the log to; it may be rotated, truncated or deleted at any time (default: standard error)")
+	f.StringVar(&c.File, "log-file", c.File, "`FILE` to append the log to; it may be rotated, truncated or deleted at any time")
+	setting.DescribeDefault(f, "log-file", "standard error")
 }
 
 // levelName is a slog.Level that parses user input.

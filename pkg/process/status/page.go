@@ -23,6 +23,7 @@ import (
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/base/loopback"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/process/metrics"
 )
 
@@ -43,7 +44,8 @@ type Config struct {
 // AddFlags adds the --status flags. c.Listen is the default address.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Listen, "status", c.Listen, "`HOST:PORT` for /status, /metrics, /livez and /readyz; an address other than loopback requires --status-token-file")
-	f.StringVar(&c.TokenFile, "status-token-file", "", "`FILE` with the bearer token for /status and /metrics, mode 0600, at least 16 characters; reloaded when it changes (default: none)")
+	f.StringVar(&c.TokenFile, "status-token-file", "", "`FILE` with the bearer token for /status and /metrics, mode 0600, at least 16 characters; reloaded when it changes")
+	setting.DescribeDefault(f, "status-token-file", "none")
 	f.BoolVar(&c.Pprof, "status-pprof", false, "also serve Go profiles at /debug/pprof/; requires --status-token-file")
 }
 

@@ -23,6 +23,8 @@ import (
 	sdk "go.opentelemetry.io/otel/sdk/trace"
 	tracepb "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/base/setting"
 )
 
 // Config configures the export of spans. OpenTelemetry's environment variables (OTEL_…) supply what it leaves unset.
@@ -43,12 +45,13 @@ const defaultShare = 0.01
 
 // AddFlags adds --traces. AddShare adds --trace-share, which only gateways need.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&c.Collector, "traces", "", "`URL` of an OpenTelemetry collector (OTLP over HTTP), such as http://127.0.0.1:4318 (default: "+
-		"OTEL_EXPORTER_OTLP_ENDPOINT; tracing is off without either)")
+	f.StringVar(&c.Collector, "traces", "", "`URL` of an OpenTelemetry collector (OTLP over HTTP), such as http://127.0.0.1:4318")
+	setting.DescribeDefault(f, "traces", "OTEL_EXPORTER_OTLP_ENDPOINT; tracing is off without either")
 }
 
 func (c *Config) AddShare(f *pflag.FlagSet) {
-	f.Float64Var(&c.Share, "trace-share", 0, "`FRACTION` of client calls to trace, from 0.000001 to 1 (default: OTEL_TRACES_SAMPLER_ARG, or 0.01)")
+	f.Float64Var(&c.Share, "trace-share", 0, "`FRACTION` of client calls to trace, from 0.000001 to 1")
+	setting.DescribeDefault(f, "trace-share", "OTEL_TRACES_SAMPLER_ARG, or 0.01")
 }
 
 // Stats counts spans. Ended spans that are neither Sent nor Lost are queued, or were dropped because the queue was full.

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 	"gorm.io/gorm"
 
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -33,7 +34,8 @@ type Pool struct {
 // AddFlags adds the --db-* flags that set p.
 func (p *Pool) AddFlags(f *pflag.FlagSet) {
 	f.IntVar(&p.MaxOpen, "db-connections", 0, "maximum `NUMBER` of database connections per node (default 16, with SQLite 4)")
-	f.IntVar(&p.MaxIdle, "db-idle", 0, "maximum `NUMBER` of idle database connections; MySQL connections close after 5s without use (default: all)")
+	f.IntVar(&p.MaxIdle, "db-idle", 0, "maximum `NUMBER` of idle database connections; MySQL connections close after 5s without use")
+	setting.DescribeDefault(f, "db-idle", "all")
 	f.DurationVar(&p.MaxLifetime, "db-lifetime", 0, "maximum age of a database connection (default 30m)")
 	f.DurationVar(&p.Wait, "db-wait", 0, "`TIME` a call waits for a database connection before it fails with BUSY (default 1s)")
 	f.DurationVar(&p.LockTimeout, "db-lock-timeout", 0, "`TIME` a transaction waits for a lock (default 2s)")

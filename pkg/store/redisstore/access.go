@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/setting"
 )
 
 // Size limits of the files, in bytes.
@@ -31,13 +32,16 @@ type Access struct {
 
 // AddFlags adds the flags that fill a.
 func (a *Access) AddFlags(f *pflag.FlagSet) {
-	f.StringVar(&a.User, "redis-user", "", "`NAME` of the Redis ACL user (default: the user in the URL, or Redis's default user)")
+	f.StringVar(&a.User, "redis-user", "", "`NAME` of the Redis ACL user")
+	setting.DescribeDefault(f, "redis-user", "the user in the URL, or Redis's default user")
 	f.StringVar(&a.SentinelUser, "redis-sentinel-user", "", "`NAME` of the ACL user on the Sentinels")
 	f.StringVar(&a.SentinelPasswordFile, "redis-sentinel-password-file", "", "`FILE` with the password for the Sentinels, mode 0600")
-	f.StringVar(&a.CAFile, "redis-ca-file", "", "PEM `FILE` with the CAs that sign the Redis certificates (default: the system's CAs)")
+	f.StringVar(&a.CAFile, "redis-ca-file", "", "PEM `FILE` with the CAs that sign the Redis certificates")
+	setting.DescribeDefault(f, "redis-ca-file", "the system's CAs")
 	f.StringVar(&a.CertFile, "redis-cert-file", "", "PEM `FILE` with a client certificate, for a Redis that requires mutual TLS")
 	f.StringVar(&a.KeyFile, "redis-key-file", "", "PEM `FILE` with the key of --redis-cert-file, mode 0600")
-	f.StringVar(&a.ServerName, "redis-server-name", "", "`NAME` to verify in the Redis certificates (default: the host that is dialed)")
+	f.StringVar(&a.ServerName, "redis-server-name", "", "`NAME` to verify in the Redis certificates")
+	setting.DescribeDefault(f, "redis-server-name", "the host that is dialed")
 }
 
 // applyAccess adds the settings to the options and the dialer that the URL has given.
