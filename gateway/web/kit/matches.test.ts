@@ -2,7 +2,7 @@ import { create, fromBinary, toBinary, type DescMessage, type MessageInitShape }
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import type { Ears } from "../src/net/line";
 import { openClient } from "../src/net/open";
-import { Match_State, MatchJoinRequestSchema, MatchSeenRequestSchema, MatchTalkRequestSchema, type MatchSchema } from "../src/proto/matches";
+import { Match_State, MatchJoinRequestSchema, MatchListRequestSchema, MatchSeenRequestSchema, MatchTalkRequestSchema, type MatchSchema } from "../src/proto/matches";
 import {
   Code, EnvelopeSchema, MatchChanged_Kind, NoticeSchema, Push_Kind, RoomReadyRequestSchema, TableEventSchema, TableViewSchema, type Call,
 } from "../src/proto/wire";
@@ -252,10 +252,11 @@ test("a resignation leaves the result unseen", async () => {
   expect(c.calls.map((call) => call.method)).not.toContain("match.seen");
 });
 
-test("the pages of finished matches end, even if the server ignores the request for them", async () => {
+test("finished matches are listed a page at a time", async () => {
   const c = await Cluster.online();
-  expect(await c.client.finishedMatches()).toMatchObject([{ id: 30n, state: "finished" }]);
-  expect(await c.client.finishedMatches("30")).toEqual([]);
+  c.matches = c.matches.slice(2);
+  expect(await c.client.finishedMatches("40")).toMatchObject([{ id: 30n, state: "finished" }]);
+  expect(fromBinary(MatchListRequestSchema, c.calls.at(-1)!.payload)).toMatchObject({ finished: true, before: 40n });
 });
 
 test("a join keeps its key across a reconnect, and the next has another", async () => {

@@ -9547,8 +9547,7 @@ var Matches = class {
 			finished: true,
 			before
 		}, MatchListReplySchema);
-		const finished = matches.filter((m) => m.state === Match_State.FINISHED);
-		return finished.slice(1 + finished.findIndex((m) => m.id === before));
+		return matches;
 	}
 	async summary(id) {
 		return (await this.repeat("match.result", MatchResultRequestSchema, { id }, MatchResultReplySchema)).match;
@@ -10973,7 +10972,7 @@ var Sharing = class {
 		const holder = this.sibling ?? await this.askCluster("unknown");
 		if (this.standby && timers === this.timers && this.standby.reason !== reasons[holder]) this.show(holder);
 	}
-	/** Reads the player's presence. Release 0.5.0 reports none, which counts as `unreported`: by default, the page connects. */
+	/** Reads the player's presence. A reply without one counts as `unreported`: by default, the page connects. */
 	askCluster(unreported = "nobody") {
 		const asked = read$2(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(({ friend }) => friend ? holders[friend.presence] ?? "live" : unreported, (err) => {
 			const code = codeOf(err);

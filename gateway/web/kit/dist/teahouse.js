@@ -5622,8 +5622,8 @@ var y1 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		let { matches: t } = await this.repeat("match.list", o_, {
 			finished: !0,
 			before: e
-		}, s_), n = t.filter((e) => e.state === H.FINISHED);
-		return n.slice(1 + n.findIndex((t) => t.id === e));
+		}, s_);
+		return t;
 	}
 	async summary(e) {
 		return (await this.repeat("match.result", f_, { id: e }, p_)).match;

@@ -180,7 +180,7 @@ export interface Client {
   matches(): Promise<MatchListReply>;
   /** Lists a page of finished matches, seen or not, from the newest. `before` is the id of the last one on the previous page. */
   finishedMatches(before?: bigint): Promise<Match[]>;
-  /** Returns one of them. Release 0.5.0 does not report it. */
+  /** Returns one of them. */
   finishedMatch(id: bigint): Promise<Match | undefined>;
   /** Enters a correspondence queue and returns the ticket, which outlives the connection. After the signal, an unanswered join throws NO_TICKET. */
   joinMatch(wish: MatchWish, signal?: AbortSignal): Promise<bigint>;

@@ -32,8 +32,7 @@ export class Matches {
 
   async finished(before: bigint): Promise<Match[]> {
     const { matches } = await this.repeat("match.list", MatchListRequestSchema, { finished: true, before }, MatchListReplySchema);
-    const finished = matches.filter((m) => m.state === Match_State.FINISHED); // release 0.5.0 answers with the whole usual list
-    return finished.slice(1 + finished.findIndex((m) => m.id === before));
+    return matches;
   }
 
   async summary(id: bigint): Promise<Match | undefined> {

@@ -14,7 +14,7 @@ afterEach(() => void vi.useRealTimers());
 /** The tabs of one browser, and the cluster as they read it over HTTP. */
 class Browser {
   pages: Page[] = [];
-  presence: Friend_Presence | Code[] | undefined = Friend_Presence.AWAY; // or the code of a refusal; release 0.5.0 reports none
+  presence: Friend_Presence | Code[] | undefined = Friend_Presence.AWAY; // or the code of a refusal
   matches: { id: bigint; state: Match_State; yourTurn?: boolean }[] = [];
 
   read = async (path: string): Promise<Uint8Array> => {

@@ -258,7 +258,7 @@ export class Sharing {
     if (this.standby && timers === this.timers && this.standby.reason !== reasons[holder]) this.show(holder);
   }
 
-  /** Reads the player's presence. Release 0.5.0 reports none, which counts as `unreported`: by default, the page connects. */
+  /** Reads the player's presence. A reply without one counts as `unreported`: by default, the page connects. */
   private askCluster(unreported: Holder = "nobody"): Promise<Holder> {
     const asked = read(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(
       ({ friend }): Holder => (friend ? (holders[friend.presence] ?? "live") : unreported),

@@ -24,12 +24,7 @@ namespace Teahouse
 
         /// <summary>Lists a page of finished matches, seen or not, from the newest. For the next page, pass the id of the last one.</summary>
         public Task<IReadOnlyList<MatchInfo>> ListFinishedMatchesAsync(ulong before = 0, CancellationToken cancellationToken = default) =>
-            Call<IReadOnlyList<MatchInfo>>("match.list", JsonValue.Map(("finished", true), ("before", Wire.Id(before))), reply =>
-            {
-                // Release 0.5.0 answers with the whole usual list.
-                var finished = new MatchList(reply).Matches.Where(match => match.State == MatchState.Finished).ToList();
-                return finished.Skip(1 + finished.FindIndex(match => match.Id == before)).ToList();
-            }, cancellationToken);
+            Call<IReadOnlyList<MatchInfo>>("match.list", JsonValue.Map(("finished", true), ("before", Wire.Id(before))), reply => new MatchList(reply).Matches, cancellationToken);
 
         /// <summary>Joins a correspondence queue and returns the ticket, which outlives the session.</summary>
         public Task<ulong> JoinMatchAsync(QueueRequest queue, CancellationToken cancellationToken = default)

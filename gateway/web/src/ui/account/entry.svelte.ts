@@ -11,8 +11,6 @@ export interface Provider {
 export interface Options {
   guest: boolean;
   password: boolean;
-  oidcLabel?: string;
-  oidcLoginUrl?: string;
   providers?: Provider[];
   disabled?: string[];
 }
@@ -23,10 +21,9 @@ class Entry {
   form: "login" | "register" | "recover" | undefined = $state();
   codes: string[] = $state.raw([]); // recovery codes of a new account, until they are dismissed
 
-  /** The identity providers that have a button. A node of release 0.3.0 names only one. */
+  /** The identity providers that have a button. */
   get providers(): Provider[] {
-    const { providers = [], oidcLabel: label, oidcLoginUrl: loginUrl } = this.options;
-    return providers.length === 0 && loginUrl ? [{ issuer: "", label, loginUrl }] : providers;
+    return this.options.providers ?? [];
   }
 
   /** Whether the operator has left a feature on. Mahjong counts as off until the options are loaded, so that it never flashes up. */

@@ -51,7 +51,7 @@ function expand(events: readonly HandEvent[], seats: number): void {
 /** Downloads the record from which the cluster replays the hand: a HandArchive. */
 export async function loadRecord(client: Pick<Client, "ask">, { table, hand }: HandInfo): Promise<Uint8Array> {
   const first = await client.ask("archive.hand", HandRequestSchema, { table, hand, offset: 0 }, HandReplySchema);
-  const record = new Uint8Array(Math.max(first.size, first.archive.length)); // a node of release 0.3.0 gives no size
+  const record = new Uint8Array(first.size);
   record.set(first.archive);
   for (let offset = first.archive.length; offset < record.length; ) {
     const part = await client.ask("archive.hand", HandRequestSchema, { table, hand, offset }, HandReplySchema);

@@ -39,7 +39,7 @@ namespace Teahouse
         public static JsonValue Payload(this JsonValue value, bool json)
         {
             if (value.Kind != JsonKind.Text) return value;
-            if (value.AsString().Length == 0) return JsonValue.Null; // an absent final view, from a gateway of release 0.4.0
+            if (value.AsString().Length == 0) return JsonValue.Null;
             return json ? JsonValue.Parse(Encoding.UTF8.GetString(value.AsBytes())) : value;
         }
 

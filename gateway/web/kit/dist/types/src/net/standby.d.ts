@@ -86,7 +86,7 @@ export declare class Sharing {
     private rollCall;
     /** Keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
     private updateReason;
-    /** Reads the player's presence. Release 0.5.0 reports none, which counts as `unreported`: by default, the page connects. */
+    /** Reads the player's presence. A reply without one counts as `unreported`: by default, the page connects. */
     private askCluster;
     private show;
     /** Reads the player's matches, and reports what the session's notices would have. */

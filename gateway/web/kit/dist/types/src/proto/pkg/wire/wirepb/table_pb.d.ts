@@ -1526,7 +1526,7 @@ export type Committed = Message<"teahouse.v1.Committed"> & {
      */
     hand: number;
     /**
-     * SHA-256 of seed, table and hand: see pkg/fair
+     * SHA-256 of seed, table and hand: see pkg/game/fair
      *
      * @generated from field: bytes commitment = 2;
      */
