@@ -259,11 +259,6 @@ func (t *networks) GetSlice() []string {
 	return strings.Split(t.String(), ",")
 }
 
-// OldFlags maps the flag names of earlier releases to their replacements.
-func OldFlags() map[string]string {
-	return map[string]string{"secret-file": "certs", "name": "certs", "token-key": "token-public-file"}
-}
-
 // Config builds the configuration from the parsed flags. The Closer closes the registry client; call it after Run.
 func (f *Flags) Config(logger *slog.Logger) (Config, io.Closer, error) {
 	before, err := handover.Inherited()

@@ -80,11 +80,6 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.BotPace, "bot-pace", "human", "thinking time of the bots that play with people: human or none")
 }
 
-// OldFlags maps the flag names of earlier releases to their current names.
-func OldFlags() map[string]string {
-	return map[string]string{"secret": "certs", "secret-file": "certs", "name": "certs", "raft": "link", "token-key": "token-key-file"}
-}
-
 // syncPolicy is the flag for Config.Sync.
 type syncPolicy bool
 
