@@ -6,7 +6,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"syscall"
 	"testing"
@@ -61,6 +63,45 @@ func upgradeEarlierBuild(t *testing.T, bin string, flags ...string) {
 			t.Errorf("the release's swarm in the mode %s: %v\n%s", mode, err, out)
 		}
 	}
+}
+
+// TestRunningClusterBelowTheBaseLevelIsRefused tries a rolling upgrade of a cluster that release 0.9.0 runs at level 15. The first node
+// stops and names the remedy. The cluster goes on at its level with that release, and after the remedy the upgrade works.
+func TestRunningClusterBelowTheBaseLevelIsRefused(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	f := unpackFixture(t, release{name: "0.3.0"}.fixture()) // the last one that has only built-in games
+	dir, all := filepath.Dir(f.data), releases(t)
+	all[slices.IndexFunc(all, func(r release) bool { return r.name == "0.9.0" })].build(t, dir, "./deploy/local")
+	c, state := startEarlierBuild(t, dir, "--nodes", "3")
+	l := lossy{t, c, f.data}
+	raise := func(level uint32) {
+		eventually(t, "the raise", func() bool {
+			_, err := operate(t, l.state()).Level(t.Context(), level, nil, false)
+			return err == nil
+		})
+	}
+	upgrade := func(program string) error { return c.Upgrade(t.Context(), program, func(what string) { t.Log(what) }) }
+	this, err := os.Executable()
+	must(t, err)
+	raise(versions.BaseLevel - 1)
+	crowd := startCrowd(t, state)
+
+	if err := upgrade(this); err == nil || !strings.Contains(l.log("node-1"), "run `admin level raise` until the level is 16") {
+		t.Fatalf("the upgrade gives %v, and node-1 says:\n%s", err, l.log("node-1"))
+	}
+	crowd.plays(t)
+	must(t, upgrade(filepath.Join(dir, "local")))
+	for name, s := range l.statuses() {
+		if s.Level != versions.BaseLevel-1 {
+			t.Errorf("%s runs at level %d", name, s.Level)
+		}
+	}
+
+	raise(versions.BaseLevel)
+	must(t, upgrade(this))
+	crowd.plays(t)
+	crowd.audited(t)
 }
 
 // buildingRelease makes the builds of a release take turns, so that all but the first find their packages in the build cache.

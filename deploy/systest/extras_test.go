@@ -33,8 +33,8 @@ type extra struct {
 }
 
 // continuesExtras checks that a fixture's matches, challenges, open tables and chess clocks continue where its release has left them,
-// and end by that release's rules. Fixtures before 0.4.0 have none.
-func (f fixture) continuesExtras(t *testing.T, c *cluster.Client, signer *token.Signer, clusterID string) {
+// and end by that release's rules. Fixtures before 0.4.0 have none. recorded is the database as the release left it.
+func (f fixture) continuesExtras(t *testing.T, c *cluster.Client, signer *token.Signer, clusterID string, recorded *gormstore.Store) {
 	text, err := os.ReadFile(filepath.Join(f.data, "../tables.json"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return
@@ -74,7 +74,10 @@ func (f fixture) continuesExtras(t *testing.T, c *cluster.Client, signer *token.
 			r.continueExtra(e, m)
 		}
 		eventually(t, "the end of "+e.Order.Key, func() bool {
-			event, err := store.RoundEvent(r.ctx, e.Table)
+			event, err := recorded.RoundEvent(r.ctx, e.Table) // the cluster deletes the events of a fixture that is over a week old
+			if err != nil {
+				event, err = store.RoundEvent(r.ctx, e.Table)
+			}
 			endings[e.Order.Key] = event.Result.Ending
 			return err == nil
 		})

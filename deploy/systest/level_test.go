@@ -1,6 +1,7 @@
 package systest
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/versions"
 )
 
 // TestTwoBuilds runs a cluster in which one node supports a lower cluster version than the others. A lower maximum level on the same
@@ -16,16 +18,18 @@ import (
 func TestTwoBuilds(t *testing.T) {
 	slow(t)
 	t.Parallel()
+	newest := versions.Levels().Max
+	older := newest - 1
 	l := lossy{T: t, data: t.TempDir()}
 	state := filepath.Join(t.TempDir(), "state.json")
 	l.Client = start(t, cluster.Config{
 		Nodes: 3, Data: l.data, State: state, KeepLog: 1 << 20,
-		MaxLevels: map[string]uint32{"node-1": 3, "node-2": 3, "node-3": 1},
+		MaxLevels: map[string]uint32{"node-3": older},
 	})
 	crowd := startCrowd(t, state)
 	eventually(t, "what all members know", func() bool {
 		members := l.status("node-1").Members
-		return len(members) == 3 && members[0].MaxLevel == 3 && members[1].MaxLevel == 3 && members[2].MaxLevel == 1
+		return len(members) == 3 && members[0].MaxLevel == newest && members[1].MaxLevel == newest && members[2].MaxLevel == older
 	})
 	refused := func(level uint32, without []string, says ...string) {
 		t.Helper()
@@ -55,19 +59,19 @@ func TestTwoBuilds(t *testing.T) {
 	}
 
 	t.Log("an older build blocks, alive and dead, and is named")
-	refused(2, nil, "node-3 supports 1")
+	refused(newest, nil, "node-3 supports")
 	l.kill("node-3")
-	refused(2, nil, "node-3 supports 1", "node-3 is unreachable")
-	refused(2, []string{"node-4"}, "BAD_REQUEST")
+	refused(newest, nil, "node-3 supports", "node-3 is unreachable")
+	refused(newest, []string{"node-4"}, "BAD_REQUEST")
 	l.start("node-3")
 	l.whole()
 
 	t.Log("raised without it: it halts, the others go on")
-	raised(2, "node-3")
+	raised(newest, "node-3")
 	var pid int
 	halted := func(s host.Status) bool {
 		for _, g := range s.Replicas {
-			if !strings.Contains(g.Halted, "level 2") || g.Leading {
+			if !strings.Contains(g.Halted, fmt.Sprint("level ", newest)) || g.Leading {
 				return false
 			}
 		}
@@ -98,21 +102,20 @@ func TestTwoBuilds(t *testing.T) {
 	eventually(t, "the halt of all that it runs", func() bool { return halted(l.status("node-3")) })
 	crowd.plays(t)
 	l.kill("node-3")
-	if got := highest(t, filepath.Join(l.data, "node-3")); got != 1 {
+	if got := highest(t, filepath.Join(l.data, "node-3")); got != older {
 		t.Errorf("node-3 has stored entries of level %d", got)
 	}
 
 	t.Log("a newer build in its place goes on from its log")
-	if err := l.SetMaxLevel(t.Context(), "node-3", 3); err != nil {
+	if err := l.SetMaxLevel(t.Context(), "node-3", newest); err != nil {
 		t.Fatal(err)
 	}
 	l.start("node-3")
 	l.whole()
-	raised(3)
 	crowd.plays(t)
-	eventually(t, "level 3 on all nodes", func() bool {
+	eventually(t, "the new level on all nodes", func() bool {
 		for _, s := range l.statuses() {
-			if s.Level != 3 {
+			if s.Level != newest {
 				return false
 			}
 		}
@@ -129,7 +132,7 @@ func TestTwoBuilds(t *testing.T) {
 		t.Errorf("the logs differ: %+v, %v", report, err)
 	}
 	for _, n := range []string{"node-1", "node-2", "node-3"} {
-		if got := highest(t, filepath.Join(l.data, n)); got != 3 {
+		if got := highest(t, filepath.Join(l.data, n)); got != newest {
 			t.Errorf("%s holds entries up to level %d", n, got)
 		}
 	}

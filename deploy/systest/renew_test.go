@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/client"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -129,12 +130,12 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 	data := t.TempDir()
 	dsn := "sqlite:" + filepath.Join(data, "teahouse.db")
 	renew := []string{"database", "renew", "--db", dsn, "--all-nodes-have-ended"}
-	r := newRestoring(t, cluster.Config{Nodes: 1, Data: data, MaxLevels: map[string]uint32{"node-1": 12}})
+	r := newRestoring(t, cluster.Config{Nodes: 1, Data: data, MaxLevels: map[string]uint32{"node-1": versions.BaseLevel}})
 	store, err := gormstore.Open(r.ctx, gormstore.Config{DSN: dsn})
 	r.must(err)
 	defer store.Close()
 	r.must(operate(t, r.state).Revoke(r.ctx, "a1", time.Now().Add(time.Hour)))
-	r.must(store.SaveCarryover(r.ctx, gormstore.Carryover{Level: 12, Revoked: map[string]int64{"expired": 1}}))
+	r.must(store.SaveCarryover(r.ctx, gormstore.Carryover{Level: versions.BaseLevel, Revoked: map[string]int64{"expired": 1}}))
 	out, err := exec.CommandContext(r.ctx, alias(t, nodeProgram), renew...).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "a node is still running") {
 		t.Fatalf("renewing under a running node: %v\n%s", err, out)
@@ -166,7 +167,7 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 		r = newRestoring(t, cluster.Config{Nodes: 1, Data: data})
 		now := new(linkpb.NodesReply)
 		r.must(operate(t, r.state).Ask(r.ctx, link.MethodNodes, new(linkpb.Nodes), now))
-		if now.Manual != manual || now.Members.Members[0].Weight != 7 || now.Members.Level != 12 || !slices.Equal(link.Revoked(now.Members), []string{"a1"}) {
+		if now.Manual != manual || now.Members.Members[0].Weight != 7 || now.Members.Level != versions.BaseLevel || !slices.Equal(link.Revoked(now.Members), []string{"a1"}) {
 			t.Errorf("restored with admission %s: %v", mode, now)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/node/membership"
 	"teahouse/pkg/client"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/cluster/versions"
@@ -21,7 +22,7 @@ import (
 )
 
 // TestUpgrade starts this build on what each fixture's release left behind: it is the same
-// cluster of the same servers, the hands that were in play end and are settled, whether their
+// cluster of the same servers at versions.BaseLevel, the hands that were in play end and are settled, whether their
 // players come back or not, and new players play.
 func TestUpgrade(t *testing.T) {
 	slow(t)
@@ -50,6 +51,9 @@ func TestUpgrade(t *testing.T) {
 				s := l.status(server.Name)
 				if s.Server != server.ID || s.Cluster != birth.Cluster {
 					t.Errorf("%s of cluster %s is now %s of cluster %s", server.ID, birth.Cluster, s.Server, s.Cluster)
+				}
+				if s.Level != versions.BaseLevel {
+					t.Errorf("%s runs at level %d", server.ID, s.Level)
 				}
 				if bad := slices.IndexFunc(s.Replicas, func(g host.GroupStatus) bool { return g.Halted != "" || g.Voided+g.Conflicts > 0 }); bad >= 0 {
 					t.Errorf("%s: %+v", server.ID, s.Replicas[bad])
@@ -99,12 +103,11 @@ func TestUpgrade(t *testing.T) {
 				}
 			}
 		}
-		f.continuesExtras(t, l.Client, signer.For(birth.Cluster), birth.Cluster)
+		f.continuesExtras(t, l.Client, signer.For(birth.Cluster), birth.Cluster, store)
 		same()
 
-		if l.status(birth.Voters[0].Name).Level == versions.FirstLevel {
-			t.Log("what the old formats cannot say is there once the level is raised")
-			l.raised(ctx, t)
+		if membership.BirthLevel(birth) == versions.FirstLevel {
+			l.hasChoices(ctx, t)
 		}
 		if err := l.Stop(t.Context()); err != nil {
 			t.Fatal(err)
@@ -143,8 +146,8 @@ func (l lossy) comesBack(ctx context.Context, signer *token.Signer, id game.Play
 	return err
 }
 
-// raised raises the cluster version from 1 to the maximum, and checks that this adds the practice queue and restricts the stakes.
-func (l lossy) raised(ctx context.Context, t *testing.T) {
+// hasChoices checks that the raise from level 1 has added the practice queue and restricted the stakes.
+func (l lossy) hasChoices(ctx context.Context, t *testing.T) {
 	t.Helper()
 	var answers atomic.Int64
 	p := join(t, l.state().Address, &answers)
@@ -157,19 +160,9 @@ func (l lossy) raised(ctx context.Context, t *testing.T) {
 		return game.CodeOf(err, wirepb.Code_OK)
 	}
 	odd, practice := &wirepb.JoinRequest{Queue: "bench", Stake: 12_345}, &wirepb.JoinRequest{Queue: "practice"}
-	if a, b := try(odd), try(practice); a != wirepb.Code_OK || b != wirepb.Code_QUEUE_UNKNOWN {
-		t.Errorf("at level 1: any stake %v, practice %v", a, b)
+	if code := try(odd); code != wirepb.Code_STAKE_UNKNOWN {
+		t.Errorf("an odd stake gets %v", code)
 	}
-	for level := uint32(2); level <= versions.Levels().Max; level++ {
-		eventually(t, "the raise", func() bool {
-			_, err := operate(t, l.state()).Level(ctx, level, nil, false)
-			if err != nil {
-				t.Log(err)
-			}
-			return err == nil
-		})
-	}
-	eventually(t, "the new settings", func() bool { return try(odd) == wirepb.Code_STAKE_UNKNOWN })
 	_, first := p.begin(t, ctx, practice)
 	for _, limit := range first.Event.GetOpened().GetLimits() {
 		if limit.LimitMs != 0 {

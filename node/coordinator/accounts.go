@@ -4,7 +4,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -13,10 +12,7 @@ import (
 // coordinator never sees.
 func ofAccount[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
 	return decoded(func(c call, m P) (*coordpb.Command, error) {
-		switch {
-		case !c.allows(versions.Accounts):
-			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "accounts need cluster level %d; run `admin level raise`", versions.Accounts)
-		case c.req.GetPlayer() == 0 && c.req.GetMethod() != link.MethodEnter:
+		if c.req.GetPlayer() == 0 && c.req.GetMethod() != link.MethodEnter {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no player")
 		}
 		return read(c, m)
@@ -29,7 +25,7 @@ func (c call) readEnter(m *linkpb.Enter) (*coordpb.Command, error) {
 	valid := family.GetName() != "" && family.GetEndsUnix() != 0
 	if m.GetGuest() {
 		named := player == 0 || family.GetName() != "" // a new guest gets a generated name
-		valid = named && family.GetEndsUnix() == 0 && c.allows(versions.Growth)
+		valid = named && family.GetEndsUnix() == 0
 	}
 	if !valid || family.GetNumber() != 0 {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "invalid account login")
@@ -47,15 +43,14 @@ func (c call) readRename(m *linkpb.Rename) (*coordpb.Command, error) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no name")
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Rename{Rename: &coordpb.Rename{
-		Player: c.req.GetPlayer(), Name: m.GetName(), Resign: m.GetResign() && c.allows(versions.Policies),
-		KeepsMatches: m.GetKeepsMatches() && c.allows(versions.Growth),
+		Player: c.req.GetPlayer(), Name: m.GetName(), Resign: m.GetResign(), KeepsMatches: m.GetKeepsMatches(),
 	}}}, nil
 }
 
 // readLeave turns a logout into a command that revokes one of the player's logins, or all of them.
 func (c call) readLeave(m *linkpb.Leave) (*coordpb.Command, error) {
 	revoke := &coordpb.Revoke{Player: c.req.GetPlayer(), Family: c.req.GetFamily().GetNumber()}
-	if m.GetAll() && c.allows(versions.Growth) {
+	if m.GetAll() {
 		revoke.Family = 0
 	} else if revoke.Family == 0 { // a family of 0 would revoke all of the player's logins
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no login")

@@ -6,7 +6,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -23,7 +22,6 @@ func fromHome(method string, player uint64, family *linkpb.Family, m proto.Messa
 }
 
 func TestWhatHomesMustNotAsk(t *testing.T) {
-	login := &linkpb.Family{Name: "Ann", EndsUnix: 1e10}
 	for what, req := range map[string]*linkpb.Request{
 		"a login without a name":    fromHome(link.MethodEnter, 7, &linkpb.Family{EndsUnix: 1e10}, &linkpb.Enter{}),
 		"one that never ends":       fromHome(link.MethodEnter, 7, &linkpb.Family{Name: "Ann"}, &linkpb.Enter{}),
@@ -35,9 +33,6 @@ func TestWhatHomesMustNotAsk(t *testing.T) {
 		if c, err := read("node-2", req, newest); err == nil {
 			t.Errorf("%s: %v", what, c)
 		}
-	}
-	if c, err := read("node-2", fromHome(link.MethodEnter, 7, login, &linkpb.Enter{}), state.LevelAccounts-1); err == nil {
-		t.Errorf("below the level of accounts: %v", c)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -66,10 +65,7 @@ func (c call) putAfterLookup(mark int, parties []*coordpb.ChallengeParty, build 
 
 // readBlock reads cluster.block.
 func (c call) readBlock(m *linkpb.Block) (*coordpb.Command, error) {
-	switch {
-	case !c.allows(versions.Returns):
-		return nil, c.levelLow("applying a block to challenges", versions.Returns)
-	case m.GetOther() == 0 || m.GetOther() == c.req.GetPlayer():
+	if m.GetOther() == 0 || m.GetOther() == c.req.GetPlayer() {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want another player")
 	}
 	block := &coordpb.Block{Player: c.req.GetPlayer(), Other: m.GetOther(), UnixMs: c.unixMs()}
@@ -128,7 +124,7 @@ func (c call) putEnter(r request, lookups int) {
 // blocked.
 func (c call) putWithAvoids(r request, others []game.PlayerID) {
 	act := r.command.GetRoom()
-	if len(others) == 0 || c.cfg.Challenges == nil || !c.allows(versions.Returns) || !c.leads() {
+	if len(others) == 0 || c.cfg.Challenges == nil || !c.leads() {
 		c.put(r)
 		return
 	}

@@ -10,7 +10,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 )
 
 // Carryover captures the part of the state that a restore keeps.
@@ -57,7 +56,7 @@ func (b Birth) With(saved *coordpb.CarriedSettings) Birth {
 		drain := &coordpb.GatewayDrain{Name: g.Name, Forced: g.Forced, Members: max(1, b.Log) + uint64(i)}
 		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_GatewayDrain{GatewayDrain: drain}})
 	}
-	if len(saved.GetQueues()) > 0 && versions.Presence.At(b.Level) { // below that level, the leader's own queues apply
+	if len(saved.GetQueues()) > 0 {
 		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Queues{Queues: &coordpb.Queues{Queues: saved.Queues}}})
 	}
 	if saved.GetMaintenance() != nil {

@@ -6,7 +6,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -23,10 +22,7 @@ func (c call) listChallenges(f *linkpb.ChallengeFilter) *linkpb.Response {
 
 // readWithdrawChallenges reads cluster.withdraw-challenges.
 func (c call) readWithdrawChallenges(f *linkpb.ChallengeFilter) (*coordpb.Command, error) {
-	switch {
-	case !c.allows(versions.Returns):
-		return nil, c.levelLow("withdrawing challenges", versions.Returns)
-	case f.Id == 0 && f.Challenger == 0 && f.Network == 0:
+	if f.Id == 0 && f.Challenger == 0 && f.Network == 0 {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "name a challenge, a challenger or a network")
 	}
 	known := &linkpb.ChallengeFilter{Id: f.Id, Challenger: f.Challenger, Network: f.Network} // copy only the known fields, because a replica halts at an unknown one

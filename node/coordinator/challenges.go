@@ -10,7 +10,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -38,8 +37,6 @@ func challenge[M any, P message[M]](first func(*challengeCall, P) error) func(ca
 			err = game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
 		case !c.serves():
 			err = game.Errorf(wirepb.Code_NOT_LEADER, "")
-		case !c.allows(versions.Challenges):
-			err = c.levelLow("a challenge", versions.Challenges)
 		case c.Searching():
 			err = game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 		case c.cfg.Challenges == nil:
@@ -191,9 +188,6 @@ func answerWith(answer coordpb.ChallengeAct_Answer) func(*challengeCall, *wirepb
 
 // dismiss reads challenge.dismiss.
 func (c *challengeCall) dismiss(m *wirepb.ChallengeRequest) error {
-	if !c.allows(versions.Returns) {
-		return c.levelLow("dismissing a challenge", versions.Returns)
-	}
 	c.act.Id, c.act.Answer = m.Id, coordpb.ChallengeAct_DISMISS
 	c.propose()
 	return nil

@@ -8,13 +8,11 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// This file turns requests about logins and tickets, and the calls of nodes, into log commands. Each command has only the fields
-// that the cluster level allows.
+// This file turns requests about logins and tickets, and the calls of nodes, into log commands.
 
 // Limits of a request's content. They do not depend on the state, so a request that exceeds them is refused without the log.
 const (
@@ -25,15 +23,8 @@ const (
 
 // session returns where the caller is connected.
 func (c call) session() *coordpb.Place {
-	place := &coordpb.Place{Gateway: c.from, Session: c.req.GetSession(), OpenTables: c.openTables()}
-	if c.allows(versions.Presence) {
-		place.Origin = c.req.GetOrigin()
-	}
-	return place
+	return &coordpb.Place{Gateway: c.from, Session: c.req.GetSession(), OpenTables: c.req.GetOpenTables(), Origin: c.req.GetOrigin()}
 }
-
-// openTables reports whether both the client and the cluster support open tables.
-func (c call) openTables() bool { return c.req.GetOpenTables() && c.allows(versions.OpenTables) }
 
 func (c call) readGuest(m *wirepb.GuestRequest) (*coordpb.Command, error) {
 	name, err := cleanName(m.GetName())
@@ -62,30 +53,21 @@ func (c call) readResume(m *wirepb.ResumeRequest) (*coordpb.Command, error) {
 	if c.req.GetPlayer() == 0 {
 		return nil, game.Errorf(wirepb.Code_TOKEN_INVALID, "no player")
 	}
-	resume := &coordpb.Resume{Player: c.req.GetPlayer(), Place: c.session(), Device: m.GetDevice(), Attempt: m.GetAttempt()}
-	if c.allows(versions.Revocations) {
-		resume.Family = c.req.GetFamily().GetNumber()
-	}
-	if c.allows(versions.Accounts) {
-		resume.Name = c.req.GetFamily().GetName()
-	}
-	if c.allows(versions.Policies) {
-		resume.Epoch = m.GetEpoch()
+	resume := &coordpb.Resume{
+		Player: c.req.GetPlayer(), Place: c.session(), Device: m.GetDevice(), Attempt: m.GetAttempt(), Epoch: m.GetEpoch(),
+		Family: c.req.GetFamily().GetNumber(), Name: c.req.GetFamily().GetName(),
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Resume{Resume: resume}}, nil
 }
 
 func (c call) readLogout() (*coordpb.Command, error) {
 	family := c.req.GetFamily()
-	switch {
-	case !c.allows(versions.Revocations):
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, noFamilies)
-	case c.req.GetEpoch() == 0 && family.GetNumber() == 0: // that would revoke all of the player's logins
+	if c.req.GetEpoch() == 0 && family.GetNumber() == 0 { // that would revoke all of the player's logins
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "neither a session's epoch nor a login")
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: &coordpb.Revoke{
 		Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Family: family.GetNumber(),
-		Guest: c.allows(versions.Policies) && family != nil && family.GetEndsUnix() == 0,
+		Guest: family != nil && family.GetEndsUnix() == 0,
 	}}}, nil
 }
 
@@ -95,7 +77,7 @@ func (c call) readJoin(m *wirepb.JoinRequest) (*coordpb.Command, error) {
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Join{Join: &coordpb.Join{
 		Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Number: m.GetNumber(),
-		Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands(), OpenTables: c.openTables(),
+		Queue: m.GetQueue(), Mode: m.GetMode(), Stake: m.GetStake(), Hands: m.GetHands(), OpenTables: c.req.GetOpenTables(),
 	}}}, nil
 }
 
@@ -120,10 +102,7 @@ func (c call) readNodeJoin(m *linkpb.Join) (*coordpb.Command, error) {
 	if err := checkVersions(m.GetVersions()); err != nil {
 		return nil, err
 	}
-	replace := &coordpb.Replace{Name: m.GetName(), Server: m.GetServer(), Versions: m.GetVersions()}
-	if c.allows(versions.Scaling) {
-		replace.Fresh, replace.Zone = m.GetFresh(), m.GetZone()
-	}
+	replace := &coordpb.Replace{Name: m.GetName(), Server: m.GetServer(), Versions: m.GetVersions(), Fresh: m.GetFresh(), Zone: m.GetZone()}
 	return &coordpb.Command{Body: &coordpb.Command_Replace{Replace: replace}}, nil
 }
 
@@ -132,32 +111,20 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 	if len(m.GetPlayers()) > max(maxEndPlayers, min(len(m.GetTickets()), maxEndStays)) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%d players", len(m.GetPlayers()))
 	}
-	ended := &coordpb.Ended{Table: m.GetTable(), Players: m.GetPlayers()}
-	if c.allows(versions.Rooms) && len(m.GetAbandoned()) <= maxEndPlayers {
+	ended := &coordpb.Ended{Table: m.GetTable(), Players: m.GetPlayers(), Continues: m.Continues, AbortedBy: m.AbortedBy, Unsettled: m.Unsettled}
+	if len(m.GetAbandoned()) <= maxEndPlayers {
 		ended.Abandoned = m.GetAbandoned()
 	}
-	if c.allows(versions.OpenTables) {
-		ended.Tickets, ended.Continues, ended.AbortedBy = m.Tickets[:min(len(m.Tickets), len(m.Players))], m.Continues, m.AbortedBy
-	} else if m.Continues || m.AbortedBy != 0 { // the shard is already at a level that this replica has not reached
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.OpenTables)
+	ended.Tickets = m.Tickets[:min(len(m.Tickets), len(m.Players))]
+	ended.Reasons = m.Reasons[:min(len(m.Reasons), len(m.Players))]
+	for _, at := range m.Aborters[:min(len(m.Aborters), len(m.Players))] { // copy known fields only: an unknown one would halt the replicas
+		ended.Aborters = append(ended.Aborters, &linkpb.Position{Player: at.Player, Seat: at.Seat, AfterDealer: at.AfterDealer})
 	}
-	if c.allows(versions.Returns) {
-		ended.Reasons = m.Reasons[:min(len(m.Reasons), len(m.Players))]
-		for _, at := range m.Aborters[:min(len(m.Aborters), len(m.Players))] { // copy known fields only: an unknown one would halt the replicas
-			ended.Aborters = append(ended.Aborters, &linkpb.Position{Player: at.Player, Seat: at.Seat, AfterDealer: at.AfterDealer})
-		}
-		if a := m.Attendance; a != nil {
-			ended.Attendance = &linkpb.Attendance{Revision: a.Revision, Idle: a.Idle, Stranded: a.Stranded, Movable: a.Movable, Offered: a.Offered}
-		}
-	} else if m.Reasons != nil || m.Attendance != nil {
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Returns)
+	if a := m.Attendance; a != nil {
+		ended.Attendance = &linkpb.Attendance{Revision: a.Revision, Idle: a.Idle, Stranded: a.Stranded, Movable: a.Movable, Offered: a.Offered}
 	}
-	if m.Unsettled && !c.allows(versions.Leavers) {
-		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Leavers)
-	}
-	ended.Unsettled = m.Unsettled
-	if m.Result != nil && c.allows(versions.OpenRooms) {
-		result := knownResult(m.Result, c.allows(versions.Liveness))
+	if m.Result != nil {
+		result := knownResult(m.Result)
 		c.keepResult(m.Players, result)
 		if len(m.Absent) > 0 {
 			ended.Absent, ended.Result = m.Absent[:min(len(m.Absent), len(m.Players))], result
@@ -166,15 +133,11 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
 }
 
-// knownResult copies the fields that level 14 has, and with seatResults those of level 15. Any other would halt a replica that does not
-// know it.
-func knownResult(m *wirepb.RoundResult, seatResults bool) *wirepb.RoundResult {
+// knownResult copies the fields that every replica knows. Any other would halt one that does not.
+func knownResult(m *wirepb.RoundResult) *wirepb.RoundResult {
 	r := &wirepb.RoundResult{Table: m.Table, Game: m.Game, Title: m.Title, Totals: m.Totals, Places: m.Places, Voided: m.Voided}
 	for _, s := range m.Seats {
 		r.Seats = append(r.Seats, &wirepb.SeatInfo{Player: s.Player, Name: s.Name, Strength: s.Strength, Rating: s.Rating, Team: s.Team})
-	}
-	if !seatResults {
-		return r
 	}
 	for _, s := range m.SeatResults {
 		known := &wirepb.SeatResult{Resigned: s.Resigned, Forfeited: s.Forfeited, Moves: s.Moves, AutoMoves: s.AutoMoves}

@@ -70,7 +70,7 @@ type Config struct {
 
 	// Tell sends a notice to a player whose session, if any, is not known here. Optional.
 	Tell func(game.PlayerID, *wirepb.Notice)
-	// Revocations saves revoked logins. Default: none is saved, so from level 12 on at most state.MaxUnsaved are accepted.
+	// Revocations saves revoked logins. Default: none is saved, so at most state.MaxUnsaved are accepted.
 	Revocations interface {
 		// Saved returns a number up to which all revocations are saved.
 		Saved() uint64
@@ -149,8 +149,8 @@ type Config struct {
 	// the cluster starts.
 	LedShards, Replicas int
 
-	// Queues that players may join; default DefaultQueues. All replicas use the limits of the leader, and
-	// up to level 2 its queues; from then on these are only what the cluster begins with.
+	// Queues that players may join; default DefaultQueues. They are only what a new cluster begins with, whereas
+	// all replicas use the limits of the leader.
 	Queues []state.Queue
 	Limits state.Limits
 
@@ -264,7 +264,7 @@ func (c Config) settings() state.Settings {
 	return state.Settings{Queues: c.Queues, Limits: c.Limits, LedShards: c.LedShards, Replicas: c.Replicas}
 }
 
-// declarations returns the current declarations of the games, if the level has them.
+// declarations returns the current declarations of the games, if the level has them: a leader's first entry comes before raiseToBase.
 func (c Config) declarations(level uint32) []*coordpb.Declaration {
 	if !versions.Policies.At(level) {
 		return nil

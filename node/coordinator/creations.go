@@ -12,7 +12,6 @@ import (
 	"teahouse/node/table/creation"
 	"teahouse/node/table/policy"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -104,7 +103,7 @@ func (cr *creations) create(st *stream, item *linkpb.CreateTable) {
 // recordAnswer tells the calls that wait for an item how its shard has answered, and returns the command that logs the answer.
 func (cr *creations) recordAnswer(a answer) *coordpb.Command {
 	created := &coordpb.Created{Table: uint64(a.table), Refused: a.refused}
-	created.Full = a.refused && a.why == policy.ShardFull && cr.c.allows(versions.Growth)
+	created.Full = a.refused && a.why == policy.ShardFull
 	cr.c.mu.Lock()
 	match := cr.c.state.Restores(a.table)
 	cr.c.mu.Unlock()
@@ -119,7 +118,7 @@ func (cr *creations) recordAnswer(a answer) *coordpb.Command {
 	} else if a.permanent {
 		cr.c.cfg.Logger.Error("table cannot be created with these settings", "table", a.table.String(), "why", a.why)
 		cr.c.refuseOrders(a.table, a.why)
-		created.Permanent = cr.c.allows(versions.OpenGames)
+		created.Permanent = true
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Created{Created: created}}
 }

@@ -30,7 +30,7 @@
 //
 // A full mailbox (Config.MaxWaiting) answers BUSY. Everything that is replicated has an owner, a limit and an end, the last in
 // log time. An origin is the network address from which a player logged in last; an address that a gateway trusts is no origin.
-// The limits of origins apply from level 3 on, and from level 13 on also to their IPv6 networks (see package origin).
+// The limits of origins also apply to their IPv6 networks (see package origin).
 //
 //	what              owner     of one owner                  in all                  ends
 //	idle players      origin    OriginIdle, then the oldest   Idle of those who have  after Remember (30 days)
@@ -70,30 +70,30 @@
 // (Queue.Untimed).
 //
 // A queue's configuration lists the modes, stakes and hands that players may choose. All combinations together fit in the limit of
-// queues, so no player's choice crowds out another's. (Level 1 allows any stake; the lists are in the log from level 2 on.)
+// queues, so no player's choice crowds out another's.
 //
-// From level 3 on the queues are replicated: those of the first leader's Config, until SetQueues replaces them. Tickets for what is no
+// The queues are replicated: those of the first leader's Config, until SetQueues replaces them. Tickets for what is no
 // longer offered end with QUEUE_CLOSED; tables play on.
 //
 // # Rooms
 //
-// From level 6 on players can meet in rooms. The host chooses rules, which the leader checks (Config.Play), and each member accepts that
+// Players can meet in rooms. The host chooses rules, which the leader checks (Config.Play), and each member accepts that
 // revision of them. The start gives all members one ticket, for a private table or as one party in a queue. So a member also has at most
 // one ticket and one table, and cannot join a queue alone. The members cannot change while the table is being created. Hands at a private
 // table change no standings. Each change to a room has a revision, by which gateways notice a lost push. A member who is disconnected
 // for two minutes of log time within one leadership term leaves the room.
 //
-// From level 14 on those minutes do not count during the room's round, and a room without a connected member is kept for its host
+// Those minutes do not count during the room's round, and a room without a connected member is kept for its host
 // (state/absence.go). A host can also list a room (state/roomlist.go). The leader builds the list at most once a second, outside the log.
 //
 // # Open tables
 //
-// From level 12 on, players can arrive at a running table, through its shard's outbox, and leave it one by one. The table's record lasts
+// Players can arrive at a running table, through its shard's outbox, and leave it one by one. The table's record lasts
 // until its shard reports the end of the round, even without players.
 //
 // # Correspondence matches
 //
-// From level 11 on a player also has up to game.MaxMatches correspondence matches and tickets. They have their own
+// A player also has up to game.MaxMatches correspondence matches and tickets. They have their own
 // limits (Limits.Matches, ShardMatches and OriginMatches), need no presence, and keep their players from being forgotten.
 //
 // # Queue statistics

@@ -11,6 +11,7 @@ import (
 	"teahouse/node/runtime/duty"
 	"teahouse/node/runtime/leader"
 	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,7 +28,7 @@ type leadership struct {
 	agenda state.Agenda // pending background work, as of this term's last applied entry
 
 	tookOver  bool      // this term's first TookOver is applied
-	announced bool      // the cluster exists, and this leader takes requests
+	announced bool      // the cluster exists at versions.BaseLevel or above, and this leader takes requests
 	commitAt  time.Time // no entry is proposed before this commit tick
 
 	settings  settings
@@ -105,8 +106,10 @@ func (l *leadership) Next() *leader.Entry {
 			level = max(level, c.GetBirth().GetLevel())
 		}
 		commands = append(commands, l.takeOver(level))
-	case !l.announced:
+	case l.c.View().Cluster == "":
 		commands = l.bootstrap()
+	case !l.announced:
+		commands = l.raiseToBase()
 	default:
 		for _, d := range l.duties {
 			if d.beforeRequests != nil {
@@ -195,7 +198,7 @@ func (l *leadership) applied(commands []*coordpb.Command, done *state.Effects, t
 		}
 	}
 	l.tookOver = true
-	if !l.announced && l.c.View().Cluster != "" {
+	if !l.announced && state.Level(l.c.View().Members) >= versions.BaseLevel {
 		l.announced = true
 		l.c.served.Store(term)
 		l.c.runtime.Announce(term)

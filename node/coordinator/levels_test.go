@@ -1,6 +1,7 @@
 package coordinator
 
 import (
+	"slices"
 	"testing"
 
 	"google.golang.org/protobuf/proto"
@@ -8,28 +9,36 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 )
 
-// A cluster starts at the level in its bootstrap record. If the record names none, the leader writes no field that a level 1 binary
-// does not know.
-func TestLevelAtBirth(t *testing.T) {
-	for _, level := range []uint32{0, 1, 2} {
-		s := newStepped(t, func(c *Config) {
-			c.Birth = func() Birth {
-				return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3"), Level: level}
+// Below versions.BaseLevel, the leader raises the level before it serves. No member has to report that it supports the level.
+func TestLeaderRaisesALowLevelBeforeItServes(t *testing.T) {
+	for born, want := range map[uint32]uint32{0: versions.BaseLevel, 8: versions.BaseLevel, 15: versions.BaseLevel, 16: 16, newest: newest} {
+		var s *stepped
+		var served []uint32
+		s = newStepped(t, func(c *Config) {
+			c.Birth = func() Birth { return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3"), Level: born} }
+			c.Announce = func(_ uint64, leading bool) {
+				if leading {
+					served = append(served, state.Level(s.c.View().Members))
+				}
 			}
 		})
 		s.lead(true)
-		b := &coordpb.Batch{}
-		if err := proto.Unmarshal(s.proposed[0].data, b); err != nil {
-			t.Fatal(err)
+		s.land(nil)
+		s.lead(false) // the first leader fails before its second entry is committed
+		for len(s.proposed) > 0 {
+			s.land(raftgroup.ErrNotLeader)
 		}
-		if got := b.GetCommands()[0].GetBirth().GetLevel(); got != level && level != 1 || got != 0 && level == 1 {
-			t.Errorf("born at level %d, the entry says %d", level, got)
-		}
+		s.lead(true)
 		s.settle()
-		if got := state.Level(s.c.View().Members); got != max(1, level) {
-			t.Errorf("born at level %d, runs at %d", level, got)
+		if len(served) == 0 || slices.Min(served) != want || slices.Max(served) != want {
+			t.Errorf("born at level %d, it serves at %v, want %d", born, served, want)
+		}
+		if got := kept(s.c).GetSettings(); !proto.Equal(got.Queues[0], s.c.cfg.settings().Message(want).Queues[0]) && born != 8 {
+			t.Errorf("born at level %d, it has the settings %v", born, got)
 		}
 	}
 }

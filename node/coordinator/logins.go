@@ -9,7 +9,6 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -35,21 +34,8 @@ func (c call) ban(m *linkpb.Ban) error {
 	return nil
 }
 
-// Revoke revokes all of a player's logins, or lifts a ban. Below versions.LevelBudgets, a ban is a plain revocation, which
-// cannot be lifted. Leader only; done is called exactly once, from any goroutine.
+// Revoke revokes all of a player's logins, or lifts a ban. Leader only; done is called exactly once, from any goroutine.
 func (c *Coordinator) Revoke(player game.PlayerID, ban token.Ban, done func(*linkpb.Response)) {
-	level := state.Level(c.View().Members)
-	if !versions.Policies.At(level) {
-		if ban.Lift {
-			done(&linkpb.Response{})
-			return
-		}
-		ban = token.Ban{}
-	}
-	if !versions.Revocations.At(level) {
-		done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: noFamilies})
-		return
-	}
 	reply := func(r *linkpb.Response) {
 		if r.Code == wirepb.Code_OK && !ban.Lift {
 			c.cfg.Logger.Warn("an operator revoked a player's logins", "player", uint64(player))
@@ -60,8 +46,7 @@ func (c *Coordinator) Revoke(player game.PlayerID, ban token.Ban, done func(*lin
 		Player: uint64(player), LastsMs: uint64(token.AccountLifetime.Milliseconds()),
 		BanEndsUnixMs: ban.EndsUnixMs, Restorable: ban.Restorable, Lift: ban.Lift,
 	}
-	timed := ban.EndsUnixMs != 0 && ban.EndsUnixMs != token.Indefinite
-	m.KeepsMatches = timed && versions.Growth.At(level)
+	m.KeepsMatches = ban.EndsUnixMs != 0 && ban.EndsUnixMs != token.Indefinite // a timed ban
 	c.command(&coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: m}}, c.saving(m, false, reply))
 }
 
@@ -72,9 +57,7 @@ func (c *Coordinator) saving(m *coordpb.Revoke, required bool, reply func(*linkp
 	if store == nil {
 		return reply
 	}
-	if c.allows(versions.Growth) {
-		m.Saved = store.Saved()
-	}
+	m.Saved = store.Saved()
 	return func(r *linkpb.Response) {
 		if r.Code != wirepb.Code_OK {
 			reply(r)
@@ -93,7 +76,7 @@ func (c *Coordinator) saving(m *coordpb.Revoke, required bool, reply func(*linkp
 // For a new login, that is the number of the next revocation.
 func (c *Coordinator) checkedTo(req *linkpb.Request, command *coordpb.Command) uint64 {
 	begins := command.GetGuest() != nil || req.GetMethod() == link.MethodEnter
-	if !begins || !c.allows(versions.Growth) {
+	if !begins {
 		return req.GetFamily().GetChecked()
 	}
 	c.mu.Lock()
@@ -108,13 +91,10 @@ func (c *Coordinator) Revocations(after uint64) *linkpb.RevokedReply {
 	return c.state.Revocations(after)
 }
 
-// noFamilies is the error for a revocation at a cluster level that does not support it.
-const noFamilies = "revoking a login needs cluster level 3; run `admin level raise`"
-
 // revocations lists revoked logins for a gateway. A deposed leader may list too few; its successor lists the rest.
 func (c call) revocations(m *linkpb.Revoked) *linkpb.Response {
 	out := c.Revocations(m.GetAfter())
-	if c.cfg.Renewed && c.allows(versions.Growth) {
+	if c.cfg.Renewed {
 		// Revocations from before the restore have numbers below the restored cluster's initial log time. Tell the gateway to forget
 		// them: the nodes look up in the database which of them still hold.
 		out.Forgotten = max(out.Forgotten, c.cfg.Birth().Log)

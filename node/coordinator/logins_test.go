@@ -6,7 +6,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
@@ -16,64 +15,42 @@ import (
 
 // This covers the requests about token families that gateways and operators send to the leader.
 func TestFamiliesOverLinks(t *testing.T) {
-	for level := uint32(state.LevelFamilies - 1); level <= state.LevelFamilies; level++ {
-		signer := new(recorder)
-		l := newStepped(t, func(c *Config) {
-			birth := c.Birth()
-			birth.Level = level
-			c.Birth, c.Signer = func() Birth { return birth }, signer
-		})
-		l.lead(true)
-		l.settle()
-		login := new(wirepb.LoginReply)
-		l.wants(&linkpb.Request{Method: "auth.guest"}, wirepb.Code_OK, login)
-		family := &linkpb.Family{Number: login.Epoch}
-		player := func(method string, m proto.Message) *linkpb.Request {
-			payload, err := proto.Marshal(m)
-			if err != nil {
-				t.Fatal(err)
-			}
-			return &linkpb.Request{Method: method, Player: login.Player, Epoch: login.Epoch, Family: family, Payload: payload}
+	signer := new(recorder)
+	l := newStepped(t, func(c *Config) { c.Signer = signer })
+	l.lead(true)
+	l.settle()
+	login := new(wirepb.LoginReply)
+	l.wants(&linkpb.Request{Method: "auth.guest"}, wirepb.Code_OK, login)
+	family := &linkpb.Family{Number: login.Epoch}
+	player := func(method string, m proto.Message) *linkpb.Request {
+		payload, err := proto.Marshal(m)
+		if err != nil {
+			t.Fatal(err)
 		}
-		if c := signer.last; c.Family != login.Epoch || !c.Guest {
-			t.Errorf("a guest's token says %+v", c)
-		}
-		renewed := new(linkpb.RenewReply)
-		l.wants(player(link.MethodRenew, &linkpb.Renew{}), wirepb.Code_OK, renewed)
-		if renewed.Name != login.Name || renewed.Access == "" {
-			t.Errorf("renewed as %v", renewed)
-		}
-		if c := signer.last; c.Family != login.Epoch {
-			t.Errorf("a renewed token says %+v", c)
-		}
-		want := wirepb.Code_OK
-		if level < state.LevelFamilies {
-			want = wirepb.Code_UNAVAILABLE
-		}
-		l.wants(player("auth.logout", &wirepb.LogoutRequest{}), want, nil)
-		if level == state.LevelFamilies { // a logout without epoch and family must not be mistaken for an operator's revocation of all logins
-			l.wants(&linkpb.Request{Method: "auth.logout", Player: login.Player}, wirepb.Code_BAD_REQUEST, nil)
-		}
-		l.wants(player(link.MethodBan, &linkpb.Ban{Player: login.Player}), want, nil)
-		told := new(linkpb.RevokedReply)
-		l.wants(player(link.MethodRevoked, &linkpb.Revoked{After: 1}), wirepb.Code_OK, told)
-		if level < state.LevelFamilies {
-			if len(told.Revocations) != 0 {
-				t.Errorf("told %v", told)
-			}
-			again := new(wirepb.LoginReply)
-			l.wants(player("auth.resume", &wirepb.ResumeRequest{}), wirepb.Code_OK, again)
-			if c := signer.last; c.Family != login.Epoch {
-				t.Errorf("after a resume the token says %+v", c)
-			}
-			continue
-		}
-		if r := told.Revocations; len(r) != 1 || r[0].Number != 2 || !r[0].All || r[0].LastsMs == 0 {
-			t.Errorf("told %v", told)
-		}
-		l.wants(player(link.MethodRenew, &linkpb.Renew{}), wirepb.Code_LOGGED_OUT, nil)
-		l.wants(player("auth.resume", &wirepb.ResumeRequest{}), wirepb.Code_LOGGED_OUT, nil)
+		return &linkpb.Request{Method: method, Player: login.Player, Epoch: login.Epoch, Family: family, Payload: payload}
 	}
+	if c := signer.last; c.Family != login.Epoch || !c.Guest {
+		t.Errorf("a guest's token says %+v", c)
+	}
+	renewed := new(linkpb.RenewReply)
+	l.wants(player(link.MethodRenew, &linkpb.Renew{}), wirepb.Code_OK, renewed)
+	if renewed.Name != login.Name || renewed.Access == "" {
+		t.Errorf("renewed as %v", renewed)
+	}
+	if c := signer.last; c.Family != login.Epoch {
+		t.Errorf("a renewed token says %+v", c)
+	}
+	l.wants(player("auth.logout", &wirepb.LogoutRequest{}), wirepb.Code_OK, nil)
+	// A logout without epoch and family must not be mistaken for an operator's revocation of all logins.
+	l.wants(&linkpb.Request{Method: "auth.logout", Player: login.Player}, wirepb.Code_BAD_REQUEST, nil)
+	l.wants(player(link.MethodBan, &linkpb.Ban{Player: login.Player}), wirepb.Code_OK, nil)
+	told := new(linkpb.RevokedReply)
+	l.wants(player(link.MethodRevoked, &linkpb.Revoked{After: 1}), wirepb.Code_OK, told)
+	if r := told.Revocations; len(r) != 1 || r[0].Number != 2 || !r[0].All || r[0].LastsMs == 0 {
+		t.Errorf("told %v", told)
+	}
+	l.wants(player(link.MethodRenew, &linkpb.Renew{}), wirepb.Code_LOGGED_OUT, nil)
+	l.wants(player("auth.resume", &wirepb.ResumeRequest{}), wirepb.Code_LOGGED_OUT, nil)
 }
 
 func TestSessionLearnsWhenItsBanEnds(t *testing.T) {
@@ -94,19 +71,17 @@ func TestSessionLearnsWhenItsBanEnds(t *testing.T) {
 }
 
 func TestGatewaysForgetRevocationsAtARestore(t *testing.T) {
-	for level, want := range map[uint32]uint64{11: 0, 12: 5000} { // below level 12, nodes do not ask the database
-		l := newStepped(t, func(c *Config) {
-			birth := c.Birth()
-			birth.Level, birth.Log = level, 5000
-			c.Birth, c.Renewed = func() Birth { return birth }, true
-		})
-		l.lead(true)
-		l.settle()
-		told := new(linkpb.RevokedReply)
-		l.wants(&linkpb.Request{Method: link.MethodRevoked}, wirepb.Code_OK, told)
-		if told.Forgotten != want {
-			t.Errorf("at level %d, gateways forget up to %d, want %d", level, told.Forgotten, want)
-		}
+	l := newStepped(t, func(c *Config) {
+		birth := c.Birth()
+		birth.Log = 5000
+		c.Birth, c.Renewed = func() Birth { return birth }, true
+	})
+	l.lead(true)
+	l.settle()
+	told := new(linkpb.RevokedReply)
+	l.wants(&linkpb.Request{Method: link.MethodRevoked}, wirepb.Code_OK, told)
+	if told.Forgotten != 5000 {
+		t.Errorf("gateways forget up to %d, want 5000", told.Forgotten)
 	}
 }
 

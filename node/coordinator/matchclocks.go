@@ -6,7 +6,7 @@ import (
 )
 
 // OrderClocks logs an operator's change to the clocks of all correspondence matches (pause, or added time). It calls done once, with
-// BUSY if another change has already used that revision. The cluster's level must allow versions.MatchTime.
+// BUSY if another change has already used that revision.
 func (c *Coordinator) OrderClocks(orders *linkpb.MatchClocks, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_MatchClocks{MatchClocks: orders}}, done)
 }

@@ -8,7 +8,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -19,9 +18,6 @@ func (c *Coordinator) unixMs() uint64 { return uint64(max(0, c.cfg.Now().UnixMil
 // ofMatches makes the reader of a call about correspondence tickets.
 func ofMatches[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
 	return decoded(func(c call, m P) (*coordpb.Command, error) {
-		if !c.allows(versions.Matches) {
-			return nil, c.levelLow("a correspondence match", versions.Policies)
-		}
 		if c.Searching() {
 			return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 		}

@@ -161,29 +161,23 @@ func TestBanResignsAcrossLeaders(t *testing.T) {
 
 func TestCorrespondenceSettings(t *testing.T) {
 	day := uint32(24 * time.Hour / time.Millisecond)
-	for level, accepted := range map[uint32]game.Code{state.LevelPolicy - 1: wirepb.Code_LEVEL_LOW, state.LevelPolicy: wirepb.Code_OK} {
-		matchBubble(t, 1, withQuiz(level), func(t *testing.T, cl *cluster) {
-			r := cl.nodes[0]
-			cl.log.lead(r)
-			synctest.Wait()
-			if code := r.do(t, requestOf("match.join", r.guest(t), &wirepb.MatchJoinRequest{Key: 1, Queue: "correspondence"}), nil); code != accepted {
-				t.Errorf("level %d, match.join: %v", level, code)
+	matchBubble(t, 1, withQuiz(newest), func(t *testing.T, cl *cluster) {
+		r := cl.nodes[0]
+		cl.log.lead(r)
+		synctest.Wait()
+		if code := r.do(t, requestOf("match.join", r.guest(t), &wirepb.MatchJoinRequest{Key: 1, Queue: "correspondence"}), nil); code != wirepb.Code_OK {
+			t.Errorf("match.join: %v", code)
+		}
+		for m, want := range map[*linkpb.OpenTable]game.Code{
+			{}: wirepb.Code_OK, {TurnMs: new(14 * day), ReserveMs: new(14 * day)}: wirepb.Code_OK, {TurnMs: new(14*day + 1)}: wirepb.Code_BAD_REQUEST,
+			{Untimed: true}: wirepb.Code_RULES_INVALID, {AutoPlay: new(true)}: wirepb.Code_RULES_INVALID,
+		} {
+			m.Key, m.Game, m.Correspondence = "k", "quiz", true
+			if play, err := r.c.readOrder(m, []uint64{1, 2}); (err == nil) != (want == wirepb.Code_OK) || err != nil && game.CodeOf(err, 0) != want || err == nil && !play.Timers.Correspondence {
+				t.Errorf("%v: got %v, %v", m, play, err)
 			}
-			for m, code := range map[*linkpb.OpenTable]game.Code{
-				{}: wirepb.Code_OK, {TurnMs: new(14 * day), ReserveMs: new(14 * day)}: wirepb.Code_OK, {TurnMs: new(14*day + 1)}: wirepb.Code_BAD_REQUEST,
-				{Untimed: true}: wirepb.Code_RULES_INVALID, {AutoPlay: new(true)}: wirepb.Code_RULES_INVALID,
-			} {
-				want := accepted
-				if want == wirepb.Code_OK {
-					want = code
-				}
-				m.Key, m.Game, m.Correspondence = "k", "quiz", true
-				if play, err := r.c.readOrder(m, []uint64{1, 2}); (err == nil) != (want == wirepb.Code_OK) || err != nil && game.CodeOf(err, 0) != want || err == nil && !play.Timers.Correspondence {
-					t.Errorf("level %d, %v: got %v, %v", level, m, play, err)
-				}
-			}
-		})
-	}
+		}
+	})
 }
 
 // A correspondence match cannot be untimed, so the error for one without any time limit must not suggest that option.

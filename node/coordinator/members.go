@@ -24,7 +24,7 @@ func (c *Coordinator) Arranged(group game.GroupID, members uint64, done func(*li
 
 // Tend logs an operator's command for a node or the planner. Leader only; done is called exactly once, from any goroutine, with OK,
 // NOT_FOUND (no such member or shard), BAD_REQUEST (a weight, zone or voter count above its limit) or UNAVAILABLE (shards would have
-// fewer replicas, no node would be left, the shard to retire is still opening, or the cluster's level is too low).
+// fewer replicas, no node would be left, or the shard to retire is still opening).
 func (c *Coordinator) Tend(t *coordpb.Tend, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Tend{Tend: t}}, done)
 }
@@ -75,10 +75,6 @@ const maxSerial = 40
 
 // Distrust logs the revocation of a certificate. Leader only; done is called exactly once, from any goroutine.
 func (c *Coordinator) Distrust(cert *linkpb.Certificate, done func(*linkpb.Response)) {
-	if !c.allows(versions.Presence) {
-		done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "revoking a certificate needs cluster level 3; run `admin level raise`"})
-		return
-	}
 	if cert.GetSerial() == "" || len(cert.GetSerial()) > maxSerial {
 		done(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "no serial number"})
 		return

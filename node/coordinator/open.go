@@ -34,8 +34,8 @@ const (
 // OpenTable seats players (0 = a bot) at a new table, or one player at m.Table, at most once per token name and key, and waits until the
 // shard has confirmed that. It ignores m.Players. Errors carry the codes that linkpb.OpenTable lists, or NOT_LEADER.
 func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
-	if !c.leads() || !c.allows(versions.OpenGames) {
-		return nil, c.levelLow("creating a table", versions.OpenGames)
+	if !c.leads() {
+		return nil, game.Errorf(wirepb.Code_NOT_LEADER, "")
 	}
 	if m.Correspondence && c.Searching() { // the idempotency key may belong to a match that the restore has not found yet
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
@@ -139,11 +139,7 @@ func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb
 		return nil, err
 	}
 	request := fmt.Appendf(nil, "%d %q %q %d %t", players, play.Game, play.Rules, play.Hands, m.Rated)
-	policy := c.allows(versions.Policies)
 	if play.Untimed || play.Timers != nil || play.Data != nil || play.Order.SeatData != nil {
-		if !policy {
-			return nil, c.levelLow("a table with its own settings or data", versions.Policies)
-		}
 		timers, _ := json.Marshal(play.Timers) // JSON, because protobuf encodings may differ between builds
 		request = fmt.Appendf(request, " %t %s %q %q", play.Untimed, timers, play.Data, play.Order.SeatData)
 	}
@@ -151,9 +147,8 @@ func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb
 		request = fmt.Appendf(request, " open %d", play.Seats)
 	}
 	digest := sha256.Sum256(request)
-	if play.Order.Digest = binary.BigEndian.Uint64(digest[:]); policy {
-		play.Order.KeyText, play.Order.Owner = m.Key, state.OwnerAt(state.Level(c.View().Members), m)
-	}
+	play.Order.Digest = binary.BigEndian.Uint64(digest[:])
+	play.Order.KeyText, play.Order.Owner = m.Key, state.OwnerAt(c.level(), m)
 	return play, nil
 }
 

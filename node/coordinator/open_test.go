@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
@@ -26,96 +25,75 @@ func withQuiz(level uint32) func(*Config) {
 }
 
 func TestRoomSeatRange(t *testing.T) {
-	for _, level := range []uint32{state.LevelWide - 1, state.LevelWide} {
-		bubble(t, 1, withQuiz(level), func(t *testing.T, cl *cluster) {
-			cl.log.lead(cl.nodes[0])
-			synctest.Wait()
-			for _, c := range []struct {
-				asked       *wirepb.RoomPlay
-				least, most uint32 // 0 = refused
-			}{
-				{&wirepb.RoomPlay{}, 2, 12}, {&wirepb.RoomPlay{MinSeats: 3}, 3, 12}, {&wirepb.RoomPlay{Seats: 2}, 2, 2},
-				{&wirepb.RoomPlay{MinSeats: 1}, 0, 0}, {&wirepb.RoomPlay{Seats: 13}, 0, 0}, {&wirepb.RoomPlay{Seats: 1}, 0, 0},
-				{&wirepb.RoomPlay{MinSeats: 5, Seats: 4}, 0, 0}, {&wirepb.RoomPlay{Bots: true}, 0, 0},
-			} {
-				want := wirepb.Code_OK
-				if level < state.LevelWide {
-					want = wirepb.Code_LEVEL_LOW
-				} else if c.most == 0 {
-					want = wirepb.Code_RULES_INVALID
-				}
-				play, err := cl.nodes[0].c.readPlay(c.asked)
-				if (err == nil) != (want == wirepb.Code_OK) || err != nil && game.CodeOf(err, 0) != want || err == nil && (play.MinSeats != c.least || play.Seats != c.most) {
-					t.Errorf("level %d, %v: got %v, %v; want %v", level, c.asked, play, err, want)
-				}
+	bubble(t, 1, withQuiz(newest), func(t *testing.T, cl *cluster) {
+		cl.log.lead(cl.nodes[0])
+		synctest.Wait()
+		for _, c := range []struct {
+			asked       *wirepb.RoomPlay
+			least, most uint32 // 0 = refused
+		}{
+			{&wirepb.RoomPlay{}, 2, 12}, {&wirepb.RoomPlay{MinSeats: 3}, 3, 12}, {&wirepb.RoomPlay{Seats: 2}, 2, 2},
+			{&wirepb.RoomPlay{MinSeats: 1}, 0, 0}, {&wirepb.RoomPlay{Seats: 13}, 0, 0}, {&wirepb.RoomPlay{Seats: 1}, 0, 0},
+			{&wirepb.RoomPlay{MinSeats: 5, Seats: 4}, 0, 0}, {&wirepb.RoomPlay{Bots: true}, 0, 0},
+		} {
+			want := wirepb.Code_OK
+			if c.most == 0 {
+				want = wirepb.Code_RULES_INVALID
 			}
-		})
-	}
+			play, err := cl.nodes[0].c.readPlay(c.asked)
+			if (err == nil) != (want == wirepb.Code_OK) || err != nil && game.CodeOf(err, 0) != want || err == nil && (play.MinSeats != c.least || play.Seats != c.most) {
+				t.Errorf("%v: got %v, %v; want %v", c.asked, play, err, want)
+			}
+		}
+	})
 }
 
 func TestImpossibleTableIsOrderedOnce(t *testing.T) {
-	for level, want := range map[uint32]struct {
-		code      game.Code
-		creations int32
-	}{state.LevelWide - 1: {wirepb.Code_LEVEL_LOW, 0}, state.LevelWide: {wirepb.Code_RULES_INVALID, 1}} {
-		var creations atomic.Int32
-		bubble(t, 1, func(c *Config) {
-			withQuiz(level)(c)
-			c.Create = func(_ context.Context, _ *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
-				creations.Add(1)
-				go done(&linkpb.CreateTableReply{Refused: true, Permanent: true, Why: "the reason"}, nil)
-			}
-		}, func(t *testing.T, cl *cluster) {
-			r := cl.nodes[0]
-			cl.log.lead(r)
-			synctest.Wait()
-			players := []uint64{r.guest(t).Player, r.guest(t).Player}
-			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-			defer cancel()
-			_, err := r.c.OpenTable(ctx, &linkpb.OpenTable{Key: "k", Game: "quiz"}, players)
-			if game.CodeOf(err, 0) != want.code || creations.Load() != want.creations || want.creations > 0 && !strings.Contains(err.Error(), "the reason") {
-				t.Errorf("level %d: %v after %d creations", level, err, creations.Load())
-			}
-		})
-	}
-}
-
-// Every boardgame.io game declares untimed rooms, and must stay playable until the level is raised.
-func TestUntimedRoomsAreTimedBelowTheirLevel(t *testing.T) {
-	for level, untimed := range map[uint32]bool{state.LevelPolicy - 1: false, state.LevelPolicy: true} {
-		bubble(t, 1, func(c *Config) {
-			withQuiz(level)(c)
-			c.Traits = func(string) game.Traits {
-				return game.Traits{MinSeats: 2, Scoring: game.Points, Policy: &game.Policy{UntimedRooms: true}}
-			}
-		}, func(t *testing.T, cl *cluster) {
-			c := cl.nodes[0].c
-			cl.log.lead(cl.nodes[0])
-			synctest.Wait()
-			if play, err := c.readPlay(&wirepb.RoomPlay{Game: "quiz"}); err != nil || play.Untimed != untimed {
-				t.Errorf("level %d: a room gets %v, %v", level, play, err)
-			}
-			if play, err := c.readOrder(&linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2}); err != nil || play.Untimed {
-				t.Errorf("level %d: a backend gets %v, %v", level, play, err)
-			}
-		})
-	}
-}
-
-func TestOrderNeedsALeaderAtItsLevel(t *testing.T) {
+	var creations atomic.Int32
 	bubble(t, 1, func(c *Config) {
-		withQuiz(state.LevelWide - 1)(c)
-		c.Play, c.Traits = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 2, nil }, nil // a game that needs no higher level itself
+		withQuiz(newest)(c)
+		c.Create = func(_ context.Context, _ *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
+			creations.Add(1)
+			go done(&linkpb.CreateTableReply{Refused: true, Permanent: true, Why: "the reason"}, nil)
+		}
 	}, func(t *testing.T, cl *cluster) {
-		for _, want := range []wirepb.Code{wirepb.Code_NOT_LEADER, wirepb.Code_LEVEL_LOW} {
-			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-			_, err := cl.nodes[0].c.OpenTable(ctx, &linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2})
-			cancel()
-			if game.CodeOf(err, wirepb.Code_OK) != want {
-				t.Errorf("%v, want %v", err, want)
-			}
-			cl.log.lead(cl.nodes[0])
-			synctest.Wait()
+		r := cl.nodes[0]
+		cl.log.lead(r)
+		synctest.Wait()
+		players := []uint64{r.guest(t).Player, r.guest(t).Player}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		_, err := r.c.OpenTable(ctx, &linkpb.OpenTable{Key: "k", Game: "quiz"}, players)
+		if game.CodeOf(err, 0) != wirepb.Code_RULES_INVALID || creations.Load() != 1 || !strings.Contains(err.Error(), "the reason") {
+			t.Errorf("%v after %d creations", err, creations.Load())
+		}
+	})
+}
+
+func TestUntimedRoomsDoNotApplyToBackends(t *testing.T) {
+	bubble(t, 1, func(c *Config) {
+		withQuiz(newest)(c)
+		c.Traits = func(string) game.Traits {
+			return game.Traits{MinSeats: 2, Scoring: game.Points, Policy: &game.Policy{UntimedRooms: true}}
+		}
+	}, func(t *testing.T, cl *cluster) {
+		c := cl.nodes[0].c
+		cl.log.lead(cl.nodes[0])
+		synctest.Wait()
+		if play, err := c.readPlay(&wirepb.RoomPlay{Game: "quiz"}); err != nil || !play.Untimed {
+			t.Errorf("a room gets %v, %v", play, err)
+		}
+		if play, err := c.readOrder(&linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2}); err != nil || play.Untimed {
+			t.Errorf("a backend gets %v, %v", play, err)
+		}
+	})
+}
+
+func TestOrderNeedsALeader(t *testing.T) {
+	bubble(t, 1, withQuiz(newest), func(t *testing.T, cl *cluster) {
+		_, err := cl.nodes[0].c.OpenTable(t.Context(), &linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2})
+		if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_NOT_LEADER {
+			t.Errorf("a follower says %v", err)
 		}
 	})
 }

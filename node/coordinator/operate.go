@@ -9,7 +9,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -42,7 +41,7 @@ func (c call) maintenance() error {
 		before := c.maintained().GetTesters()
 		added := slices.DeleteFunc(slices.Clone(plan.Testers), func(id uint64) bool { return slices.Contains(before, id) })
 		c.withPlayers(added, c.reply, func([]string) {
-			c.operate(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
+			c.put(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
 		})
 	case c.leads():
 		answer(&linkpb.Response{})
@@ -50,15 +49,6 @@ func (c call) maintenance() error {
 		c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 	}
 	return nil
-}
-
-// operate puts an operator's request into the log, if the cluster's level supports it.
-func (c *Coordinator) operate(r request) {
-	if c.leads() && !c.allows(versions.Rooms) {
-		r.answer(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "this needs cluster level 6; run `admin level raise`"})
-		return
-	}
-	c.put(r)
 }
 
 func (c *Coordinator) maintained() *linkpb.MaintainReply {
@@ -124,6 +114,6 @@ func (c *Coordinator) placeTogether(together *coordpb.PlaceTogether, reply func(
 			return
 		}
 		together.Purses = purses
-		c.operate(request{command: command, encode: (*Coordinator).placeReply, reply: reply})
+		c.put(request{command: command, encode: (*Coordinator).placeReply, reply: reply})
 	})
 }

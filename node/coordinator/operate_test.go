@@ -12,7 +12,6 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -66,29 +65,22 @@ func TestOversizedRequestsAreRefused(t *testing.T) {
 	})
 }
 
-// A replica of an earlier release halts at a field that it does not know.
-func TestShardsReportIsLoggedFromItsLevelOn(t *testing.T) {
+func TestShardsReportIsLogged(t *testing.T) {
 	players, aborters := []uint64{1}, []*linkpb.Position{{Player: 1, Seat: 1}}
 	for name, c := range map[string]struct {
-		report  *linkpb.TableEnded
-		needs   versions.Feature
-		logged  *coordpb.Ended
-		refused bool // below the level, instead of logged without the field
+		report *linkpb.TableEnded
+		logged *coordpb.Ended
 	}{
-		"abandoned":  {&linkpb.TableEnded{Abandoned: players}, versions.Rooms, &coordpb.Ended{Abandoned: players}, false},
-		"an abort":   {&linkpb.TableEnded{AbortedBy: 1}, versions.OpenTables, &coordpb.Ended{AbortedBy: 1}, true},
-		"positions":  {&linkpb.TableEnded{Aborters: aborters}, versions.Returns, &coordpb.Ended{Aborters: aborters}, false},
-		"reasons":    {&linkpb.TableEnded{Reasons: []string{"moved"}}, versions.Returns, &coordpb.Ended{Reasons: []string{"moved"}}, true},
-		"attendance": {&linkpb.TableEnded{Attendance: &linkpb.Attendance{Revision: 2}}, versions.Returns, &coordpb.Ended{Attendance: &linkpb.Attendance{Revision: 2}}, true},
+		"abandoned":  {&linkpb.TableEnded{Abandoned: players}, &coordpb.Ended{Abandoned: players}},
+		"an abort":   {&linkpb.TableEnded{AbortedBy: 1}, &coordpb.Ended{AbortedBy: 1}},
+		"positions":  {&linkpb.TableEnded{Aborters: aborters}, &coordpb.Ended{Aborters: aborters}},
+		"reasons":    {&linkpb.TableEnded{Reasons: []string{"moved"}}, &coordpb.Ended{Reasons: []string{"moved"}}},
+		"attendance": {&linkpb.TableEnded{Attendance: &linkpb.Attendance{Revision: 2}}, &coordpb.Ended{Attendance: &linkpb.Attendance{Revision: 2}}},
 	} {
 		c.report.Players, c.logged.Players = players, players
 		req := requestOf(link.MethodEnded, nil, c.report)
-		if got, err := read("node-1", req, c.needs.Level()); err != nil || !proto.Equal(got.GetEnded(), c.logged) {
+		if got, err := read("node-1", req, newest); err != nil || !proto.Equal(got.GetEnded(), c.logged) {
 			t.Errorf("%s is logged as %v, %v", name, got, err)
-		}
-		got, err := read("node-1", req, c.needs.Level()-1)
-		if (err != nil) != c.refused || err == nil && !proto.Equal(got.GetEnded(), &coordpb.Ended{Players: players}) {
-			t.Errorf("below its level, %s is logged as %v, %v", name, got, err)
 		}
 	}
 }
@@ -105,14 +97,10 @@ func TestOnlyAGuestsLogoutIsFinal(t *testing.T) {
 
 func TestOnlyATimedBanKeepsMatches(t *testing.T) {
 	for _, c := range []struct {
-		level uint32
 		ends  int64
 		keeps bool
-	}{{newest, 9, true}, {newest, token.Indefinite, false}, {versions.Growth.Level() - 1, 9, false}} {
-		atLevel := func(_ *studio, cfg *Config) {
-			cfg.Birth = func() Birth { return Birth{Cluster: "c1", Members: members("node-1"), Level: c.level} }
-		}
-		studioBubble(t, atLevel, func(t *testing.T, s *studio) {
+	}{{9, true}, {token.Indefinite, false}} {
+		studioBubble(t, nil, func(t *testing.T, s *studio) {
 			p := s.guest(t)
 			s.joinMatch(t, p, 1)
 			s.joinMatch(t, s.guest(t), 1)

@@ -12,7 +12,6 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -52,7 +51,7 @@ func (c *Coordinator) currentOverview(now time.Time) *cachedOverview {
 	o.list = sync.OnceValues(func() ([]byte, error) {
 		list := o.Reply()
 		for _, q := range slices.Concat(list.Queues, list.Correspondence) {
-			if c.cfg.alwaysSeatsUnratedBots(q) && c.allows(versions.FairResults) {
+			if c.cfg.alwaysSeatsUnratedBots(q) {
 				q.Rated = false
 			}
 			for _, m := range q.Modes {

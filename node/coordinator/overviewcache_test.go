@@ -196,8 +196,8 @@ func TestSettingsFollowTheLevel(t *testing.T) {
 	}
 	s.lead(true)
 	run()
-	if len(written) != 1 || lists(written[0]) != 0 {
-		t.Fatalf("at level 1: %v", written)
+	if len(written) != 2 || lists(written[0]) != 0 || lists(written[1]) == 0 {
+		t.Fatalf("from level 1 to the base level: %v", written)
 	}
 	for _, n := range []string{"node-1", "node-2", "node-3"} {
 		s.ask(requestOf("cluster.join", nil, &linkpb.Join{Name: n, Server: n + ".disk", Versions: levels(1, newest)}))
@@ -210,13 +210,13 @@ func TestSettingsFollowTheLevel(t *testing.T) {
 	})
 	s.step()
 	run()
-	if len(written) != 2 || lists(written[1]) == 0 {
+	if len(written) != 3 || lists(written[2]) == 0 {
 		t.Fatalf("raised: %v", written)
 	}
 	s.lead(false)
 	s.lead(true)
 	run()
-	if len(written) != 3 || !proto.Equal(written[1], written[2]) {
+	if len(written) != 4 || !proto.Equal(written[2], written[3]) {
 		t.Fatalf("the next leadership: %v", written)
 	}
 }

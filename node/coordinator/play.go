@@ -57,15 +57,7 @@ func (c *Coordinator) readPlay(m *wirepb.RoomPlay) (*coordpb.RoomPlay, error) {
 
 // readPrivate checks the settings of a private table. The log gets the complete rules, so that no replica needs the game.
 func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.RoomPlay, error) {
-	asked := &linkpb.CreateTable{WatchS: m.WatchS, Unwatched: m.Unwatched}
-	if m.Correspondence {
-		asked.Timers = &linkpb.Timers{Correspondence: true}
-	}
-	switch f, what := policy.Needs(asked, policy.Game{}); {
-	case !c.allows(f): // the settings need a higher cluster level, whichever game is played
-		return nil, c.levelLow(what, f)
-	case from.timeCredit != nil && !c.allows(versions.Liveness):
-		return nil, c.levelLow("time_credit", versions.Liveness)
+	switch {
 	case m.WatchS > maxWatch:
 		return nil, invalid("a spectator delay (watch_s) of %d seconds, at most %d", m.WatchS, maxWatch)
 	case len(m.Rules) > maxRoomRules:
@@ -86,8 +78,8 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 		Game: m.Game, Rules: rules, Seats: uint32(seats), Bots: m.Bots,
 		WatchS: m.WatchS, Unwatched: m.Unwatched,
 	}
-	if opened := m.WatchS != 0 || from.spectators != nil; !opened && c.allows(versions.Spectators) {
-		play.Unwatched = true // as policy.Private has it, also for a shard's leader of an earlier release
+	if opened := m.WatchS != 0 || from.spectators != nil; !opened {
+		play.Unwatched = true // as policy.Private has it
 	}
 	if play.Open, err = readOpen(m, from, declared); err != nil {
 		return nil, err
@@ -95,7 +87,7 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	if play.Hands, err = policy.RoundHands(declared, play.Open, m.Hands, from.hands); err != nil {
 		return nil, err
 	}
-	untimed := from.room && declared.UntimedRooms && c.allows(versions.Policies)
+	untimed := from.room && declared.UntimedRooms
 	if err := readOverrides(play, m, from, untimed); err != nil {
 		return nil, err
 	}
@@ -112,9 +104,6 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	}
 	if from.room && len(play.Data) > maxRoomData {
 		return nil, invalid("data of %d bytes, at most %d", len(play.Data), maxRoomData)
-	}
-	if f, what := privateNeeds(play, traits); !c.allows(f) {
-		return nil, c.levelLow(what, f)
 	}
 	if c.cfg.Traits == nil {
 		return play, nil
@@ -140,26 +129,6 @@ func readOpen(m *wirepb.RoomPlay, from origin, declared *game.Policy) (bool, err
 	return *cmp.Or(m.OpenSeats, &declared.OpenSeats) && excludedBy == "", nil
 }
 
-// privateNeeds returns the feature, and thus the cluster level, that a private table's settings require, with a description. It is
-// stricter than policy.Needs, because the coordinator's log must be able to hold the settings too.
-func privateNeeds(play *coordpb.RoomPlay, traits game.Traits) (f versions.Feature, what string) {
-	switch {
-	case policy.HasInventories(traits.Policy):
-		return versions.Inventories, "a game with inventories"
-	case policy.NeedsRounds(traits.Policy):
-		return versions.Rounds, "this game"
-	case play.Open:
-		return versions.OpenTables, "an open table"
-	case play.Timers.GetAborts():
-		return versions.Rounds, "aborts"
-	case play.Untimed, play.Timers != nil:
-		return versions.Policies, "a table with its own times"
-	case state.NeedsPolicy(traits):
-		return versions.Policies, "this game"
-	}
-	return policy.Needs(&linkpb.CreateTable{Data: play.Data}, policy.Game{Traits: traits, Seats: int(play.Seats)})
-}
-
 // readOverrides checks and stores the overrides of a private table. untimed is the default for a request that names no times.
 func readOverrides(play *coordpb.RoomPlay, m *wirepb.RoomPlay, from origin, untimed bool) error {
 	o := policy.Overrides{Reserve: duration(m.ReserveMs), Increment: duration(m.IncrementMs), Correspondence: m.Correspondence}
@@ -172,7 +141,7 @@ func readOverrides(play *coordpb.RoomPlay, m *wirepb.RoomPlay, from origin, unti
 	if from.autoPlay != nil {
 		o.AutoPlay, o.NoAutoPlay = *from.autoPlay, !*from.autoPlay
 	}
-	if from.aborts != nil && *from.aborts { // false need not be stored: it is a backend's default at every cluster level
+	if from.aborts != nil && *from.aborts { // false need not be stored: it is a backend's default
 		o.Aborts = from.aborts
 	}
 	o.CloseAfter, o.TimeCredit = *duration(&from.closeAfterMs), from.timeCredit

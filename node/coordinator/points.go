@@ -9,7 +9,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -20,9 +19,7 @@ import (
 // purses looks up the players' points and their ratings in the pool of the table that they start, and then calls next with those that are known.
 // busy means that overload has left some unknown, and that the stake or the choice of opponents depends on them.
 func (c *Coordinator) purses(st state.Start, next func(known []*coordpb.Purse, busy bool)) {
-	// Below versions.Policies, look up only if points are required: with ratings, a queue without a rating window would match only equals.
-	wanted := st.Least > 0 || c.allows(versions.Policies)
-	if !wanted || len(st.Players) == 0 || c.cfg.LookupIn == nil || !c.leads() {
+	if len(st.Players) == 0 || c.cfg.LookupIn == nil || !c.leads() {
 		next(nil, false)
 		return
 	}
@@ -68,10 +65,7 @@ func (c *Coordinator) putWithPoints(r request) {
 		case matchJoin != nil:
 			matchJoin.Rating = known[0].Rating
 		default:
-			join.Points = &known[0].Points
-			if c.allows(versions.Rooms) {
-				join.Rating = &known[0].Rating
-			}
+			join.Points, join.Rating = &known[0].Points, &known[0].Rating
 		}
 		if busy { // refuse even at the lowest stake, which is exempt from the points check only while the database is down
 			r.refuse(wirepb.Code_BUSY)

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -19,9 +18,9 @@ func (c *Coordinator) tellRecalled(done *state.Effects) {
 }
 
 // namesToRecall returns the names of players (0 = a bot), so that a command can seat them even if the coordinator has forgotten them.
-// It returns nil if the cluster does not support that. It calls Config.Identify only for players that are forgotten, and may then block.
+// It calls Config.Identify only for players that are forgotten, and may then block.
 func (c *Coordinator) namesToRecall(ctx context.Context, players []uint64) ([]string, error) {
-	if c.cfg.Identify == nil || !c.allows(versions.Growth) {
+	if c.cfg.Identify == nil {
 		return nil, nil
 	}
 	names := make([]string, len(players))

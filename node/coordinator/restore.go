@@ -8,7 +8,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -25,7 +24,7 @@ func (c *Coordinator) Searching() bool {
 }
 
 func (c *Coordinator) searchingLocked() bool {
-	return c.cfg.Renewed && c.allows(versions.Matches) && !c.state.MatchesFound()
+	return c.cfg.Renewed && !c.state.MatchesFound()
 }
 
 // Unrestored lists, by id, the matches that have no table, and those whose restored table a shard has yet to confirm.

@@ -34,9 +34,6 @@ func TestLoginReportsARoundThatEndedBeforeTheDisconnectWasKnown(t *testing.T) {
 		result.SeatResults = []*wirepb.SeatResult{
 			{Resigned: true, Forfeited: true}, {Moves: 3, AutoMoves: 1, Rating: &wirepb.RatingChange{Before: 1000, After: 1138}},
 		}
-		if known := knownResult(result, false); known.SeatResults != nil {
-			t.Errorf("below level 15 the log gets %v", known)
-		}
 		ended := &linkpb.TableEnded{Table: table, Players: []uint64{host.Player}, Result: result}
 		if command, _ := (call{Coordinator: r.c}).readEnded(ended); command.GetEnded().Result != nil {
 			t.Errorf("the log gets a result although no player is absent: %v", command)

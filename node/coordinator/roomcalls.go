@@ -9,20 +9,13 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // inRoom declares a method whose reply shows the player's room.
 func inRoom(read reader) method {
-	ifSupported := func(c call) (*coordpb.Command, error) {
-		if !c.allows(versions.Rooms) {
-			return nil, c.levelLow("a room", versions.Rooms)
-		}
-		return read(c)
-	}
-	return method{read: ifSupported, encode: (*Coordinator).roomReply, player: true, present: true}
+	return method{read: read, encode: (*Coordinator).roomReply, player: true, present: true}
 }
 
 // roomAct declares a room method whose request has a command number. fill copies the requested action into the command.
@@ -31,7 +24,7 @@ func roomAct[M any, P interface {
 	GetNumber() uint64
 }](fill func(call, P, *coordpb.RoomAct) error) method {
 	return inRoom(decoded(func(c call, m P) (*coordpb.Command, error) {
-		a := &coordpb.RoomAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Number: m.GetNumber(), OpenTables: c.openTables()}
+		a := &coordpb.RoomAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch(), Number: m.GetNumber(), OpenTables: c.req.GetOpenTables()}
 		if err := fill(c, m, a); err != nil {
 			return nil, err
 		}
@@ -75,7 +68,7 @@ func (c call) isListed(code uint32) bool {
 
 func (c call) publishRoom(m *wirepb.RoomPublishRequest, a *coordpb.RoomAct) (err error) {
 	a.What = &coordpb.RoomAct_Publish{Publish: m.GetListed()}
-	if m.GetListed() || !c.allows(versions.OpenRooms) { // a host can still unlist a room once the list is disabled
+	if m.GetListed() { // a host can still unlist a room once the list is disabled
 		return c.refuseRoomList()
 	}
 	a.Random, err = c.random()
@@ -109,7 +102,7 @@ func (c call) readyInRoom(m *wirepb.RoomReadyRequest, a *coordpb.RoomAct) error 
 		m.PlayRevision = 0
 	}
 	a.What = &coordpb.RoomAct_Ready{Ready: m.GetPlayRevision()}
-	a.Correspondence = m.GetCorrespondence() && c.allows(versions.Policies)
+	a.Correspondence = m.GetCorrespondence()
 	return nil
 }
 
@@ -120,9 +113,6 @@ func (c call) changeRoom(m *wirepb.RoomChangeRequest, a *coordpb.RoomAct) error 
 }
 
 func (c call) chooseSeat(m *wirepb.RoomSeatRequest, a *coordpb.RoomAct) error {
-	if !c.allows(versions.Policies) {
-		return c.levelLow("choosing a seat", versions.Policies)
-	}
 	choice := &coordpb.SeatChoice{}
 	if m.Seat != nil {
 		choice.Seat = min(*m.Seat, game.MaxSeats) + 1
@@ -132,9 +122,6 @@ func (c call) chooseSeat(m *wirepb.RoomSeatRequest, a *coordpb.RoomAct) error {
 }
 
 func (c call) sitDown(_ *wirepb.RoomSitRequest, a *coordpb.RoomAct) error {
-	if !c.allows(versions.OpenTables) {
-		return c.levelLow("an open table", versions.OpenTables)
-	}
 	a.What = &coordpb.RoomAct_Sit{Sit: true}
 	return nil
 }
@@ -146,10 +133,8 @@ func (c call) kickFromRoom(m *wirepb.RoomKickRequest, a *coordpb.RoomAct) error 
 
 func (c call) startRoom(m *wirepb.RoomStartRequest, a *coordpb.RoomAct) error {
 	a.What = &coordpb.RoomAct_Start{Start: true}
-	if c.allows(versions.Returns) {
-		a.MinMembers = m.GetMinMembers()
-	}
-	if m.GetCorrespondence() && c.allows(versions.Policies) {
+	a.MinMembers = m.GetMinMembers()
+	if m.GetCorrespondence() {
 		a.Correspondence, a.UnixMs = true, c.unixMs()
 	}
 	return nil
@@ -193,15 +178,6 @@ func (c *Coordinator) putValidated(r request) {
 		}
 		c.putWithPoints(r)
 	})
-}
-
-// levelLow returns LEVEL_LOW, which clients do not retry, because only an operator can raise the level. A follower returns
-// NOT_LEADER instead, because it may not know the current level.
-func (c *Coordinator) levelLow(what string, f versions.Feature) error {
-	if !c.leads() {
-		return game.Errorf(wirepb.Code_NOT_LEADER, "")
-	}
-	return game.Errorf(wirepb.Code_LEVEL_LOW, "%s needs level %d of the cluster", what, f)
 }
 
 // roomDetail explains the refusals that concern the list, chosen seats, correspondence matches and open tables.

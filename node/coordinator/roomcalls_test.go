@@ -7,35 +7,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
-
-// A feature that needs a higher cluster level is refused with a code that clients do not retry.
-func TestRoomsBelowTheirLevel(t *testing.T) {
-	for _, level := range []uint32{state.LevelRooms - 1, state.LevelWatchers - 1} {
-		old := func(c *Config) {
-			c.Birth = func() Birth {
-				return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3"), Level: level}
-			}
-		}
-		bubble(t, 2, old, func(t *testing.T, cl *cluster) {
-			leader, follower := cl.nodes[0], cl.nodes[1]
-			cl.log.lead(leader)
-			synctest.Wait()
-			req := requestOf("room.create", leader.guest(t), &wirepb.RoomCreateRequest{Number: 1, Play: &wirepb.RoomPlay{Game: "mahjong", Unwatched: true}})
-			if code := leader.do(t, req, new(wirepb.RoomReply)); code != wirepb.Code_LEVEL_LOW || !wire.Definite(code) {
-				t.Errorf("level %d: the leader says %v", level, code)
-			}
-			if code := follower.do(t, req, new(wirepb.RoomReply)); code != wirepb.Code_NOT_LEADER {
-				t.Errorf("level %d: a follower says %v", level, code)
-			}
-		})
-	}
-}
 
 // The room is pushed repeatedly to a player that a backend has placed, until the gateway reports the player as connected.
 func TestPlacedWhilePushesAreLost(t *testing.T) {

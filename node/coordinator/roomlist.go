@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -42,11 +41,8 @@ type options struct {
 
 // refuseRoomList returns why the cluster has no list of rooms, or nil.
 func (c *Coordinator) refuseRoomList() error {
-	switch {
-	case c.cfg.NoRoomList:
+	if c.cfg.NoRoomList {
 		return game.Errorf(wirepb.Code_UNKNOWN_METHOD, "room-list is disabled on this server")
-	case !c.allows(versions.OpenRooms):
-		return c.levelLow("the list of rooms", versions.OpenRooms)
 	}
 	return nil
 }

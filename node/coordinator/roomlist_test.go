@@ -12,7 +12,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -171,31 +170,6 @@ func TestRoomListSwitchedOff(t *testing.T) {
 		reply := &wirepb.RoomReply{}
 		if got := r.do(t, requestOf("room.publish", host, &wirepb.RoomPublishRequest{Number: 3}), reply); got != wirepb.Code_OK || reply.Room.Code == code {
 			t.Errorf("unlisting gets %v and %v", got, reply)
-		}
-	})
-}
-
-func TestRoomListBelowItsLevel(t *testing.T) {
-	old := func(c *Config) {
-		c.Birth = func() Birth {
-			return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3"), Level: uint32(versions.OpenRooms) - 1}
-		}
-	}
-	bubble(t, 1, old, func(t *testing.T, cl *cluster) {
-		r := cl.nodes[0]
-		cl.log.lead(r)
-		synctest.Wait()
-		p := r.guest(t)
-		for _, req := range []*linkpb.Request{
-			requestOf("room.list", nil, &wirepb.RoomListRequest{}), joinListed(p, 1), requestOf("room.publish", p, &wirepb.RoomPublishRequest{Number: 1}),
-		} {
-			if got := r.do(t, req, nil); got != wirepb.Code_LEVEL_LOW {
-				t.Errorf("%s: %v", req.Method, got)
-			}
-		}
-		command, err := call{Coordinator: r.c}.readEnded(&linkpb.TableEnded{Players: []uint64{1}, Absent: []uint64{1}, Result: &wirepb.RoundResult{}})
-		if ended := command.GetEnded(); err != nil || ended.Result != nil || ended.Absent != nil {
-			t.Errorf("the log would get %v, %v", command, err)
 		}
 	})
 }

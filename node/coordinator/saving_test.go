@@ -6,7 +6,6 @@ import (
 
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -19,9 +18,7 @@ func (unsaved) Flush(done func(error)) { done(errors.New("down")) }
 func TestOnlyAnAccountChangeNeedsItsRevocationSaved(t *testing.T) {
 	signer := new(recorder)
 	l := newStepped(t, func(c *Config) {
-		birth := c.Birth()
-		birth.Level = versions.Growth.Level()
-		c.Birth, c.Signer, c.Revocations = func() Birth { return birth }, signer, unsaved{}
+		c.Signer, c.Revocations = signer, unsaved{}
 	})
 	l.lead(true)
 	l.settle()

@@ -13,7 +13,6 @@ import (
 
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/wire/wirepb"
@@ -126,11 +125,6 @@ func TestBackendTurnsTheTimeCreditOff(t *testing.T) {
 		}
 		a, b := s.guest(t).Player, s.guest(t).Player
 		s.open(&linkpb.OpenTable{Correspondence: true, TimeCredit: new(true)}, rulesInvalid, a, b)
-		s.c.view.Store(&View{Members: &linkpb.Members{Level: versions.Liveness.Level() - 1}})
-		_, err := s.c.readOrder(&linkpb.OpenTable{Game: "poker", TimeCredit: new(false)}, []uint64{a, b})
-		if game.CodeOf(err, accepted) != wirepb.Code_LEVEL_LOW {
-			t.Errorf("below its level: %v", err)
-		}
 	})
 }
 

@@ -6,32 +6,27 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 )
 
 // SetQueues replaces the queues through the log. Players waiting for a table that is no longer offered lose their
 // ticket with QUEUE_CLOSED; seated players continue. If the queues are invalid, it returns an error, changes nothing
-// and does not call done. Otherwise done is called exactly once, from any goroutine, with OK, or BAD_REQUEST below
-// level 3. Leader only.
+// and does not call done. Otherwise done is called exactly once, from any goroutine. Leader only.
 func (c *Coordinator) SetQueues(queues []state.Queue, done func(*linkpb.Response)) error {
 	if err := c.CheckQueues(queues); err != nil {
 		return err
 	}
 	r := request{reply: done, command: &coordpb.Command{Body: &coordpb.Command_Queues{
-		Queues: &coordpb.Queues{Queues: state.QueueMessages(queues, max(versions.Presence.Level(), state.Level(c.View().Members)))},
+		Queues: &coordpb.Queues{Queues: state.QueueMessages(queues, c.level())},
 	}}}
 	c.put(r)
 	return nil
 }
 
-// CheckQueues returns an error if the queues are invalid, or unsupported at the cluster's level.
+// CheckQueues returns an error if the queues are invalid.
 func (c *Coordinator) CheckQueues(queues []state.Queue) error {
 	s := c.cfg.settings()
 	s.Queues = queues
-	if err := s.Validate(); err != nil {
-		return err
-	}
-	return state.CheckLevel(queues, state.Level(c.View().Members))
+	return s.Validate()
 }
 
 // QueuesFile returns the current queues in the format of queues.json, as this replica knows them.

@@ -1,7 +1,6 @@
 package coordinator
 
 import (
-	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -18,6 +17,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire"
@@ -38,7 +38,7 @@ func TestTraits(t *testing.T) {
 	var got strings.Builder
 	pin := func(method string, request protoreflect.MessageDescriptor) {
 		fmt.Fprintln(&got, method)
-		for _, situation := range []string{"filled", "empty", "damaged", "no player", "lapsed", "follower", "level 1", "level 6"} {
+		for _, situation := range []string{"filled", "empty", "damaged", "no player", "lapsed", "follower"} {
 			if situation != "lapsed" || strings.HasPrefix(method, "auth.") || method == link.MethodEnter { // an expired (lapsed) token family matters only to login methods
 				fmt.Fprintf(&got, "  %s: %s\n", situation, handleIn(t, situation, method, request))
 			}
@@ -70,9 +70,8 @@ var decoderText = regexp.MustCompile(`proto:.*`)
 
 // handleIn sends one request of a new guest to a new coordinator, and describes what happens.
 func handleIn(t *testing.T, situation, method string, request protoreflect.MessageDescriptor) string {
-	level := cmp.Or(map[string]uint32{"level 1": 1, "level 6": 6}[situation], 12)
 	s := newStepped(t, func(c *Config) {
-		c.Birth = func() Birth { return Birth{Cluster: "c1", Members: members("node-1"), Level: level} }
+		c.Birth = func() Birth { return Birth{Cluster: "c1", Members: members("node-1"), Level: versions.BaseLevel} }
 		c.Rand, c.Challenges = rand.NewChaCha8([32]byte{}), noParties{}
 		c.Play = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 2, nil }
 	})

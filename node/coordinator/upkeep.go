@@ -36,9 +36,7 @@ func (l *leadership) bootstrap() []*coordpb.Command {
 	}
 	birth := &coordpb.Birth{
 		Cluster: b.Cluster, Members: b.Members, LedShards: uint32(l.c.cfg.LedShards), Replicas: uint32(l.c.cfg.Replicas), LogMs: b.Log,
-	}
-	if b.Level > versions.FirstLevel { // omit the first level: a binary that supports only that level does not know the field
-		birth.Level = b.Level
+		Level: b.Level,
 	}
 	return []*coordpb.Command{{Body: &coordpb.Command_Birth{Birth: birth}}}
 }
@@ -51,6 +49,18 @@ func (l *leadership) checkBootstrap(commands []*coordpb.Command, done *state.Eff
 	}
 }
 
+// raiseToBase returns the commands that take the cluster of an earlier release to versions.BaseLevel. They exempt every member, because
+// the log has what the members reported before the upgrade. One that still runs a release without that level halts.
+func (l *leadership) raiseToBase() []*coordpb.Command {
+	members := l.c.View().Members
+	raise := &coordpb.Level{Level: versions.BaseLevel}
+	for _, m := range members.GetMembers() {
+		raise.Without = append(raise.Without, m.Name)
+	}
+	l.c.cfg.Logger.Warn("raising the cluster level to the lowest that this build serves", "from", state.Level(members), "level", raise.Level)
+	return []*coordpb.Command{{Body: &coordpb.Command_Level{Level: raise}}, l.takeOver(raise.Level)}
+}
+
 // settingsOrPresence rewrites the settings after a level raise or a script reload. Otherwise it logs
 // which waiting players have left or returned.
 func (l *leadership) settingsOrPresence() []*coordpb.Command {
@@ -58,7 +68,7 @@ func (l *leadership) settingsOrPresence() []*coordpb.Command {
 	if level > l.settings.level || l.redeclared(level) {
 		return []*coordpb.Command{l.takeOver(level)}
 	}
-	if !versions.Presence.At(level) || !l.agenda.Timed {
+	if !l.agenda.Timed {
 		return nil
 	}
 	var m *coordpb.Presence

@@ -90,8 +90,8 @@ func (v View) Changing() (groups []Changing) {
 func (v View) Wanted(id game.GroupID) (members []raftgroup.Member) {
 	if id == game.Coordinator {
 		for _, m := range v.Members.GetMembers() {
-			if votes := slices.Contains(v.Voters, m.Name); votes || !versions.Voters.At(state.Level(v.Members)) {
-				members = append(members, raftgroup.Member{ID: raftgroup.ServerID(m.Server), Voter: votes})
+			if slices.Contains(v.Voters, m.Name) {
+				members = append(members, raftgroup.Member{ID: raftgroup.ServerID(m.Server), Voter: true})
 			}
 		}
 		return members
@@ -117,9 +117,9 @@ func (s Shard) KeptBy(node string, onDisk bool) bool {
 	return slices.Contains(s.Replicas, node) || onDisk && s.Arranging != 0 && !planted.Is(planted.LeavesTooSoon)
 }
 
-// KeptBy is as Shard.KeptBy, for the coordinator's group. Below state.LevelLists all nodes are in that.
+// KeptBy is as Shard.KeptBy, for the coordinator's group.
 func (v View) KeptBy(node string, onDisk bool) bool {
-	return !versions.Voters.At(state.Level(v.Members)) || Shard{Replicas: v.Voters, Arranging: v.Arranging}.KeptBy(node, onDisk)
+	return Shard{Replicas: v.Voters, Arranging: v.Arranging}.KeptBy(node, onDisk)
 }
 
 // Surplus returns those of the groups on a node's disk that it is to keep no longer.
@@ -141,5 +141,5 @@ func (v View) Surplus(groups []raftgroup.GroupID, node string) (ids []raftgroup.
 	return ids
 }
 
-// allows reports whether the cluster's level, as this replica has applied it, allows a feature.
-func (c *Coordinator) allows(f versions.Feature) bool { return f.At(state.Level(c.View().Members)) }
+// level returns the cluster level whose formats a request's command may use. The log reaches versions.BaseLevel before any request.
+func (c *Coordinator) level() uint32 { return max(versions.BaseLevel, state.Level(c.View().Members)) }

@@ -20,7 +20,7 @@ func TestWanted(t *testing.T) {
 	}
 	v.Members.Members[1].Server = "b-2"
 	for id, want := range map[game.GroupID][]raftgroup.Member{
-		0: {{ID: "a-1", Voter: true}, {ID: "b-2", Voter: true}, {ID: "c-1", Voter: true}, {ID: "d-1"}, {ID: "e-1"}},
+		0: {{ID: "a-1", Voter: true}, {ID: "b-2", Voter: true}, {ID: "c-1", Voter: true}},
 		1: {{ID: "b-2", Voter: true}, {ID: "c-1", Voter: true}, {ID: "d-1", Voter: true}},
 		3: nil, // a closed shard
 		2: {{ID: "e-1", Voter: true}, {ID: "a-1", Voter: true}, {ID: "b-2", Voter: true}},
@@ -34,7 +34,7 @@ func TestWanted(t *testing.T) {
 // A node deletes a replica that is no longer assigned to it once the group has moved, and deletes nothing before it knows the cluster.
 func TestSurplus(t *testing.T) {
 	disk := []raftgroup.GroupID{0, 1, 2, 3, 4}
-	v := View{Cluster: "c", Shards: []Shard{
+	v := View{Cluster: "c", Voters: []string{"a"}, Shards: []Shard{
 		{ID: 1, Replicas: []string{"a", "b"}}, {ID: 2, Replicas: []string{"b", "c"}}, {ID: 3, Replicas: []string{"b", "c"}, Arranging: 7},
 	}}
 	if got, want := v.Surplus(disk, "a"), []raftgroup.GroupID{2, 4}; !slices.Equal(got, want) {

@@ -129,8 +129,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	n.signer.Once(keys.due)
 	n.matches, err = matches.New(matches.Config{
 		Results: n.store, Store: n.store, Pool: n.talks, Online: n.topics.Here, Tell: n.topics.Tell, Logger: n.log,
-		Chat:  matches.Chat{Off: n.off("chat"), Line: n.line, Report: n.chat.ReportNearby, Push: func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) }},
-		Level: func() uint32 { return n.raft.Level() }, // n.raft is opened later, but before any link
+		Chat: matches.Chat{Off: n.off("chat"), Line: n.line, Report: n.chat.ReportNearby, Push: func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) }},
 		Call: func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
 			return n.member.Call(ctx, group, method, 0, req, reply)
 		},

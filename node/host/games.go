@@ -13,6 +13,7 @@ import (
 	"teahouse/node/shard/scriptpool"
 	"teahouse/pkg/base/phase"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/mahjong/tablegame"
@@ -52,8 +53,7 @@ func gamesWith(own []game.Game, limit time.Duration) (map[string]game.Game, erro
 
 // versions returns the cluster levels and game versions that this binary supports, as reported to other nodes.
 func (n *node) versions() *linkpb.Versions {
-	levels := n.cfg.levels()
-	v := &linkpb.Versions{MinLevel: levels.Min, MaxLevel: levels.Max}
+	v := &linkpb.Versions{MinLevel: versions.BaseLevel, MaxLevel: n.cfg.levels().Max}
 	for _, name := range slices.Sorted(maps.Keys(n.games)) {
 		v.Games = append(v.Games, &linkpb.GameVersion{Name: name, Newest: n.games[name].Version()})
 	}

@@ -12,7 +12,6 @@ import (
 	"teahouse/node/services/people"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -81,9 +80,6 @@ func (n *node) muteChanged(player game.PlayerID, on bool) {
 
 // enforceBlock reports a new block to the coordinator's leader.
 func (n *node) enforceBlock(ctx context.Context, player, other game.PlayerID) error {
-	if !versions.Returns.At(n.clusterLevel()) {
-		return nil
-	}
 	payload, _ := proto.Marshal(&linkpb.Block{Other: uint64(other)}) // cannot fail: the message holds only a number
 	r, err := n.peers.Call(ctx, game.Coordinator, &linkpb.Request{Method: link.MethodBlock, Player: uint64(player), Payload: payload})
 	if err != nil || r.Code != wirepb.Code_OK {

@@ -84,8 +84,7 @@ func (n *Node) awaitSole(ctx context.Context, nodes <-chan registry.Snapshot, ow
 			case n.isOriginal(found):
 				return nil, n.markCopy(ctx, addr)
 			case found.presence == peer.Silent,
-				found.presence == peer.Unreachable && addresses[addr],
-				found.Name == n.name && found.Server == "": // a release that does not report its server id
+				found.presence == peer.Unreachable && addresses[addr]:
 				suspect = addr
 			}
 		}

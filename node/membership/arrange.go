@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
-	"teahouse/node/coordinator/state"
 	"teahouse/node/membership/leadership"
 	"teahouse/node/runtime/duty"
 	"teahouse/node/runtime/service"
@@ -17,7 +16,6 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -57,7 +55,7 @@ func (n *Node) arrange(ctx context.Context) error {
 				}
 			}
 			if !done && group.ID == game.Coordinator && group.Replaced {
-				break // below state.LevelLists the new disk learns its shards from the coordinator's log
+				break // the coordinator's quorum is repaired first
 			}
 		}
 		atRest := n.plan(ctx, n.coord.View())
@@ -136,10 +134,8 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	if len(want) == 0 {
 		return nil, fmt.Errorf("host: no node is assigned to group %d", id)
 	}
-	if level := state.Level(v.Members); versions.Voters.At(level) || id != game.Coordinator && versions.Scaling.At(level) {
-		if why := n.awaited(ctx, group, want, v.Members); why != "" {
-			return &linkpb.AlignReply{Waiting: why}, nil
-		}
+	if why := n.awaited(ctx, group, want, v.Members); why != "" {
+		return &linkpb.AlignReply{Waiting: why}, nil
 	}
 	if group.State().Term != term { // another node may have led it meanwhile
 		return nil, raftgroup.ErrNotLeader

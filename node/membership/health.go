@@ -9,10 +9,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/placement"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -265,7 +263,7 @@ func (h *health) rebalancing(v coordinator.View, caller string) string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	switch {
-	case v.Hold, !versions.Scaling.At(state.Level(v.Members)):
+	case v.Hold:
 		return ""
 	case !h.seen.Fit(time.Now(), caller):
 		return "the coordinator's leader has not found this node healthy yet"

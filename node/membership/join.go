@@ -64,6 +64,9 @@ func (n *Node) join(ctx context.Context, fresh bool) error {
 		}
 		return fmt.Errorf("host: %s: %w", n.server, errReplaced)
 	case wirepb.Code_BAD_REQUEST, wirepb.Code_NOT_FOUND:
+		if n.belowBase() {
+			retry.Sleep(ctx, levelWithin+verdictWithin) // as above, for refuseEarlierCluster
+		}
 		return fmt.Errorf("host: the cluster rejected %s: %w", n.name, err)
 	}
 	return err
@@ -127,7 +130,15 @@ func (n *Node) awaitReplaced(ctx context.Context) error {
 // OnMembers handles a member list from a link. A node that was paused and replaced meanwhile learns it here:
 // while another process uses the same name, the links of both break before a call could be answered.
 func (n *Node) OnMembers(m *linkpb.Members) {
-	n.heardLevel(state.Level(m))
+	level := state.Level(m)
+	if level < versions.BaseLevel {
+		select {
+		case n.lowLevel <- level:
+		default: // one is enough
+		}
+		return
+	}
+	n.heardLevel(level)
 	n.roster.Heard(m)
 	n.in.SetMembers(m) // home nodes depend on it, even if this node cannot reach the coordinator
 	if err := n.retired(m); err != nil {

@@ -1,7 +1,6 @@
 package membership
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -95,23 +94,13 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 	})
 }
 
-// gatewaySupports reports whether a gateway with a reported level is known to work at the cluster's. Releases 0.4.0 and 0.5.0 both
-// report none, so such a gateway counts as the older one.
-func gatewaySupports(reported, level uint32) bool {
-	return level <= cmp.Or(reported, versions.LevelBudgets)
-}
-
 // gatewayBlocks returns a message, with advice, for each gateway that does not support a cluster level and is not listed in without.
 func gatewayBlocks(gateways map[string]uint32, level uint32, without []string) (blocks []string) {
 	for _, name := range slices.Sorted(maps.Keys(gateways)) {
-		if gatewaySupports(gateways[name], level) || slices.Contains(without, name) {
+		if gateways[name] >= level || slices.Contains(without, name) {
 			continue
 		}
-		why := "runs release 0.5.0 or earlier"
-		if gateways[name] != 0 {
-			why = fmt.Sprintf("supports levels up to %d", gateways[name])
-		}
-		blocks = append(blocks, fmt.Sprintf("the gateway %s %s (upgrade it, or add --without %[1]s)", name, why))
+		blocks = append(blocks, fmt.Sprintf("the gateway %s supports levels up to %d (upgrade it, or add --without %[1]s)", name, gateways[name]))
 	}
 	return blocks
 }

@@ -96,9 +96,6 @@ func (n *Node) shareTables(ctx context.Context) error {
 
 func (n *Node) updateHeadroom(ctx context.Context) error {
 	level := state.Level(n.coord.View().Members)
-	if !versions.Balancing.At(level) {
-		return nil
-	}
 	facts := headroom.Facts{
 		Leaders: make(map[uint32]string), Tables: n.coord.Census, KindOf: n.coord.KindOf, Counting: !versions.Ledger.At(level), Full: n.load.full,
 	}

@@ -124,6 +124,7 @@ type Node struct {
 	applicants applicants
 	roll       roster.Roll
 	newLevel   chan uint32 // capacity 1: highest level in member lists from links
+	lowLevel   chan uint32 // capacity 1: a level below versions.BaseLevel in such a list
 	replaced   chan error  // capacity 1: why the node must stop; either ErrOutdated, or retired's error for a member list from a link
 	displaced  atomic.Bool // the registry shows another server under this name
 	leaving    atomic.Bool // the node transfers its leaderships and accepts no more
@@ -150,7 +151,7 @@ type Node struct {
 func New(cfg Config) *Node {
 	return &Node{
 		cfg: cfg, name: cfg.Name, server: cfg.Server, log: cfg.Logger, disk: cfg.Disk, used: cfg.Disk.Used(), directory: newDirectory(),
-		replaced: make(chan error, 1), newLevel: make(chan uint32, 1), keeping: make(chan struct{}, 1),
+		replaced: make(chan error, 1), newLevel: make(chan uint32, 1), lowLevel: make(chan uint32, 1), keeping: make(chan struct{}, 1),
 		shards: make(map[game.GroupID]*Replica), servingSince: make(map[game.GroupID]int64),
 	}
 }

@@ -13,7 +13,6 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -135,8 +134,6 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		}
 	}
 	switch {
-	case !versions.Scaling.At(state.Level(members)):
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d; adding and removing nodes requires level %d", state.Level(members), versions.Scaling)
 	case len(set) > 1:
 		return wirepb.Code_BAD_REQUEST, "one change at a time"
 	case m.Successor != "":

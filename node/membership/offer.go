@@ -28,7 +28,7 @@ const (
 	stalledTooLong = 100 * time.Millisecond
 )
 
-// The codes with which an up-to-date replica declines cluster.offer. A leader of release 0.8.0 or earlier goes by these alone.
+// The codes with which an up-to-date replica declines cluster.offer.
 const (
 	offerLacksGame    = wirepb.Code_NOT_OFFERED
 	offerLacksLink    = wirepb.Code_NOT_FOUND
@@ -48,7 +48,6 @@ func (n *Node) describe(group game.GroupID) *linkpb.Yield {
 		s.LacksTables, s.LacksPaused, s.Incompatible = uint32(running), uint32(paused), n.incompatible()
 	}
 	own.Standing = s
-	own.Troubled = s.CutOff || s.SlowDisk || s.Probation || s.KeepsLosing || leadership.FailingWork(own) != ""
 	return own
 }
 
@@ -82,8 +81,8 @@ func withReturning(linked []string, contacts []link.Contact, paused time.Duratio
 
 // replica returns the facts about a node that has described itself, and takes ownership of that description.
 func (n *Node) replica(group game.GroupID, name string, said *linkpb.Yield) leadership.Replica {
-	if said.Standing == nil { // release 0.8.0 or earlier
-		said.Standing = &linkpb.Standing{Probation: said.Troubled}
+	if said.Standing == nil { // the node has not answered
+		said.Standing = &linkpb.Standing{}
 	}
 	said.Standing.Probation = said.Standing.Probation || n.onProbation(name)
 	return leadership.Replica{Name: name, Yield: said, Preferred: n.Preferred(group) == name}
@@ -140,7 +139,7 @@ func (n *Node) targets(ctx context.Context, group *raftgroup.Group, asked reques
 	return all
 }
 
-// examine asks a node for its facts. Earlier releases tell less, and nothing but a code if they decline.
+// examine asks a node for its facts.
 func (n *Node) examine(ctx context.Context, group game.GroupID, name string, own *linkpb.Yield, asked request) target {
 	said, answer := new(linkpb.Yield), wirepb.Code_OK
 	if err := n.offer(ctx, name, group, own, said); err != nil {
@@ -150,21 +149,13 @@ func (n *Node) examine(ctx context.Context, group game.GroupID, name string, own
 	case proto.Size(said) > 0:
 	case name == asked.from:
 		said = asked.said
-	case answer != offerLacksLink:
+	default:
 		said.Gateways = own.Gateways
 	}
 	n.compareWorkOf(said)
-	counted := said.Standing != nil
 	t := target{Replica: n.replica(group, name, said), answer: answer}
 	t.Asks = name == asked.from
 	t.Ready = answer == wirepb.Code_OK || answer == offerLacksGame || answer == offerLacksLink || answer == offerIncompatible
-	t.Standing.Incompatible = t.Standing.Incompatible || answer == offerIncompatible
-	if answer == offerLacksGame && !counted {
-		t.Standing.LacksTables, t.Standing.LacksPaused = own.Standing.LacksTables, own.Standing.LacksPaused
-		if t.Standing.LacksPaused == 0 {
-			t.Standing.LacksTables = max(1, t.Standing.LacksTables)
-		}
-	}
 	return t
 }
 

@@ -44,7 +44,7 @@ func TestOperatorRaisesTheLevel(t *testing.T) {
 			c.Errorf("the gateways' metrics are %v", got)
 		}
 		c.wantError(raise(&linkpb.Level{Raise: newestLevel + 1}), "is the highest level of this release")
-		c.wantError(raise(&linkpb.Level{Raise: newestLevel}), "the gateway old runs release 0.5.0 or earlier")
+		c.wantError(raise(&linkpb.Level{Raise: newestLevel}), "the gateway old supports levels up to")
 		c.wantError(raise(&linkpb.Level{Raise: newestLevel, Without: []string{"typo"}}), `unknown node or gateway "typo"`)
 
 		other := "node-1"
@@ -266,24 +266,15 @@ func TestOperatorReplacesANode(t *testing.T) {
 	})
 }
 
-// Below level 9, a node learns the placement only from its own replica of the coordinator.
-func TestNodeJoinsAnOldCluster(t *testing.T) {
-	withCluster(t, 3, versions.Voters.Level()-1, func(c *cluster) {
-		c.start("node-4")
-		c.await("node-4 leads a shard", func() bool { return c.ledBy("node-4") != nil })
-	})
-}
-
 func TestSurplusShardIsAnnouncedOnlyIfThePlannerCanRetireIt(t *testing.T) {
 	withCluster(t, 1, newestLevel, func(c *cluster) {
 		surplus := placement.Cluster{Led: 1, Members: make([]placement.Member, 1), Shards: []placement.Shard{{Matches: 1}, {}}}
 		members := c.view().Members
 		for out, want := range map[*linkpb.NodesReply]string{
-			{Members: members}:                                             "choosing the shards to retire",
-			{Members: members, Next: "opening shard 3"}:                    "opening shard 3",
-			{Members: members, Hold: true}:                                 "",
-			{Members: members, Silent: []string{"node-2"}}:                 "",
-			{Members: &linkpb.Members{Level: versions.Growth.Level() - 1}}: "",
+			{Members: members}:                             "choosing the shards to retire",
+			{Members: members, Next: "opening shard 3"}:    "opening shard 3",
+			{Members: members, Hold: true}:                 "",
+			{Members: members, Silent: []string{"node-2"}}: "",
 		} {
 			if c.machines["node-1"].reportTransfers(out, surplus); out.Next != want {
 				c.Errorf("the operator reads %v, want %q", out, want)

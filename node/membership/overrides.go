@@ -10,14 +10,12 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/placement"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refuseOverride validates an operator's placement override, against node/coordinator/placement and the cluster level (state.LevelWishes).
+// refuseOverride validates an operator's placement override against node/coordinator/placement.
 func (n *Node) refuseOverride(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
 	if m.Move != nil {
 		if step, _ := n.move(m.Move); step.Empty() {
@@ -29,9 +27,6 @@ func (n *Node) refuseOverride(m *linkpb.Nodes, members *linkpb.Members) (wirepb.
 			return wirepb.Code_NOT_FOUND, m.Admit + " is not waiting to join; admin joins lists the nodes that are"
 		}
 		return wirepb.Code_OK, ""
-	}
-	if level := state.Level(members); !versions.Placement.At(level) {
-		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster runs at level %d, and this needs level %d: run admin level raise", level, versions.Placement)
 	}
 	plan, _ := n.coord.Planned()
 	stay := 0

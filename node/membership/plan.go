@@ -7,10 +7,8 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/placement"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -18,7 +16,7 @@ import (
 // plan asks the planner for one step and proposes it. It reports whether the planner has nothing to do or to wait for.
 func (n *Node) plan(ctx context.Context, v coordinator.View) (atRest bool) {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !versions.Scaling.At(state.Level(v.Members)) {
+	if !ok {
 		return true
 	}
 	cluster, number := n.coord.Planned()
@@ -33,7 +31,7 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) (atRest bool) {
 		return false
 	}
 	if lost != "" && !v.Hold {
-		evict := &coordpb.Tend{Node: lost, Drain: new(true), Evict: versions.Growth.At(state.Level(v.Members))}
+		evict := &coordpb.Tend{Node: lost, Drain: new(true), Evict: true}
 		stopped := slices.ContainsFunc(v.Members.GetMembers(), func(m *linkpb.Member) bool { return m.Name == lost && m.Stopped })
 		if stopped {
 			evict.Members = v.Members.GetNumber() // it may be returning

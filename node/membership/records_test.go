@@ -9,8 +9,6 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/placement"
-	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 )
 
 func TestTransferProgress(t *testing.T) {
@@ -48,7 +46,7 @@ func TestSlowDiskAndRejoinAreReportedForAWhile(t *testing.T) {
 
 func TestSilentNodeBlocksALevelOnlyWithAReplica(t *testing.T) {
 	v := coordinator.View{
-		Members: &linkpb.Members{Level: versions.Voters.Level()}, Voters: []string{"voter"}, Shards: []coordinator.Shard{{Replicas: []string{"host"}}},
+		Voters: []string{"voter"}, Shards: []coordinator.Shard{{Replicas: []string{"host"}}},
 	}
 	got := slices.DeleteFunc([]string{"voter", "host", "spare"}, func(name string) bool { return !hostsReplica(v, name) })
 	if !slices.Equal(got, []string{"voter", "host"}) {

@@ -21,23 +21,8 @@ const (
 	releaseChecks = 3
 )
 
-// releaser returns the release task, for a node whose coordinator replica has just started. Below state.LevelLists no view is stored
-// on disk, and replaying the log passes through old member lists, which may assign a current replica of this node elsewhere. So the
-// task waits until all entries that are now in the log are applied.
-func (n *Node) releaser() func(context.Context) error {
-	replayed := func() bool { return true }
-	if coord, runs := n.raft.Group(raftgroup.Coordinator); runs {
-		known := coord.Status().LastIndex
-		replayed = func() bool {
-			st := coord.Status()
-			return versions.Voters.At(state.Level(n.View().Members)) || st.Leader != "" && st.Applied >= max(known, st.Commit)
-		}
-	}
-	return func(ctx context.Context) error { return n.release(ctx, replayed) }
-}
-
 // release stops and deletes the replicas that are no longer assigned to this node.
-func (n *Node) release(ctx context.Context, replayed func() bool) error {
+func (n *Node) release(ctx context.Context) error {
 	seen := make(map[raftgroup.GroupID]int)
 	for {
 		select {
@@ -45,7 +30,7 @@ func (n *Node) release(ctx context.Context, replayed func() bool) error {
 			return nil
 		case <-phase.Next(releaseEvery):
 		}
-		if !replayed() {
+		if state.Level(n.View().Members) < versions.BaseLevel { // such a view may be from the middle of the log
 			continue
 		}
 		surplus := n.View().Surplus(n.disk.Groups(), n.name)

@@ -8,7 +8,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/placement"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
@@ -17,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// founders returns the initial members of the coordinator's group.
+// founders returns the initial members of the coordinator's group. A record from below versions.Voters includes the other nodes too.
 func founders(birth store.Birth) (members []raftgroup.Member) {
 	voters := placement.Voters(len(birth.Voters), 0)
 	for i, s := range birth.Voters {
@@ -32,7 +31,7 @@ func founders(birth store.Birth) (members []raftgroup.Member) {
 // is deleted later.
 func (n *Node) beginsWithReplica() bool {
 	founder := slices.ContainsFunc(founders(n.birth), func(m raftgroup.Member) bool { return m.ID == n.server })
-	return n.onDisk(game.Coordinator) || n.roster.View().Cluster == "" && (founder || !versions.Voters.At(n.raft.Level()))
+	return n.onDisk(game.Coordinator) || n.roster.View().Cluster == "" && founder
 }
 
 func (n *Node) onDisk(id game.GroupID) bool {
@@ -74,9 +73,5 @@ func (n *Node) fetched(from string, req *linkpb.Request) *linkpb.Response {
 
 // answering returns the Raft status of the coordinator's leader, completed with the cluster's members that are not in its group.
 func (n *Node) answering(group *raftgroup.Group) raftgroup.Status {
-	list := n.coord.View().Members
-	if !versions.Voters.At(state.Level(list)) {
-		return group.Status()
-	}
-	return n.roll.Complete(group.Status(), list, n.peers.Linked, time.Now())
+	return n.roll.Complete(group.Status(), n.coord.View().Members, n.peers.Linked, time.Now())
 }

@@ -18,6 +18,7 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/process/tracing"
 	"teahouse/pkg/store"
@@ -82,6 +83,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	run(n.watchDisk)
 	run(n.arrange)
 	run(n.awaitReplaced)
+	run(n.refuseEarlierCluster)
 	for _, service := range tasks.Services {
 		run(service)
 	}
@@ -110,7 +112,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		run(n.declareStalls)
 		run(n.fenceWithdrawn)
 		run(n.watchContact)
-		run(n.releaser())
+		run(n.release)
 		run(func(ctx context.Context) error { return n.in.Serve(ctx, n.port) })
 		run(tasks.AsMember)
 		if !restarted {
@@ -210,7 +212,10 @@ func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 			if err := n.retired(v.Members); err != nil {
 				return err
 			}
-			n.in.SetMembers(v.Members)
+			upgraded := state.Level(v.Members) >= versions.BaseLevel // see upgrade.go
+			if upgraded {
+				n.in.SetMembers(v.Members)
+			}
 			n.cfg.OnMembers(v.Members)
 			n.dial(func() { n.directory.keep(v.Members) })
 			if cache, ok := reg.(interface{ SetMembers(names []string) }); ok {
@@ -221,6 +226,9 @@ func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 				if err := n.startCoordinator(); err != nil {
 					return err
 				}
+			}
+			if !upgraded {
+				continue
 			}
 			for _, s := range v.Shards {
 				if err := n.startShard(ctx, &running, s); err != nil {

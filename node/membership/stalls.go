@@ -6,10 +6,8 @@ import (
 	"time"
 
 	"teahouse/node/coordinator"
-	"teahouse/node/coordinator/state"
 	"teahouse/node/runtime/duty"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -49,7 +47,7 @@ func (n *Node) declareStalls(ctx context.Context) error {
 		v := n.coord.View()
 		var stalled []uint32
 		counts, stalled = counts.check(v, n.peers.Leader)
-		if !versions.Growth.At(state.Level(v.Members)) || slices.Equal(stalled, v.Members.GetStalled()) {
+		if slices.Equal(stalled, v.Members.GetStalled()) {
 			return nil
 		}
 		err := logged(ctx, func(done func(*linkpb.Response)) { n.coord.SetStalled(stalled, done) })

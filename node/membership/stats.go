@@ -50,7 +50,7 @@ func (n *Node) Stats() (s Stats) {
 	}
 	gateways, level := n.contacts.GatewayLevels(), state.Level(n.coord.View().Members)
 	for _, name := range slices.Sorted(maps.Keys(gateways)) {
-		s.Gateways = append(s.Gateways, GatewayHealth{name, !gatewaySupports(gateways[name], level)})
+		s.Gateways = append(s.Gateways, GatewayHealth{name, gateways[name] < level})
 	}
 	return s
 }

@@ -2,7 +2,6 @@ package membership
 
 import (
 	"context"
-	"slices"
 	"sync"
 	"time"
 
@@ -58,7 +57,7 @@ func (n *Node) survey(ctx context.Context, v coordinator.View, members []*linkpb
 	asking.SetLimit(surveyAtOnce)
 	for _, m := range members {
 		asking.Go(func() error {
-			if reply := n.askReport(ctx, v, m); reply.GetServer() == m.Server {
+			if reply := n.askReport(ctx, m); reply.GetServer() == m.Server {
 				mu.Lock()
 				defer mu.Unlock()
 				replies[m.Name] = reply
@@ -71,7 +70,7 @@ func (n *Node) survey(ctx context.Context, v coordinator.View, members []*linkpb
 }
 
 // askReport returns one member's report, or nil.
-func (n *Node) askReport(ctx context.Context, v coordinator.View, m *linkpb.Member) *linkpb.ReplicasReply {
+func (n *Node) askReport(ctx context.Context, m *linkpb.Member) *linkpb.ReplicasReply {
 	if m.Name == n.name {
 		return n.report(n.name)
 	}
@@ -82,21 +81,8 @@ func (n *Node) askReport(ctx context.Context, v coordinator.View, m *linkpb.Memb
 	if err != nil {
 		return nil
 	}
-	switch r, err := n.peers.Ask(ctx, m.Name, &linkpb.Request{Method: link.MethodReplicas, Payload: payload}); {
-	case err != nil:
-		return nil
-	case r.Code == wirepb.Code_UNKNOWN_METHOD: // release 0.3.0 or earlier: a replica that could lead at once is in sync
-		reply.Server = m.Server
-		for _, s := range append([]coordinator.Shard{{Replicas: v.Voters}}, v.Shards...) {
-			switch {
-			case !slices.Contains(s.Replicas, m.Name):
-			case n.offer(ctx, m.Name, s.ID, new(linkpb.Yield), new(linkpb.Yield)) == nil:
-				reply.InSync = append(reply.InSync, uint32(s.ID))
-			default:
-				reply.CatchingUp = append(reply.CatchingUp, uint32(s.ID))
-			}
-		}
-	case r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil:
+	r, err := n.peers.Ask(ctx, m.Name, &linkpb.Request{Method: link.MethodReplicas, Payload: payload})
+	if err != nil || r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil {
 		return nil
 	}
 	n.clocks.note(m.Name, reply.NowUnixMs, time.Now())

@@ -8,7 +8,6 @@ import (
 	"teahouse/node/coordinator/placement"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -27,7 +26,7 @@ func (n *Node) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
 	switch left := n.coord.TransfersLeft(); {
 	case left > 0:
 		out.Transfers = describeTransfers(left)
-	case healthy && !out.Hold && versions.Growth.At(out.Members.GetLevel()) && hasSurplusMatches(plan):
+	case healthy && !out.Hold && hasSurplusMatches(plan):
 		out.Transfers = "choosing the shards to retire"
 	}
 	if out.Next == "" {

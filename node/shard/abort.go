@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -17,9 +16,6 @@ func (s *Shard) handleAbort(req *linkpb.Request, reply func(*linkpb.Response)) e
 	var m linkpb.EndTable
 	if err := decode(req, &m); err != nil {
 		return err
-	}
-	if !s.cfg.allows(versions.Budgets) {
-		return game.Errorf(wirepb.Code_BAD_REQUEST, "ending a table needs cluster level %d; see admin level", versions.Budgets)
 	}
 	if now, _ := s.known.has(game.TableID(req.GetTable())); !now && s.runtime.Status().Announced != 0 {
 		return game.Errorf(wirepb.Code_TABLE_GONE, "there is no such table")

@@ -2,22 +2,11 @@ package shard
 
 import (
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game/budget"
-	"teahouse/pkg/game/typed"
 )
-
-// maxMove is the size in bytes of the largest move that a player may send.
-func (c *Config) maxMove() int {
-	if !c.allows(versions.Budgets) {
-		return typed.MaxMove
-	}
-	return budget.Move
-}
 
 // budgetOldTables applies the size limits of package budget to the live tables created below level 11, once per term.
 func (l *leadership) budgetOldTables() {
-	if l.budgeted || !l.tookOver || l.takeover.running() || !l.s.cfg.allows(versions.Budgets) {
+	if l.budgeted || !l.tookOver || l.takeover.running() {
 		return
 	}
 	l.budgeted = true

@@ -276,22 +276,11 @@ func TestTableBeyondALimitEndsWithAReason(t *testing.T) {
 	})
 }
 
-// Below level 11 the old size limits of moves and views apply, because replicas of release 0.3.0 would refuse anything larger.
-func TestOldLimitsHoldBelowTheLevel(t *testing.T) {
-	bulky{view: typed.MaxView - 5, moves: 99}.run(t, "typed scripted", versions.LevelOpen, 2, func(t *testing.T, c *bulkyTable) {
-		c.want(c.call("table.move", tableID(1), 1, 1, c.scriptedMove(1, 1, `"`+strings.Repeat("m", typed.MaxMove)+`"`)), wirepb.Code_MOVE_MALFORMED)
-		if strings.HasSuffix(t.Name(), "scripted") { // a script's view does not escape "<", so it has five bytes to spare
-			c.play(5, "grow")
-		}
-		if code := c.move("grow"); code != wirepb.Code_INTERNAL || len(c.results.voids()) > 0 {
-			t.Errorf("an oversized view gives %v and voids %v", code, c.results.voids())
-		}
-	})
-}
-
 func TestEndlessDesertedTableRestsAndEnds(t *testing.T) {
 	bulky{moves: 9}.run(t, "typed scripted", versions.LevelOpen, 2, func(t *testing.T, c *bulkyTable) {
 		c.level.Store(versions.LevelBudgets) // the table is older than the level
+		c.lead(1)
+		c.lead(0) // the first leader after the upgrade
 		c.shards[0].GatewayDown("gw")
 		time.Sleep(People().Deserted + 20*time.Second)
 		before := c.entryCount()

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,9 +16,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/runtime/leader"
+	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -37,6 +40,8 @@ const (
 
 // cluster is a few replicas of a shard over an in-memory log.
 type cluster struct {
+	oldLevel *atomic.Uint32 // the level for loggedAt; nil = entries stay as they are
+
 	t      *testing.T
 	cancel context.CancelFunc
 	runs   sync.WaitGroup
@@ -80,6 +85,9 @@ type nodeLog struct {
 
 func (l nodeLog) Propose(data []byte) leader.Future {
 	p := &proposal{done: make(chan struct{})}
+	if level := l.c.oldLevel; level != nil {
+		data = loggedAt(level.Load(), data)
+	}
 	l.c.runs.Go(func() {
 		time.Sleep(time.Millisecond) // simulated disk latency
 		l.c.mu.Lock()
@@ -113,6 +121,29 @@ func (l nodeLog) Propose(data []byte) leader.Future {
 		}
 	})
 	return p
+}
+
+// loggedAt removes from an entry the rules and fields that a leader of an earlier release did not log at a cluster level.
+func loggedAt(level uint32, data []byte) []byte {
+	b := new(tablepb.Batch)
+	if versions.Stalls.At(level) || proto.Unmarshal(data, b) != nil {
+		return data
+	}
+	b.Executable = 0
+	for i, raw := range b.Commands {
+		c := new(tablepb.Command)
+		if proto.Unmarshal(raw, c) != nil || c.GetCheck() == nil && c.GetCreate().GetTiming() == nil {
+			continue
+		}
+		if check := c.GetCheck(); check != nil {
+			check.State = nil
+		} else if timing := c.GetCreate().Timing; !versions.Budgets.At(level) {
+			timing.Budgeted, timing.Pinned, timing.Rounds, timing.Clock.Declared = false, nil, nil, false
+		}
+		b.Commands[i], _ = proto.Marshal(c)
+	}
+	data, _ = proto.Marshal(b)
+	return data
 }
 
 // appendLocked commits an entry and applies it on one replica after another. The caller holds mu.

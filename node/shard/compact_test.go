@@ -16,7 +16,6 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store/storetest"
 )
@@ -124,10 +123,6 @@ func TestOnlyItsOwnBuildTrustsACompactSnapshot(t *testing.T) {
 			if _, err := restoredBy(t, build, cfg, compact[:len(compact)-1]); err == nil {
 				t.Errorf("the %s build accepts a truncated snapshot", build)
 			}
-		}
-		cfg.Level = func() uint32 { return versions.LevelBudgets }
-		if !bytes.Equal(compacted(t, cfg, compact), plain) {
-			t.Error("the snapshot is compact below its level")
 		}
 	})
 }

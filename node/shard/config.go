@@ -75,11 +75,11 @@ type Config struct {
 	// Announce reports that this node leads the group in term or, if withdrawn is set, that it no longer does.
 	// It must neither block nor call the Shard.
 	Announce func(term uint64, withdrawn bool)
-	// Level returns the cluster's level, which bounds what may be written into the log. It must not
+	// Level returns the cluster's level, at least versions.BaseLevel, which bounds what may be written into the log. It must not
 	// block. Default: the highest that this binary knows.
 	Level func() uint32
-	// Build identifies this executable, or returns "". With it, snapshots are compact from cluster level versions.Growth on; replicas with
-	// equal states may then write different bytes. Optional.
+	// Build identifies this executable, or returns "". With it, snapshots are compact; replicas with equal
+	// states may then write different bytes. Optional.
 	Build func() string
 	// Voters returns the shard's other voting replicas, which confirm the results of third-party games. Called in Pool. Default: none.
 	Voters func() []Voter
@@ -251,9 +251,6 @@ const lagStep = 20
 
 // lag returns the round-trip time that came with a request, in ms, capped at table.MaxGrace and rounded down to lagStep.
 func (c *Config) lag(req *linkpb.Request) uint32 {
-	if !c.allows(versions.Clocks) {
-		return 0
-	}
 	return min(req.GetLagMs(), table.MaxGrace) / lagStep * lagStep
 }
 

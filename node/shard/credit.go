@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -40,7 +39,7 @@ func (l *leadership) logTimeAgo(d time.Duration) uint64 {
 
 // suspect notes the loss of some attachments, and displaces those that are still lost after displaceAfter.
 func (l *leadership) suspect(list []watched, cause loss) {
-	if len(list) == 0 || !l.s.cfg.allows(versions.Liveness) {
+	if len(list) == 0 {
 		return
 	}
 	for _, w := range list {

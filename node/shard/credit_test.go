@@ -9,7 +9,6 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -20,11 +19,10 @@ type disruption struct {
 	heard  atomic.Pointer[time.Time] // when the gateway was last heard on an open link; nil = it is not silent
 }
 
-func testDisruption(t *testing.T, level uint32, timers *linkpb.Timers, test func(*disruption)) {
+func testDisruption(t *testing.T, timers *linkpb.Timers, test func(*disruption)) {
 	synctest.Test(t, func(t *testing.T) {
 		o := new(disruption)
 		o.cluster = newCluster(t, 2, func(cfg *Config) {
-			cfg.Level = func() uint32 { return level }
 			cfg.Silent = func() map[string]time.Duration {
 				if heard := o.heard.Load(); heard != nil {
 					return map[string]time.Duration{"gw": time.Since(*heard)}
@@ -90,7 +88,7 @@ func TestServerFailuresCostNoTurn(t *testing.T) {
 	} {
 		for _, away := range []time.Duration{500 * time.Millisecond, 9 * time.Second, 25 * time.Second} {
 			t.Run(name+"/"+away.String(), func(t *testing.T) {
-				testDisruption(t, versions.Levels().Max, nil, func(o *disruption) {
+				testDisruption(t, nil, func(o *disruption) {
 					fault(o)
 					time.Sleep(away)
 					if left := o.resume(); left < 3*time.Second || left > 6*time.Second {
@@ -117,7 +115,7 @@ func TestCreditCountsFromTheLastContact(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			testDisruption(t, versions.Levels().Max, &linkpb.Timers{TurnMs: 60_000}, func(o *disruption) {
+			testDisruption(t, &linkpb.Timers{TurnMs: 60_000}, func(o *disruption) {
 				fault(o)
 				time.Sleep(500 * time.Millisecond)
 				if left := o.resume(); (left - 56*time.Second).Abs() > 10*time.Millisecond {
@@ -129,31 +127,28 @@ func TestCreditCountsFromTheLastContact(t *testing.T) {
 }
 
 func TestFailuresWithoutCredit(t *testing.T) {
-	latest := versions.Levels().Max
 	for name, c := range map[string]struct {
-		level  uint32
 		timers *linkpb.Timers
 		fault  func(*disruption)
 	}{
-		"the client closes":           {latest, nil, func(o *disruption) { o.closeSession(false) }},
-		"it closes before a failure":  {latest, nil, func(o *disruption) { o.closeSession(false); o.kill() }},
-		"it closes before a takeover": {latest, nil, func(o *disruption) { o.lead(1); o.closeSession(false) }},
-		"it detaches before a failure": {latest, nil, func(o *disruption) {
+		"the client closes":           {nil, func(o *disruption) { o.closeSession(false) }},
+		"it closes before a failure":  {nil, func(o *disruption) { o.closeSession(false); o.kill() }},
+		"it closes before a takeover": {nil, func(o *disruption) { o.lead(1); o.closeSession(false) }},
+		"it detaches before a failure": {nil, func(o *disruption) {
 			o.want(o.call("table.detach", tableID(1), 11, 1, &wirepb.DetachRequest{}), wirepb.Code_OK)
 			o.kill()
 		}},
-		"the gateway still has it": {latest, nil, func(o *disruption) { o.kill(); o.reattach(sessionOf(11)) }},
-		"the credit is off":        {latest, &linkpb.Timers{NoTimeCredit: true}, (*disruption).kill},
-		"release 0.7.0":            {versions.Liveness.Level() - 1, nil, (*disruption).kill},
+		"the gateway still has it": {nil, func(o *disruption) { o.kill(); o.reattach(sessionOf(11)) }},
+		"the credit is off":        {&linkpb.Timers{NoTimeCredit: true}, (*disruption).kill},
 	} {
 		t.Run(name, func(t *testing.T) {
-			testDisruption(t, c.level, c.timers, func(o *disruption) {
+			testDisruption(t, c.timers, func(o *disruption) {
 				c.fault(o)
 				time.Sleep(7 * time.Second)
 				if left := o.resume(); left != 0 {
 					t.Errorf("the player has %v left", left)
 				}
-				if noneAtAll := c.timers != nil || c.level < latest; noneAtAll && o.displacements() != 0 {
+				if c.timers != nil && o.displacements() != 0 {
 					t.Errorf("the log has %d Displace commands", o.displacements())
 				}
 			})
@@ -162,7 +157,7 @@ func TestFailuresWithoutCredit(t *testing.T) {
 }
 
 func TestAutoPlayStartsAfterTheCredit(t *testing.T) {
-	testDisruption(t, versions.Levels().Max, &linkpb.Timers{TurnMs: 600_000}, func(o *disruption) {
+	testDisruption(t, &linkpb.Timers{TurnMs: 600_000}, func(o *disruption) {
 		o.kill()
 		o.resume()
 		time.Sleep(29 * time.Second)
@@ -181,7 +176,7 @@ func TestAutoPlayStartsAfterTheCredit(t *testing.T) {
 
 // A displaced seat gets no pushes, so a gateway that still has its session must learn to attach it again.
 func TestDisplacedSessionMustAttachAgain(t *testing.T) {
-	testDisruption(t, versions.Levels().Max, nil, func(o *disruption) {
+	testDisruption(t, nil, func(o *disruption) {
 		o.freeze()
 		time.Sleep(2500 * time.Millisecond)
 		o.heard.Store(nil)
@@ -202,7 +197,7 @@ func TestASlowGatewayAddsNothingToTheLog(t *testing.T) {
 		"it confirms slowly": func(o *disruption) { o.lead(1) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			testDisruption(t, versions.Levels().Max, &linkpb.Timers{TurnMs: 60_000}, func(o *disruption) {
+			testDisruption(t, &linkpb.Timers{TurnMs: 60_000}, func(o *disruption) {
 				fault(o)
 				time.Sleep(time.Second)
 				o.want(o.call("table.move", tableID(1), 11, 1, &wirepb.MoveRequest{Number: 1, Prompt: o.prompt, Move: []byte{2}}), wirepb.Code_OK)

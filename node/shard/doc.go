@@ -43,7 +43,7 @@
 //   - Once the database has the match, each replica keeps only its compressed bytes, until a command decodes it
 //     (state/sleep.go). A match stays decoded outside a hand, while it has spectators, above 256 KiB, or if its game
 //     fails to restore the hand.
-//   - From level 12, shard snapshots hold those bytes. Only the executable that wrote them skips decoding and checking every
+//   - Shard snapshots hold those bytes. Only the executable that wrote them skips decoding and checking every
 //     match, and only on Linux (state/compact.go).
 //   - A new leader visits only the matches that are awake.
 //   - A leader with only matches wakes at least every 10 s. So a leader change adds at most 10 s to the clocks, besides the

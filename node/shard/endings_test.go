@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/store"
@@ -34,7 +33,7 @@ func (w golf) Call(ctx context.Context, r *script.Request) (*script.Reply, error
 	return &script.Reply{Carry: []byte(`"` + hiddenState + `"`), EndsRound: r.Hand == 2, Places: []int64{0, 9}}, nil
 }
 
-func golfCluster(t *testing.T, level uint32) (*cluster, golf) {
+func golfCluster(t *testing.T) (*cluster, golf) {
 	w := golf{newTally(1), new(atomic.Bool)}
 	w.Describe().AfterHand = true
 	c := newCluster(t, 2, func(cfg *Config) {
@@ -42,26 +41,15 @@ func golfCluster(t *testing.T, level uint32) (*cluster, golf) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		cfg.Games, cfg.Level = map[string]game.Game{"tiny": g}, func() uint32 { return level }
+		cfg.Games = map[string]game.Game{"tiny": g}
 	})
 	c.lead(0)
 	return c, w
 }
 
-func TestAfterHandNeedsItsLevel(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c, _ := golfCluster(t, versions.Growth.Level())
-		defer c.close()
-		r := c.createReply(c.call("cluster.create", 0, 0, 0, createTable(1, "bench", ``, 9, 1, 2)))
-		if !r.Refused || !r.Permanent || !strings.Contains(r.Why, "level 13") {
-			t.Errorf("the reply is %v", r)
-		}
-	})
-}
-
 func TestNewLeaderConcludesAHand(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c, w := golfCluster(t, versions.Endings.Level())
+		c, w := golfCluster(t)
 		defer c.close()
 		w.down.Store(true)
 		c.seatScripted(createTable(1, "bench", ``, 9, 1, 2))
@@ -104,32 +92,30 @@ func (r ratedResults) RatingChanges(context.Context, store.HandKey) ([]*store.Ra
 }
 
 func TestResultHasTheSettledRatings(t *testing.T) {
-	for level, want := range map[uint32]int64{versions.Liveness.Level(): 927, versions.FairResults.Level(): 0} {
-		synctest.Test(t, func(t *testing.T) {
-			reads := new(atomic.Int32)
-			var result atomic.Pointer[wirepb.RoundResult]
-			c := newCluster(t, 2, func(cfg *Config) {
-				ended := cfg.Ended
-				cfg.Results, cfg.Level = ratedResults{cfg.Results, reads}, func() uint32 { return level }
-				cfg.Ended = func(ctx context.Context, e *linkpb.TableEnded) error {
-					result.Store(e.Result)
-					return ended(ctx, e)
-				}
-			})
-			defer c.close()
-			c.lead(0)
-			c.create(createTable(1, "bench", ``, 2, 1, 2, 3, 4), false)
-			// A round without a move or a resignation would be unrated.
-			c.want(c.call("table.move", tableID(1), 1, 1, &wirepb.MoveRequest{Number: 1, Resign: true}), wirepb.Code_OK)
-			time.Sleep(time.Hour) // auto-play finishes the round
-			c.equal()
-			var got int64
-			if seats := result.Load().GetSeatResults(); seats != nil {
-				got = seats[1].GetRating().GetAfter()
-			}
-			if got != want || (reads.Load() == 2) != (want != 0) {
-				t.Errorf("level %d: the result is %v after %d reads", level, result.Load(), reads.Load())
+	synctest.Test(t, func(t *testing.T) {
+		reads := new(atomic.Int32)
+		var result atomic.Pointer[wirepb.RoundResult]
+		c := newCluster(t, 2, func(cfg *Config) {
+			ended := cfg.Ended
+			cfg.Results = ratedResults{cfg.Results, reads}
+			cfg.Ended = func(ctx context.Context, e *linkpb.TableEnded) error {
+				result.Store(e.Result)
+				return ended(ctx, e)
 			}
 		})
-	}
+		defer c.close()
+		c.lead(0)
+		c.create(createTable(1, "bench", ``, 2, 1, 2, 3, 4), false)
+		// A round without a move or a resignation would be unrated.
+		c.want(c.call("table.move", tableID(1), 1, 1, &wirepb.MoveRequest{Number: 1, Resign: true}), wirepb.Code_OK)
+		time.Sleep(time.Hour) // auto-play finishes the round
+		c.equal()
+		var got int64
+		if seats := result.Load().GetSeatResults(); seats != nil {
+			got = seats[1].GetRating().GetAfter()
+		}
+		if got != 927 || reads.Load() != 2 {
+			t.Errorf("the result is %v after %d reads", result.Load(), reads.Load())
+		}
+	})
 }

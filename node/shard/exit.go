@@ -8,18 +8,9 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 )
-
-// exitOf returns what the database must have before a player is freed early from a table, or nil. The caller holds Shard.mu.
-func (s *Shard) exitOf(t *table.Table, player uint64) *store.MatchExit {
-	if !s.cfg.allows(versions.Growth) { // a node of an earlier release would neither render the webhook nor close the record
-		return nil
-	}
-	return t.Exit(game.PlayerID(player))
-}
 
 // recordExit stores a departure from a match; it is idempotent.
 func (s *Shard) recordExit(ctx context.Context, e *store.MatchExit) error {

@@ -7,8 +7,6 @@ import (
 
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
-	"teahouse/node/table/tablepb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -113,16 +111,8 @@ func (l *leadership) supervise(t *table.Table) (running bool) {
 	case t.Quarantined() && v.voiding[id]:
 	case t.Stalled(): // a stalled match is not voided; see pauseUnplayable
 	case t.Correspondence() && t.Scripted() && !t.Quarantined(): // a match whose script is missing is paused, not withdrawn
-	case !v.voiding[id] && lacks(l.s.cfg.Games, state.FactsOf(t)) && (t.Pinned() || l.s.cfg.allows(versions.Budgets)):
+	case !v.voiding[id] && lacks(l.s.cfg.Games, state.FactsOf(t)):
 		l.voidUnplayable(t)
-	case t.Quarantined() && !l.s.cfg.allows(versions.OpenGames):
-		v.voiding[id] = true
-		l.after(time.Second, func() {
-			delete(v.voiding, id)
-			l.s.mu.Lock()
-			defer l.s.mu.Unlock()
-			l.s.touched = append(l.s.touched, id)
-		})
 	case t.Quarantined():
 		v.voiding[id] = true
 		l.command(t.Voiding(), func(*leadership) { delete(v.voiding, id) })
@@ -157,20 +147,8 @@ func (l *leadership) queueChecks() {
 			if t.Unconfirmed() {
 				applied = func(l *leadership) { l.announceCommit(id) }
 			}
-			_ = l.s.inspectLocked(t, func() error { l.command(l.checking(t), applied); return nil }) // a failure quarantines the table
+			_ = l.s.inspectLocked(t, func() error { l.command(t.Checking(), applied); return nil }) // a failure quarantines the table
 		}
 	}
 	l.commands = append(l.commands, others...)
-}
-
-// checking returns a table's Check in the format of the cluster level.
-func (l *leadership) checking(t *table.Table) *tablepb.Command {
-	c := t.Checking()
-	if check := c.GetCheck(); !t.Pinned() && !l.s.cfg.allows(versions.Budgets) {
-		check.Outcome, check.Build, check.Inherited = 0, 0, false
-	}
-	if !l.s.cfg.allows(versions.Stalls) {
-		c.GetCheck().State = nil
-	}
-	return c
 }

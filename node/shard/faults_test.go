@@ -96,9 +96,10 @@ func faultCluster(t *testing.T, level *atomic.Uint32, games ...game.Game) (*clus
 		cfg.Games, games = map[string]game.Game{"tiny": games[0]}, games[1:]
 		cfg.Logger = slog.New(slog.NewTextHandler(log, nil))
 		if level != nil {
-			cfg.Level = level.Load
+			cfg.Level = func() uint32 { return max(level.Load(), versions.BaseLevel) }
 		}
 	})
+	c.oldLevel = level
 	c.lead(0)
 	return c, log
 }
@@ -139,24 +140,6 @@ func TestHangIsVoidedOnlyByTheLeader(t *testing.T) {
 			})
 		}
 	}
-}
-
-func TestHungTableWaitsForTheLevel(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var level atomic.Uint32
-		level.Store(versions.LevelOpen - 1)
-		c, _ := faultCluster(t, &level, buggyGame{bug: failOnce("Move", &panics.Hang{})})
-		defer c.close()
-		c.create(botTable(1, 1), false)
-		c.create(botTable(2, 1), false)
-		time.Sleep(time.Minute)
-		if n, _ := c.results.count(); n != 1 || len(c.results.voids()) != 0 {
-			t.Errorf("below the level: %d hands settled, voided %v", n, c.results.voids())
-		}
-		level.Store(versions.LevelOpen)
-		time.Sleep(10 * time.Minute)
-		wantOutcome(t, c, 1, 1)
-	})
 }
 
 func TestPanicOutsideACommandVoidsTheTable(t *testing.T) {

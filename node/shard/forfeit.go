@@ -3,9 +3,7 @@ package shard
 import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // handleForfeit resigns or removes a player for the coordinator, or closes or regroups an open table.
@@ -14,20 +12,11 @@ func (s *Shard) handleForfeit(req *linkpb.Request, reply func(*linkpb.Response))
 	if err := decode(req, &m); err != nil {
 		return err
 	}
-	if !s.cfg.allows(versions.Matches) {
-		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "a forfeit needs level %d, which this node has not reached", versions.Budgets)
-	}
-	if open := m.GetTicket() != 0 || m.GetCloses(); open && !s.cfg.allows(versions.OpenTables) {
-		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "an open table needs level %d, which this node has not reached", versions.OpenTables)
-	}
 	if s.runtime.Term() != 0 && s.known.isStalled(game.TableID(req.GetTable())) {
 		return errStalled
 	}
 	forfeit := &linkpb.Forfeit{Player: m.GetPlayer(), Ticket: m.GetTicket(), Closes: m.GetCloses()} // a field that this binary does not know would halt the replicas
 	if r := m.GetRegroup(); r != nil {
-		if !s.cfg.allows(versions.Returns) {
-			return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "moving players needs level %d, which this node has not reached", versions.Returns)
-		}
 		forfeit.Regroup = &linkpb.Regroup{Revision: r.Revision, Moves: r.Moves, Offers: r.Offers}
 	}
 	propose := func() error {

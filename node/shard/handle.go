@@ -3,7 +3,6 @@ package shard
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 
 	"google.golang.org/protobuf/proto"
 
@@ -17,6 +16,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/fair"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
@@ -47,12 +47,12 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 			return err
 		}
 	}
-	if len(m.Move) > s.cfg.maxMove() && json.Valid(m.Move) { // the limit counts UTF-8, not the escapes of the client's encoder
+	if len(m.Move) > budget.Move && json.Valid(m.Move) { // the limit counts UTF-8, not the escapes of the client's encoder
 		m.Move = utf8json.Unescape(m.Move)
 	}
 	m.Move = s.withPlainIntegers(game.TableID(req.GetTable()), m.Move)
-	if most := s.cfg.maxMove(); len(m.GetMove()) > most {
-		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move of %d bytes, at most %d", len(m.GetMove()), most)
+	if len(m.GetMove()) > budget.Move {
+		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move of %d bytes, at most %d", len(m.GetMove()), budget.Move)
 	}
 	if len(m.GetNonce()) > fair.MaxNonce {
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "a nonce of %d bytes, at most %d", len(m.GetNonce()), fair.MaxNonce)
@@ -62,18 +62,6 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 	}
 	if _, known := wirepb.TableAction_name[int32(m.GetAction())]; !known { // an unknown action would halt the replicas too
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "action %d is not known", m.GetAction())
-	}
-	if m.GetAction() != wirepb.TableAction_ACTION_UNSPECIFIED && !s.cfg.allows(versions.Rounds) {
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "offers need cluster level %d", versions.Rounds)
-	}
-	if m.GetAction() == wirepb.TableAction_MOVE_TABLE && !s.cfg.allows(versions.Returns) {
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "moving to another table needs cluster level %d", versions.Returns)
-	}
-	if m.GetReady() != 0 && !s.cfg.allows(versions.Clocks) {
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "the cluster runs at level %d, which does not support this", s.cfg.Level())
-	}
-	if m.GetResign() && !s.cfg.allows(versions.OpenGames) {
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "resigning needs cluster level %d", versions.OpenGames)
 	}
 	c := &tablepb.Command{Table: req.GetTable()}
 	c.Body = &tablepb.Command_Move{Move: &tablepb.Move{
@@ -97,7 +85,7 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 // logged, so that replicas of every release agree. A script gets the move as it was sent.
 func (s *Shard) withPlainIntegers(id game.TableID, move []byte) []byte {
 	plain := jsonint.Normalize(move)
-	if bytes.Equal(plain, move) || !s.cfg.allows(versions.PlainIntegers) {
+	if bytes.Equal(plain, move) {
 		return move
 	}
 	s.known.mu.RLock()
@@ -140,19 +128,12 @@ func (s *Shard) handleCreate(req *linkpb.Request, reply func(*linkpb.Response)) 
 // create proposes a new table.
 func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func(*linkpb.Response)) error {
 	g := s.cfg.game(spec.GetGame())
-	if f, what := policy.Needs(spec, describeGame(g)); !s.cfg.allows(f) {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "%s needs level %d, which this node has not reached", what, f)
-	}
 	create := &tablepb.Create{Spec: spec, Timing: s.cfg.timing(spec)}
-	if scripted, is := g.(*script.Game); is && !s.cfg.allows(versions.Budgets) {
-		create.Script = scripted.OldEncoded()
-	} else if is && !s.cfg.allows(versions.Rounds) {
-		create.Script = scripted.EncodedWithoutRounds()
-	} else if is {
+	if scripted, is := g.(*script.Game); is {
 		create.Script = scripted.Encoded()
 	}
 	live := !spec.GetTimers().GetCorrespondence()
-	if s.cfg.allows(versions.Desertion) && s.cfg.table(spec).Conceal && !spec.GetUntimed() && live {
+	if s.cfg.table(spec).Conceal && !spec.GetUntimed() && live {
 		s.mu.Lock()
 		create.Timing.Cover = s.habits.cover(spec.GetQueue(), usual())
 		s.mu.Unlock()
@@ -160,16 +141,10 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 	// Creations are pipelined, so the limit also counts those that are not applied yet. The coordinator limits the matches.
 	if pending := s.creating.Load(); live && int(pending+s.tables.Load()) >= s.cfg.MaxTables {
 		create.Refuse = "too many tables"
-	} else if policy.Concludes(describeGame(g)) && !s.cfg.allows(versions.Endings) { // the coordinator cannot check this requirement itself
-		create.Refuse = fmt.Sprintf("a game with an afterHand function needs cluster level %d", versions.Endings)
-		create.Permanent = true
-	} else if policy.HasInventories(describeGame(g).Policy) && create.Timing.GetRounds().GetInventories() == nil {
-		create.Refuse = fmt.Sprintf("a game with inventories needs cluster level %d", versions.Inventories)
-		create.Permanent = true
 	} else if what := s.cfg.prepare(g, create); what != "" {
 		create.Refuse = "not known here: " + what
 		// The refusal is permanent if this leader has the game's version: another leader would reject the same rules too.
-		create.Permanent = g != nil && spec.GetGameVersion() <= g.Version() && s.cfg.allows(versions.OpenGames)
+		create.Permanent = g != nil && spec.GetGameVersion() <= g.Version()
 	} else {
 		create.Refuse = s.refusal(!live)
 	}
@@ -187,12 +162,9 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 
 // arrive proposes an arrival at an open table, or its withdrawal.
 func (s *Shard) arrive(spec *linkpb.CreateTable, req *linkpb.Request, reply func(*linkpb.Response)) error {
-	if !s.cfg.allows(versions.OpenTables) {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "an arrival needs level %d, which this node has not reached", versions.OpenTables)
-	}
 	create := &tablepb.Create{Spec: spec}
 	fromBackend := spec.GetArrival().GetFresh()
-	if !fromBackend && s.cfg.allows(versions.RefusedArrivals) && s.outdated(game.TableID(spec.GetArrival().GetTable())) {
+	if !fromBackend && s.outdated(game.TableID(spec.GetArrival().GetTable())) {
 		create.Refuse, create.Permanent = "the script has been reloaded", true
 	}
 	return s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: create}}, req, reply)

@@ -124,7 +124,7 @@ func (l *leadership) findJobs(t *table.Table) {
 			key.ticket = e.GetTickets()[0]
 		}
 		if !j.known[key] && l.saver.stored(t, 0) {
-			j.add(t, &job{key: key, ended: e, exit: l.s.exitOf(t, key.player)})
+			j.add(t, &job{key: key, ended: e, exit: t.Exit(game.PlayerID(key.player))})
 		}
 	}
 	if key := (jobKey{table: t.ID(), stays: true}); t.Unreported() && !j.known[key] {

@@ -5,7 +5,6 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/cluster/versions"
 )
 
 // endPatience is how long a round's end may wait for the database before its players are told.
@@ -25,7 +24,7 @@ func (l *leadership) watchEnd(t *table.Table) {
 		l.s.mu.Lock()
 		defer l.s.mu.Unlock()
 		t := l.s.state.Decoded(id)
-		if t == nil || !t.EndsUnannounced() || !l.s.cfg.allows(versions.DelayedEnds) {
+		if t == nil || !t.EndsUnannounced() {
 			done(l)
 			return
 		}

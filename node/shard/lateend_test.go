@@ -9,7 +9,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -37,8 +36,8 @@ func endOfRound(c *cluster, session uint64) string {
 }
 
 // lastHand starts three replicas, and plays a round of one hand while the database fails. Player 11 has the session 1101.
-func lastHand(t *testing.T, level uint32) *cluster {
-	c := newCluster(t, 3, func(cfg *Config) { cfg.Level = func() uint32 { return level } })
+func lastHand(t *testing.T) *cluster {
+	c := newCluster(t, 3, nil)
 	c.lead(0)
 	c.results.fail(errors.New("down"))
 	c.create(createTable(1, "bench", ``, 1, 11, 0, 0, 0), false)
@@ -61,7 +60,7 @@ func wantEnd(c *cluster, after time.Duration, session uint64, want string) {
 
 func TestPlayersAreToldOfALateEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := lastHand(t, versions.DelayedEnds.Level())
+		c := lastHand(t)
 		defer c.close()
 		attach := func(epoch, after uint64) {
 			c.call("table.attach", tableID(1), 11, epoch, &wirepb.AttachRequest{LastEvent: after})
@@ -84,7 +83,7 @@ func TestPlayersAreToldOfALateEnd(t *testing.T) {
 
 func TestANewLeaderTellsOfALateEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := lastHand(t, versions.DelayedEnds.Level())
+		c := lastHand(t)
 		defer c.close()
 		wantEnd(c, time.Second, 1101, "played")
 		c.lead(1)
@@ -94,17 +93,9 @@ func TestANewLeaderTellsOfALateEnd(t *testing.T) {
 
 func TestABriefWaitIsNoLateEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := lastHand(t, versions.DelayedEnds.Level())
+		c := lastHand(t)
 		defer c.close()
 		c.results.fail(nil)
 		wantEnd(c, 10*time.Second, 1101, "played ended")
-	})
-}
-
-func TestALateEndNeedsItsLevel(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := lastHand(t, versions.DelayedEnds.Level()-1)
-		defer c.close()
-		wantEnd(c, 5*time.Second, 1101, "played")
 	})
 }

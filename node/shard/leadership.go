@@ -13,7 +13,6 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -202,9 +201,7 @@ func (l *leadership) Next() *leader.Entry {
 	number, advance := l.s.proposed.add(batch), l.Advance()
 	l.base += advance
 	b := &tablepb.Batch{AdvanceMs: advance, Origin: l.s.origin, Number: number, Commands: commands, StoppedMs: l.matchTime.take(advance)}
-	if l.s.cfg.allows(versions.Stalls) {
-		b.Executable = l.s.executable
-	}
+	b.Executable = l.s.executable
 	l.s.mu.Lock()
 	l.s.state.Declare(b)
 	l.s.mu.Unlock()

@@ -9,7 +9,6 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -136,7 +135,7 @@ func (s *Shard) Snapshot() (io.WriterTo, error) {
 		f()
 		s.reportFaultsLocked()
 	}
-	if s.cfg.Build != nil && s.cfg.allows(versions.Growth) {
+	if s.cfg.Build != nil {
 		return s.state.CompactSnapshot(guard), nil
 	}
 	return s.state.Snapshot(guard), nil

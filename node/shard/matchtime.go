@@ -55,7 +55,7 @@ func (l *leadership) keepMatchTime(passed time.Duration) {
 // reachable again.
 func (l *leadership) lookAtCluster(passed time.Duration) (stop bool) {
 	cfg, m := &l.s.cfg, &l.matchTime
-	if cfg.Site == nil || !cfg.allows(versions.MatchTime) {
+	if cfg.Site == nil {
 		return false
 	}
 	reachable, orders := cfg.Site()
@@ -118,7 +118,7 @@ func (s *Shard) handleAdoptClocks(req *linkpb.Request, reply func(*linkpb.Respon
 	if err := decode(req, orders); err != nil {
 		return err
 	}
-	if !s.cfg.allows(versions.MatchTime) || versions.Unknown(orders) != "" {
+	if versions.Unknown(orders) != "" {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached the cluster level of the orders")
 	}
 	return s.propose(clocksCommand(0, &tablepb.Clocks{Orders: orders}), req, func(r *linkpb.Response) {

@@ -13,7 +13,6 @@ import (
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -28,10 +27,9 @@ type site struct {
 // dozed is the tolerance for the leader's sleeps at the start and the end of a period with stopped clocks.
 const dozed = 2*maxDoze + time.Second
 
-func newSite(t *testing.T, level uint32) *site {
+func newSite(t *testing.T) *site {
 	s := new(site)
 	s.cluster = newCluster(t, 2, func(cfg *Config) {
-		cfg.Level = func() uint32 { return level }
 		cfg.Site = func() (bool, *linkpb.MatchClocks) { return !s.down.Load(), s.orders.Load() }
 	})
 	s.lead(0)
@@ -71,7 +69,7 @@ func (s *site) wantDeadline(seq, player uint64, left time.Duration) {
 
 func TestOutageStopsTheClocksOfMatches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := newSite(t, versions.MatchTime.Level())
+		s := newSite(t)
 		defer s.close()
 		s.down.Store(true)
 		s.create(createTable(2, "bench", ``, 1, 5, 6, 7, 8), false)
@@ -105,20 +103,9 @@ func TestOutageStopsTheClocksOfMatches(t *testing.T) {
 	})
 }
 
-// Below level versions.MatchTime, an outage does not stop the match clocks, because replicas of release 0.4.0 would not stop theirs.
-func TestOutageBelowItsLevel(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := newSite(t, versions.MatchTime.Level()-1)
-		defer s.close()
-		s.down.Store(true)
-		time.Sleep(10 * time.Minute)
-		s.wantLeft(1, 1, false, 40*time.Minute, dozed)
-	})
-}
-
 func TestOperatorPausesMatchesAndAddsTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := newSite(t, versions.MatchTime.Level())
+		s := newSite(t)
 		defer s.close()
 		s.visit(1, 1)
 		pause := &linkpb.MatchClocks{Revision: 1, Paused: true}
@@ -157,7 +144,7 @@ func TestOperatorPausesMatchesAndAddsTime(t *testing.T) {
 // An archive includes the operators' clock orders: a pause's events use up event numbers, so later moves would not replay without them.
 func TestOrdersReplay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := newSite(t, versions.MatchTime.Level())
+		s := newSite(t)
 		defer s.close()
 		for _, orders := range []*linkpb.MatchClocks{{Revision: 1, Paused: true, AddedMs: 5000}, {Revision: 2, AddedMs: 9000}} {
 			s.want(s.call(link.MethodAdoptClocks, 0, 0, 0, orders), wirepb.Code_OK)

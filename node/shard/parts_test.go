@@ -46,17 +46,11 @@ func TestConfigIsChecked(t *testing.T) {
 	}
 }
 
-// The fields that level 2 adds (clocks and lag) are not written at level 1.
-func TestLevelBoundsWhatIsWritten(t *testing.T) {
-	level := uint32(1)
-	cfg := Config{Level: func() uint32 { return level }, DefaultQueue: People()}
+func TestLagIsRoundedAndCapped(t *testing.T) {
+	var cfg Config
 	slow := &linkpb.Request{LagMs: 137}
-	if tm := cfg.timing(&linkpb.CreateTable{}); tm.GetClock() != nil || cfg.lag(slow) != 0 {
-		t.Errorf("level 1: %v, lag %d", tm, cfg.lag(slow))
-	}
-	level = 2
-	if tm := cfg.timing(&linkpb.CreateTable{}); tm.GetClock() == nil || cfg.lag(slow) != 120 {
-		t.Errorf("level 2: %v, lag %d", tm, cfg.lag(slow))
+	if cfg.lag(slow) != 120 {
+		t.Errorf("lag %d", cfg.lag(slow))
 	}
 	slow.LagMs = 1 << 31
 	if cfg.lag(slow) != table.MaxGrace {

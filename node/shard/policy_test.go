@@ -41,25 +41,22 @@ func TestPolicy(t *testing.T) {
 		"correspondence":            {chess, &timers{Correspondence: true, NoTurnLimit: true}, &clock{Correspondence: true, TurnMs: 259_200_000, NoAuto: true}},
 		"auto-play, but turned off": {game.TraitsOf(gomoku.New()), &timers{NoAuto: true}, &clock{ReserveMs: 5000, NoAuto: true}},
 	} {
-		level := versions.Policies.Level()
 		cfg := Config{
-			Games: map[string]game.Game{"g": declaring{gomoku.New(), c.traits}}, Level: func() uint32 { return level },
+			Games: map[string]game.Game{"g": declaring{gomoku.New(), c.traits}}, Level: func() uint32 { return versions.BaseLevel },
 			DefaultQueue: QueueConfig{Reserve: 5 * time.Second},
 		}
 		c.want.Declared = true
-		if got := cfg.timing(&linkpb.CreateTable{Game: "g", Timers: c.timers}).Clock; !proto.Equal(got, c.want) {
+		got := cfg.timing(&linkpb.CreateTable{Game: "g", Timers: c.timers}).Clock
+		got.Late, got.Strength, got.TimeCredit = 0, 0, false // package policy tests these
+		if !proto.Equal(got, c.want) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
-		}
-		level--
-		if got := cfg.timing(&linkpb.CreateTable{Game: "g"}).Clock; got.Declared || got.NoAuto || got.HiddenClocks || got.IncrementMs != 0 {
-			t.Errorf("%s, below level %d: %v", name, versions.Policies, got)
 		}
 	}
 }
 
 func TestGameWithoutSpectators(t *testing.T) {
 	g := declaring{gomoku.New(), game.Traits{Policy: &game.Policy{NoSpectators: true}}}
-	cfg := Config{Games: map[string]game.Game{"g": g}, Level: func() uint32 { return versions.Policies.Level() }}
+	cfg := Config{Games: map[string]game.Game{"g": g}, Level: func() uint32 { return versions.BaseLevel }}
 	declared, admitted := cfg.timing(&linkpb.CreateTable{Game: "g"}), cfg.timing(&linkpb.CreateTable{Game: "g", Timers: &linkpb.Timers{Spectators: new(true)}})
 	if !declared.Unwatched || admitted.Unwatched {
 		t.Errorf("unwatched is %t as declared, and %t with the override", declared.Unwatched, admitted.Unwatched)

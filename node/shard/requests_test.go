@@ -3,7 +3,6 @@ package shard
 import (
 	"context"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,19 +12,16 @@ import (
 
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A replica of an earlier release halts at a command that it does not know, so none may reach the log below its level.
-func TestNoCommandIsLoggedBelowItsLevel(t *testing.T) {
+// A replica halts at a command that it does not know, so none may reach the log.
+func TestNoCommandOfALaterReleaseIsLogged(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var level atomic.Uint32
-		level.Store(versions.Levels().Max)
-		c := newCluster(t, 1, func(cfg *Config) { cfg.Level = level.Load })
+		c := newCluster(t, 1, nil)
 		defer c.close()
 		c.lead(0)
 		c.create(createTable(1, "slow", ``, 1, 1, 2, 3, 4), false)
@@ -37,30 +33,9 @@ func TestNoCommandIsLoggedBelowItsLevel(t *testing.T) {
 			return c.commandsSince(before) > 0
 		}
 		finish := &linkpb.Transfer{Number: 1, Step: &linkpb.Transfer_Finish{Finish: &linkpb.Transfer_Moved{}}}
-		for _, r := range []struct {
-			needs   versions.Feature
-			method  string
-			message proto.Message
-		}{
-			{versions.Clocks, "table.move", &wirepb.MoveRequest{Number: 9, Ready: 1}},
-			{versions.OpenGames, "table.move", &wirepb.MoveRequest{Number: 9, Resign: true}},
-			{versions.Rounds, "table.move", &wirepb.MoveRequest{Number: 9, Action: wirepb.TableAction_OFFER_DRAW}},
-			{versions.Returns, "table.move", &wirepb.MoveRequest{Number: 9, Action: wirepb.TableAction_MOVE_TABLE}},
-			{versions.Matches, link.MethodForfeit, &linkpb.Forfeit{Player: 9}},
-			{versions.OpenTables, link.MethodForfeit, &linkpb.Forfeit{Player: 9, Ticket: 9}},
-			{versions.OpenTables, link.MethodForfeit, &linkpb.Forfeit{Closes: true}},
-			{versions.Returns, link.MethodForfeit, &linkpb.Forfeit{Regroup: &linkpb.Regroup{Revision: 1}}},
-			{versions.OpenTables, link.MethodCreate, arrival(2, 9, 9)},
-			{versions.MatchTime, link.MethodAdoptClocks, &linkpb.MatchClocks{Revision: 1}},
-			{versions.Growth, link.MethodTransfer, finish},
-		} {
-			for _, at := range []uint32{r.needs.Level() - 1, r.needs.Level()} {
-				if level.Store(at); logs(r.method, r.message) != r.needs.At(at) {
-					t.Errorf("%s %v at level %d: logged is not %t", r.method, r.message, at, r.needs.At(at))
-				}
-			}
+		if !logs(link.MethodTransfer, finish) {
+			t.Error("a known command is not logged")
 		}
-		level.Store(versions.Levels().Max)
 		ofLaterRelease := func(m proto.Message) proto.Message {
 			m.ProtoReflect().SetUnknown(protowire.AppendVarint(protowire.AppendTag(nil, 999, protowire.VarintType), 1))
 			return m
@@ -89,32 +64,30 @@ func (e exits) LeaveMatch(_ context.Context, _ string, exit store.MatchExit) err
 }
 
 func TestTimedBanTakesASeatOnlyIfItOutlastsTheTurn(t *testing.T) {
-	for level, recorded := range map[uint32]int{versions.Growth.Level(): 1, versions.Growth.Level() - 1: 0} {
-		synctest.Test(t, func(t *testing.T) {
-			db, told := exits{storetest.NewMatches(), make(chan string, 4)}, make(chan wirepb.Out, 4)
-			c := newCluster(t, 1, func(cfg *Config) {
-				cfg.Checkpoints, cfg.Level = db, func() uint32 { return level }
-				cfg.Tell = func(_ game.PlayerID, n *wirepb.Notice) { told <- n.GetMatchNews().GetOut() }
-			})
-			defer c.close()
-			c.lead(0)
-			c.create(matchSpec(1, time.Hour, 1, 2, 3, 4), false)
-			time.Sleep(time.Minute)
-			for _, ban := range []time.Duration{time.Minute, 2 * time.Hour} {
-				r, reply := c.call(link.MethodForfeit, tableID(1), 0, 0, &linkpb.Forfeit{Player: 1, BanEndsUnixMs: time.Now().Add(ban).UnixMilli()}), new(linkpb.ForfeitReply)
-				if err := proto.Unmarshal(r.Payload, reply); err != nil || r.Code != wirepb.Code_OK || reply.Kept != (ban < time.Hour) {
-					t.Errorf("a ban of %v: %v, %v", ban, r, reply)
-				}
-			}
-			time.Sleep(time.Minute)
-			if len(db.reasons) != recorded || len(told) != recorded || !slices.Contains(c.visit(1, 2).Resigned, true) {
-				t.Fatalf("level %d: %d departures are stored, and %d announced", level, len(db.reasons), len(told))
-			}
-			if recorded > 0 && (<-db.reasons != game.LeftRemoved || <-told != wirepb.Out_OUT_RESIGNED) {
-				t.Error("the departure has another reason")
-			}
+	synctest.Test(t, func(t *testing.T) {
+		db, told := exits{storetest.NewMatches(), make(chan string, 4)}, make(chan wirepb.Out, 4)
+		c := newCluster(t, 1, func(cfg *Config) {
+			cfg.Checkpoints = db
+			cfg.Tell = func(_ game.PlayerID, n *wirepb.Notice) { told <- n.GetMatchNews().GetOut() }
 		})
-	}
+		defer c.close()
+		c.lead(0)
+		c.create(matchSpec(1, time.Hour, 1, 2, 3, 4), false)
+		time.Sleep(time.Minute)
+		for _, ban := range []time.Duration{time.Minute, 2 * time.Hour} {
+			r, reply := c.call(link.MethodForfeit, tableID(1), 0, 0, &linkpb.Forfeit{Player: 1, BanEndsUnixMs: time.Now().Add(ban).UnixMilli()}), new(linkpb.ForfeitReply)
+			if err := proto.Unmarshal(r.Payload, reply); err != nil || r.Code != wirepb.Code_OK || reply.Kept != (ban < time.Hour) {
+				t.Errorf("a ban of %v: %v, %v", ban, r, reply)
+			}
+		}
+		time.Sleep(time.Minute)
+		if len(db.reasons) != 1 || len(told) != 1 || !slices.Contains(c.visit(1, 2).Resigned, true) {
+			t.Fatalf("%d departures are stored, and %d announced", len(db.reasons), len(told))
+		}
+		if <-db.reasons != game.LeftRemoved || <-told != wirepb.Out_OUT_RESIGNED {
+			t.Error("the departure has another reason")
+		}
+	})
 }
 
 func TestMessageInAMatchGetsItsAudience(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/store"
@@ -71,10 +70,7 @@ func (q *creationQueue) drain() {
 // restore proposes the table that continues a correspondence match. It blocks. A match that this leader cannot continue is
 // refused, which uses up the table's number, so that later creations go ahead.
 func (s *Shard) restore(spec *linkpb.CreateTable, arrived time.Time, req *linkpb.Request, reply func(*linkpb.Response)) error {
-	switch {
-	case !s.cfg.allows(versions.Matches):
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "a restore needs level %d, which this node has not reached", versions.Budgets)
-	case s.runtime.Term() == 0:
+	if s.runtime.Term() == 0 {
 		return refused(wirepb.Code_NOT_LEADER)
 	}
 	create := &tablepb.Create{Spec: spec}

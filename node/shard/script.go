@@ -12,7 +12,6 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/retry"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
@@ -261,7 +260,7 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	case w.tries:
 		outcome, err = sc.tryMove(m, w)
 	default:
-		w.task.KeepRelease = w.match && sc.s.cfg.allows(versions.Resilience)
+		w.task.KeepRelease = w.match
 		outcome, err = sc.outcome(l, m, w)
 	}
 	// A bot that has found no worker does not pause its match: it is retried until the leadership has moved, or tend has paused the match.

@@ -4,13 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"strings"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
@@ -35,16 +32,13 @@ func (w *vote) Call(_ context.Context, r *script.Request) (*script.Reply, error)
 	return reply, w.d.Check(r, reply)
 }
 
-func voteCluster(t *testing.T, level *atomic.Uint32) *cluster {
+func voteCluster(t *testing.T) *cluster {
 	c := newCluster(t, 2, func(cfg *Config) {
 		g, err := script.New(&vote{script.Description{Protocol: 1, Name: "tiny", MinSeats: 2, Moves: true, Declaration: script.Declaration{Title: "Vote"}}})
 		if err != nil {
 			t.Fatal(err)
 		}
 		cfg.Games = map[string]game.Game{"tiny": g}
-		if level != nil {
-			cfg.Level = level.Load
-		}
 	})
 	c.lead(0)
 	return c
@@ -52,7 +46,7 @@ func voteCluster(t *testing.T, level *atomic.Uint32) *cluster {
 
 func TestScriptedPhaseAndForfeit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := voteCluster(t, nil)
+		c := voteCluster(t)
 		defer c.close()
 		c.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
 		time.Sleep(7500 * time.Millisecond)
@@ -74,25 +68,5 @@ func TestScriptedPhaseAndForfeit(t *testing.T) {
 		}
 		time.Sleep(10 * time.Second)
 		c.wantScores(1, 0, 1)
-	})
-}
-
-// Below level 11, a table does not store the newer keys of its script's description. A replica of release 0.3.0 would drop them, and its
-// state would then differ.
-func TestScriptedTableBelowLevel11HasNoDeclaration(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var level atomic.Uint32
-		c := voteCluster(t, &level)
-		defer c.close()
-		for i, at := range []uint32{versions.LevelOpen, versions.LevelBudgets} {
-			level.Store(at)
-			c.create(createTable(uint64(i+1), "bench", ``, 1, uint64(2*i+1), uint64(2*i+2)), false)
-			c.shards[0].mu.Lock()
-			stored := c.shards[0].state.Table(tableID(uint64(i + 1))).Game().(*script.Game).Encoded()
-			c.shards[0].mu.Unlock()
-			if strings.Contains(string(stored), "Vote") != (at == versions.LevelBudgets) {
-				t.Errorf("level %d stores %s", at, stored)
-			}
-		}
 	})
 }

@@ -19,7 +19,6 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/store"
@@ -498,22 +497,6 @@ func TestMissingGameIsAnnounced(t *testing.T) {
 		if n := noticesIn(5 * time.Second); n != 0 {
 			t.Errorf("%d notices after the void", n)
 		}
-	})
-}
-
-func TestScriptedTableNeedsTheLevel(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newTally(1)
-		w.Describe().MinSeats, w.Describe().MaxSeats, w.Describe().Scoring = 4, 4, "zero_sum"
-		g, err := script.New(w)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var level atomic.Uint32
-		level.Store(versions.LevelOpen - 1)
-		c, _ := faultCluster(t, &level, g)
-		defer c.close()
-		c.want(c.call("cluster.create", 0, 0, 0, botTable(1, 1)), wirepb.Code_UNAVAILABLE)
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/pkg/base/planted"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -38,7 +37,7 @@ func (s *Shard) settle(ctx context.Context, r store.HandResult, transcribed []by
 // leader may have settled the hand.
 func (s *Shard) ratingChanges(ctx context.Context, r store.HandResult) (all []*wirepb.RatingChange, err error) {
 	history, remembers := s.cfg.Results.(store.RatingHistory)
-	if !remembers || len(r.Totals) == 0 || !s.cfg.allows(versions.Liveness) {
+	if !remembers || len(r.Totals) == 0 {
 		return nil, nil
 	}
 	changes, err := history.RatingChanges(ctx, r.Key)

@@ -10,7 +10,6 @@ import (
 	"teahouse/node/table/movecodec"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -89,7 +88,7 @@ func (s *Shard) handleStalled(gateway string, req *linkpb.Request, reply func(*l
 			replyIfError(err, reply)
 		case req.GetMethod() == wirepb.MethodTableAttach:
 			show(attachedStalled(v, attach.GetLastEvent()), v)
-		case move.GetResign() && s.cfg.allows(versions.Stalls):
+		case move.GetResign():
 			replyIfError(s.resignStalled(req, &move, v, show, reply), reply)
 		default:
 			replyIfError(errSuspended, reply)

@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -36,7 +35,7 @@ func anyAttachment(table.Attachment) bool { return true }
 // beginTakeover queues the first command of the leadership term.
 func (l *leadership) beginTakeover() {
 	cfg := &l.s.cfg
-	l.takeover.deferred = cfg.allows(versions.Budgets) && int(l.s.tables.Load()) > cfg.TakeAtOnce
+	l.takeover.deferred = int(l.s.tables.Load()) > cfg.TakeAtOnce
 	l.command(&tablepb.Command{Body: &tablepb.Command_TookOver{
 		TookOver: &tablepb.TookOver{Node: cfg.Node, UnsettledBound: uint32(cfg.Unsettled), Deferred: l.takeover.deferred},
 	}}, nil)

@@ -17,7 +17,6 @@ import (
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -26,9 +25,7 @@ import (
 func seatMany(c *cluster, tables uint64, rules string) {
 	for seq := uint64(1); seq <= tables; seq++ {
 		spec := createTable(seq, "bench", rules, 1, 10*seq+1, 10*seq+2, 10*seq+3, 10*seq+4)
-		if c.shards[0].cfg.allows(versions.Liveness) {
-			spec.Timers = &linkpb.Timers{NoTimeCredit: true}
-		}
+		spec.Timers = &linkpb.Timers{NoTimeCredit: true}
 		c.create(spec, false)
 		for p := 10*seq + 1; p <= 10*seq+4; p++ {
 			c.want(c.call("table.attach", tableID(seq), p, 1, &wirepb.AttachRequest{}), wirepb.Code_OK)
@@ -131,21 +128,6 @@ func (c *cluster) firstPrompt(session uint64) uint64 {
 		}
 	}
 	return 0
-}
-
-func TestNoDeferredTakeoverBelowLevel11(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := newCluster(t, 2, func(cfg *Config) { cfg.TakeAtOnce, cfg.Level = 2, func() uint32 { return versions.LevelOpen } })
-		defer c.close()
-		c.lead(0)
-		seatMany(c, 5, `{"limit_ms":600000}`)
-		from := c.entryCount()
-		c.lead(1)
-		time.Sleep(time.Second)
-		if all := c.logged(from); len(all) != 1 || all[0].GetTookOver().GetDeferred() {
-			t.Errorf("release 0.3.0 would get %v", all)
-		}
-	})
 }
 
 func TestTheSweepFindsTheLeadersWork(t *testing.T) {

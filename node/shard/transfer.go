@@ -57,9 +57,6 @@ func (s *Shard) handleTransfer(req *linkpb.Request, reply func(*linkpb.Response)
 	if what := versions.Unknown(&m); what != "" { // in the log it would halt the replicas
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "%s", what)
 	}
-	if !versions.Growth.At(s.cfg.Level()) {
-		return game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached the cluster level for transfers")
-	}
 	answer := func(r *table.Reply) { reply(response(r)) }
 	switch step := m.GetStep().(type) {
 	case *linkpb.Transfer_Offer:

@@ -9,7 +9,6 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
@@ -26,7 +25,7 @@ const unplayableEvery = 2 * time.Second
 // or "". The rules of a queue or room may come from another version.
 func (c *Config) prepare(g game.Game, create *tablepb.Create) (unknown string) {
 	spec := create.GetSpec()
-	if create.GetTiming().GetChecked() && c.allows(versions.Budgets) {
+	if create.GetTiming().GetChecked() {
 		if err := table.Pin(g, create); err != nil {
 			return validText(err)
 		}

@@ -388,7 +388,6 @@ func TestOperatorEndsATable(t *testing.T) {
 		r.level.Store(versions.LevelOpen)
 		r.open(1, 1, 2, ``)
 		r.play(1, 5)
-		r.want(end("too early"), wirepb.Code_BAD_REQUEST)
 		r.level.Store(versions.LevelBudgets)
 		r.want(end("closing"), wirepb.Code_OK)
 		r.want(end("closing"), wirepb.Code_OK)

@@ -12,6 +12,7 @@ import (
 	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
@@ -208,8 +209,8 @@ type fixtureRound struct {
 	sent map[[2]uint64][]byte // events by player and number
 }
 
-// open deals the first hand at a table with the policy that a shard's leader resolves at a cluster level. Without seats in spec, each
-// seat gets a player.
+// open deals the first hand at a table with the policy that a shard's leader resolves at a cluster level, 13 or above. Without seats
+// in spec, each seat gets a player.
 func (f fixture) open(t *testing.T, level uint32, spec *linkpb.CreateTable) fixtureRound {
 	timing := &tablepb.Timing{AttachMs: 1000, IntermissionMs: 1000, AutoMs: 500, Clock: &tablepb.Clock{Strength: uint32(game.Strong)}}
 	h := &history{T: t, rng: rand.New(rand.NewPCG(1, 1)), now: 1000, g: f.rules(), create: &tablepb.Create{Spec: spec, Timing: timing}}
@@ -225,6 +226,13 @@ func (f fixture) open(t *testing.T, level uint32, spec *linkpb.CreateTable) fixt
 		spec.Seats[seat].Team = team
 	}
 	policy.Resolve(timing, policy.Game{Traits: traits}, spec, level)
+	timing.Rounds.Leavers = versions.Leavers.At(level)
+	if !versions.Liveness.At(level) {
+		timing.Rounds.JudgesQuitters, timing.Rounds.RatingPool, timing.Rounds.Inventories, timing.Clock.TimeCredit = false, "", nil, false
+	}
+	if !versions.FairResults.At(level) {
+		timing.Rounds.FairResults, timing.Rounds.UnratedBots = false, false
+	}
 	h.start()
 	r := fixtureRound{h, make(map[[2]uint64][]byte)}
 	for _, s := range spec.Seats {

@@ -80,10 +80,10 @@ func (w *world) draw() plan {
 	p.level = versions.Levels().Max
 	switch {
 	case w.chance(4):
-		p.level = versions.FirstLevel
+		p.level = versions.BaseLevel
 	case w.chance(3): // membership changes, which need a longer run
 		if w.chance(4) {
-			p.level = versions.Voters.Level() - 1
+			p.level = versions.BaseLevel
 		}
 		p.changes, p.chaos, p.every = 1+w.rand.IntN(5), w.between(3*time.Second, 12*time.Second), w.between(200*time.Millisecond, 4*time.Second)
 	}

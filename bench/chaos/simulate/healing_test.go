@@ -9,7 +9,6 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/placement"
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
 )
 
@@ -39,7 +38,7 @@ func TestFlappingAndSlowNodes(t *testing.T) {
 func eachFleet(t *testing.T, seed uint64, runs int, scenario func(*fleet)) {
 	for ; runs > 0; seed++ {
 		w := newWorld(seed, nil)
-		if w.plan.level < state.LevelLists || w.plan.changes > 0 || w.plan.game != "tiny" {
+		if w.plan.changes > 0 || w.plan.game != "tiny" {
 			continue
 		}
 		runs--

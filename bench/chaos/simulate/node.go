@@ -70,13 +70,11 @@ func (n *node) boot() {
 	n.bootCoordinator()
 	n.shards = map[game.GroupID]*shard.Shard{}
 	n.startMembership()
-	if len(n.replicas[0].log) > 0 || !n.w.lists() {
+	if len(n.replicas[0].log) > 0 {
 		n.replicas[0].restart()
 	}
-	if n.w.lists() {
-		n.viewed(n.kept)
-		n.fetch()
-	}
+	n.viewed(n.kept)
+	n.fetch()
 }
 
 func (n *node) bootCoordinator() {

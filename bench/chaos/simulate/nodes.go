@@ -31,8 +31,7 @@ const giveUpAfter = 1500 * time.Millisecond
 type membership struct {
 	view    coordinator.View // the view last acted on
 	newest  coordinator.View
-	behind  bool   // the newest view has not been acted on yet
-	known   uint64 // last entry of the coordinator's log at the start
+	behind  bool // the newest view has not been acted on yet
 	surplus map[raftgroup.GroupID]int
 
 	health   placement.Health
@@ -69,7 +68,7 @@ func (n *node) keep(id game.GroupID) *replica {
 
 // startMembership starts the node's membership work.
 func (n *node) startMembership() {
-	n.membership = membership{roll: new(roster.Roll), known: n.replicas[0].last(), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
+	n.membership = membership{roll: new(roster.Roll), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
 	n.release()
 	n.arrange()
 	if !n.member {
@@ -146,9 +145,6 @@ func (n *node) disk() (ids []raftgroup.GroupID) {
 // release deletes replicas that are no longer assigned to the node, after three consecutive checks agree.
 func (n *node) release() {
 	defer n.after(n.w.poll(300*time.Millisecond+n.w.tendDelay), n.release)
-	if r := n.replicas[0]; !n.w.lists() && (!r.followed || r.applied < n.known || r.applied < r.commit) {
-		return
-	}
 	surplus := n.view.Surplus(n.disk(), n.name)
 	maps.DeleteFunc(n.surplus, func(id raftgroup.GroupID, _ int) bool { return !slices.Contains(surplus, id) })
 	for _, id := range surplus {
@@ -266,8 +262,7 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 	want := v.Wanted(r.g.id)
 	for _, s := range want { // a new member must have the current member list, and run a replica that it will not delete
 		o := r.g.replica(s.ID)
-		if (r.g.id != game.Coordinator || n.w.lists()) && !r.conf().has(s.ID) &&
-			(o == nil || !o.live() || !r.reaches(o) || !o.n.keeps(r.g.id, v.Members.GetNumber())) {
+		if !r.conf().has(s.ID) && (o == nil || !o.live() || !r.reaches(o) || !o.n.keeps(r.g.id, v.Members.GetNumber())) {
 			reply(notLeader())
 			return
 		}

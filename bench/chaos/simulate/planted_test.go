@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"teahouse/pkg/base/planted"
-	"teahouse/pkg/cluster/versions"
 )
 
 // plantedBug is a deliberate bug from package planted, and the violation that the simulation must report for it.
@@ -124,7 +123,7 @@ func TestPlantedBugsAmongPeople(t *testing.T) {
 				if b.breaks == idleChair {
 					seed *= fidgetEvery
 				}
-				if found := runTown(seed, versions.Levels().Max, nil).violations[b.breaks]; found != "" {
+				if found := runTown(seed, nil).violations[b.breaks]; found != "" {
 					t.Logf("seed %d: %s", seed, found)
 					return
 				}

@@ -42,7 +42,6 @@ type replica struct {
 
 	// in memory
 	runs     bool
-	followed bool // has had contact with a leader, or is one
 	machine  raftgroup.Machine
 	stepper  *stepper
 	onState  func(raftgroup.State)
@@ -91,7 +90,7 @@ func (r *replica) reaches(o *replica) bool { return r == o || !r.g.w.isCut(r.n.n
 
 // restart starts the replica again from the state on its disk.
 func (r *replica) restart() {
-	r.runs, r.followed = true, false
+	r.runs = true
 	r.leading, r.told, r.telling, r.applying = false, raftgroup.State{}, false, false
 	r.commit, r.applied = 0, 0
 	r.futures = map[uint64]*future{}
@@ -207,7 +206,6 @@ func (r *replica) accept(term uint64, entries []logged, commit uint64) (matched,
 		r.g.w.reach("an entry is overwritten by that of a later leader", same < len(r.log))
 		r.log = entries
 	}
-	r.followed = true
 	r.advance(min(commit, uint64(len(entries))))
 	return uint64(len(entries)), 0
 }
@@ -342,7 +340,7 @@ func (r *replica) elect() bool {
 	}
 	r.g.w.reach("a leader is elected while another one believes that it leads", slices.ContainsFunc(r.g.replicas, func(o *replica) bool { return o.leading }))
 	r.g.w.reach("a leader is elected that has not applied what is committed", r.applied < r.g.w.book.newest[r.g.id])
-	r.leading, r.followed = true, true
+	r.leading = true
 	r.match, r.heard, r.elected = map[*replica]uint64{}, map[*replica]time.Duration{}, r.g.w.now
 	r.g.w.tracef("group %d: %s leads in term %d", r.g.id, r.n.name, r.term)
 	r.log = append(r.log, logged{term: r.term, conf: r.conf()})
@@ -450,7 +448,7 @@ func (r *replica) install(o *replica) error {
 	if o.last() < r.applied || o.log[r.applied-1].term != r.log[r.applied-1].term {
 		o.log = r.log[:r.applied:r.applied] // replace only a short or conflicting log: later entries of a matching one may count towards a commit
 	}
-	o.commit, o.applied, o.followed = r.applied, r.applied, true
+	o.commit, o.applied = r.applied, r.applied
 	o.snapshot, o.snapped = image, r.applied
 	o.stepper.soon()
 	r.g.w.reach("a replica that runs gets a snapshot", true)

@@ -11,21 +11,16 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// This file models node/membership/roster without its goroutine. From versions.Voters on, only voters replicate the coordinator; the other
-// nodes fetch its view.
-
-// lists reports whether the cluster version has versions.Voters, with which non-voters fetch the coordinator's view.
-func (w *world) lists() bool { return versions.Voters.At(w.plan.level) }
+// This file models node/membership/roster without its goroutine. Only voters replicate the coordinator; the other nodes fetch
+// its view.
 
 // viewed receives the coordinator's view of the cluster and schedules node.follow to act on it, unless the node has a newer one.
 func (n *node) viewed(v coordinator.View) {
-	have := n.newest.Members.GetNumber()
-	if v.Cluster == "" || v.Members.GetNumber() < have || v.Members.GetNumber() == have && n.w.lists() {
+	if v.Cluster == "" || v.Members.GetNumber() <= n.newest.Members.GetNumber() {
 		return
 	}
 	for _, g := range n.w.gateways {
@@ -38,9 +33,7 @@ func (n *node) viewed(v coordinator.View) {
 	}
 	n.behind = true
 	n.after(n.w.between(0, 2*time.Millisecond), func() {
-		if n.behind = false; n.w.lists() {
-			n.kept = n.newest
-		}
+		n.behind, n.kept = false, n.newest
 		n.follow(n.newest)
 	})
 }
@@ -72,12 +65,8 @@ func (n *node) fetched(req *linkpb.Request) *linkpb.Response {
 
 // answering returns the Raft status of the coordinator's leader, extended to all cluster members.
 func (n *node) answering() raftgroup.Status {
-	st := n.replicas[0].status()
-	if !n.w.lists() {
-		return st
-	}
 	linked := func(name string) bool {
 		return !n.w.isCut(n.name, name) && slices.ContainsFunc(n.w.nodes, func(o *node) bool { return o.name == name && o.up })
 	}
-	return n.roll.Complete(st, n.coord.View().Members, linked, n.w.clock())
+	return n.roll.Complete(n.replicas[0].status(), n.coord.View().Members, linked, n.w.clock())
 }

@@ -43,7 +43,7 @@
 // TestChallengesUnderKills after each challenge call (-challenge-seeds N).
 //
 // TestPeople has six players close tabs, idle, sit out, cancel, abort and block while processes are killed, and checks what
-// players get (-people-seeds N, -people-first N, -people-trace). With -people-level 12 it shows what the earlier level lacks.
+// players get (-people-seeds N, -people-first N, -people-trace).
 package simulate
 
 import (
@@ -56,7 +56,6 @@ import (
 	"teahouse/pkg/base/invocation"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 )
@@ -214,7 +213,7 @@ func (w *world) unfinished() string {
 			if c := l.n.coord.Counts(); c.Pending+c.Waiting+c.Tables > 0 {
 				return fmt.Sprintf("the coordinator holds %+v", c)
 			}
-			if left := w.unsettled(l); versions.Scaling.At(w.plan.level) && left != "" {
+			if left := w.unsettled(l); left != "" {
 				return left
 			}
 		} else if s := l.n.shards[g.id].Status(); s.Tables+s.Unsettled+s.Waiting > 0 {

@@ -288,7 +288,7 @@ func (p *person) findRoom() {
 		p.askRoom(&wirepb.RoomEnterRequest{Code: left.Code}, nil)
 		return
 	}
-	if p.t.hasOpenRooms() && p.t.chance(2) {
+	if p.t.chance(2) {
 		p.browse()
 		return
 	}
@@ -318,7 +318,7 @@ func (p *person) meet(room *wirepb.Room) {
 	case room.Play.GetOpenSeats() && room.Table != 0:
 		p.askRoom(&wirepb.RoomSitRequest{}, nil)
 	case len(room.Members) < 2:
-		if toggles := !room.Listed || t.chance(5); toggles && room.Play.Queue == "" && t.hasOpenRooms() {
+		if toggles := !room.Listed || t.chance(5); toggles && room.Play.Queue == "" {
 			p.askRoom(&wirepb.RoomPublishRequest{Listed: !room.Listed}, nil)
 		}
 	case host && room.Members[1].Ready:

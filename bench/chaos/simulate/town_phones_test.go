@@ -6,12 +6,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
-
-func (t *town) hasOpenRooms() bool { return versions.OpenRooms.At(t.plan.level) }
 
 // browse joins a listed room, if there is one. A block with its host must keep the person out.
 func (p *person) browse() {

@@ -28,7 +28,6 @@ import (
 var (
 	peopleSeeds = flag.Uint64("people-seeds", 3, "seeds of TestPeople")
 	peopleFirst = flag.Uint64("people-first", 1, "the first seed of TestPeople")
-	peopleLevel = flag.Uint("people-level", uint(versions.Levels().Max), "the cluster level of TestPeople")
 	peopleTrace = flag.Bool("people-trace", false, "print what happens in TestPeople")
 )
 
@@ -50,7 +49,7 @@ func TestPeople(t *testing.T) {
 		for seed := *peopleFirst; seed < *peopleFirst+*peopleSeeds; seed++ {
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
 				t.Parallel()
-				town := runTown(seed, uint32(*peopleLevel), trace)
+				town := runTown(seed, trace)
 				for _, name := range slices.Sorted(maps.Keys(town.violations)) {
 					t.Errorf("%s: %s", name, town.violations[name])
 				}
@@ -107,10 +106,10 @@ type town struct {
 }
 
 // runTown runs one seed. Each pastime has one evening, in an order that the seed draws.
-func runTown(seed uint64, level uint32, trace io.Writer) *town {
+func runTown(seed uint64, trace io.Writer) *town {
 	t := &town{world: emptyWorld(seed, trace), properties: newProperties(), post: newPost()}
 	t.scenario, t.gate, t.giveUpAfter, t.chairs = t, t.newGate, 90*day, 2+t.rand.IntN(2)
-	t.plan = plan{level: level, maxEvents: 1024, unsettled: 256, timeout: 4 * time.Second, hint: t.plan.hint, lag: t.plan.lag}
+	t.plan = plan{level: versions.Levels().Max, maxEvents: 1024, unsettled: 256, timeout: 4 * time.Second, hint: t.plan.hint, lag: t.plan.lag}
 	t.book.games = map[string]game.Game{"duel": duel()}
 	t.bootCluster()
 	for i := range population {
@@ -131,9 +130,7 @@ func runTown(seed uint64, level uint32, trace io.Writer) *town {
 		}
 		t.unblockAll()
 	}
-	if t.hasOpenRooms() {
-		t.phones()
-	}
+	t.phones()
 	if seed%fidgetEvery == 0 {
 		t.fidget()
 	}

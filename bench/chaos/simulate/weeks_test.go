@@ -16,7 +16,7 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/shard"
-	"teahouse/node/shard/guardtest"
+	"teahouse/node/shard/guard"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
@@ -300,7 +300,7 @@ func (s *season) build(version uint32) map[string]game.Game {
 			g = relay(s, name, 2, func(st *secondState, move int) *int { st.Sum += move; return &st.Turns })
 		}
 		var err error
-		if games[name], err = guardtest.Game(g); err != nil {
+		if games[name], err = guard.WrapWithin(g, time.Hour); err != nil {
 			panic(err)
 		}
 	}

@@ -58,27 +58,21 @@ type ending struct {
 
 // playEndings lets the Go, npm and C# clients see every kind of ending, over TLS with the cluster's own CA.
 func playEndings(t *testing.T, s *shell) {
-	playEndingsAt(t, s, nil, []ending{
+	endings := []ending{
 		{queue: "played", act: "finish", want: "played true"},
 		{queue: "resigned", act: "resign", want: "resignation true"},
 		{queue: "timeout", limit: "2s", want: "timeout false"},
 		{queue: "cancelled", act: "cancel", want: "voided false"},
 		{queue: "fault-at-deal", how: "large", want: "voided null"},
 		{queue: "unreadable", how: "deep", act: "finish", want: "played true", wantCSharp: "lost BadFrame"},
-	})
-	playEndingsAt(t, s, map[string]uint32{"node-1": 10}, []ending{
-		{queue: "played", act: "finish", want: "unspecified null"},
-	})
-}
-
-func playEndingsAt(t *testing.T, s *shell, levels map[string]uint32, endings []ending) {
+	}
 	var queues, names []string
 	for _, e := range endings {
 		names = append(names, e.queue)
 		queues = append(queues, fmt.Sprintf(`{"name": %q, "modes": [{"name": "m", "game": "ending", "rules": {"how": %q}}], "hands": [1], "turn_limit": %q, "reserve": "0s"}`,
 			e.queue, cmp.Or(e.how, "plain"), cmp.Or(e.limit, "5m")))
 	}
-	_, state := start(t, s, `{"queues": [`+strings.Join(queues, ",")+`]}`, cluster.Config{Nodes: 1, TLS: true, MaxLevels: levels})
+	_, state := start(t, s, `{"queues": [`+strings.Join(queues, ",")+`]}`, cluster.Config{Nodes: 1, TLS: true})
 	authority, err := os.ReadFile(state.Authority)
 	must(t, err)
 	env := writeCases(t, map[string]any{"url": "https://" + state.Address, "authority": string(authority), "queues": names})
@@ -112,7 +106,7 @@ func playEndingsAt(t *testing.T, s *shell, levels map[string]uint32, endings []e
 			want += fmt.Sprintf("%s: %s\n", e.queue, outcome)
 		}
 		if !strings.HasPrefix(outputs[i], want) {
-			t.Errorf("levels %v: %s saw\n%swant\n%s", levels, name, outputs[i], want)
+			t.Errorf("%s saw\n%swant\n%s", name, outputs[i], want)
 		}
 	}
 }

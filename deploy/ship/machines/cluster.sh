@@ -184,6 +184,12 @@ type_previous() {
   (cd "$previous" && quietly timeout "$patience" bash -ec "${commands/10.0.0.4:6379/10.0.0.254:6380}")
 }
 
+# reach_base_level upgrades to release 0.9.0 and raises the level, because this build joins no running cluster below level 16.
+reach_base_level() {
+  site -e teahouse_programs="$input/base/bin"
+  playbook level
+}
+
 scenario_takeover() { # three machines that release 0.5.0's guides have grown: a rolling upgrade under a swarm, and a lost machine's replacement
   local n
   start_stores
@@ -206,6 +212,7 @@ scenario_takeover() { # three machines that release 0.5.0's guides have grown: a
   inventory "Three machines"
   sed -i /teahouse_game/d "$inventory_file"
   site --check --diff
+  reach_base_level
   site --diff
   check_unchanged 1 2 3
   on 1 systemctl start teahouse-backup
@@ -229,8 +236,9 @@ scenario_embedded() { # three machines with the embedded registry from release 0
   sed -i -E '/teahouse_(game|domain|consul|redis)/d' "$inventory_file"
   refused 'set teahouse_registry: teahouse://10.0.0.1:8500'
   set_variable teahouse_registry teahouse://10.0.0.1:8500
-  set_variable teahouse_game "$input/go"
   start_swarm 10.0.0.1:7700,10.0.0.2:7700 --db "file:$HOME/teahouse/admin.dsn"
+  reach_base_level
+  set_variable teahouse_game "$input/go"
   site
   stop_swarm
   admin 2 queues set - <"$input/go/queues.json" >/dev/null

@@ -93,6 +93,10 @@ if wanted 'cluster|takeover|embedded'; then
   git archive --prefix=previous/ "$release" | tar -x -C "$input"
   programs "$input/previous" "${TEAHOUSE_PREVIOUS_BIN-}"
 fi
+if wanted 'takeover|embedded'; then
+  git archive --prefix=base/ "$(awk '$1 == "0.9.0" { print $2 }' deploy/RELEASES)" | tar -x -C "$input"
+  programs "$input/base" ""
+fi
 CGO_ENABLED=0 go build -trimpath -o "$input/tools/" ./deploy/systest/testdata/players
 new_game() { "$1/bin/teahouse-local" new "$input/$2" --language "${@:2}" >>"$work/log/new.log" 2>&1; }
 new_game "$input/teahouse" python

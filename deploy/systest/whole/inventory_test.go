@@ -178,28 +178,3 @@ func TestTablesReadInventories(t *testing.T) {
 		}
 	})
 }
-
-func TestInventoriesNeedTheirLevel(t *testing.T) {
-	slow(t)
-	older := func(c *host.Config) {
-		withDuel(c)
-		c.MaxLevel = 14
-	}
-	simulate(t, 1, 1, 1, older, func(w *world) {
-		ctx := w.t.Context()
-		players, leave := w.guests(1)
-		defer leave()
-		ann := players[0]
-		_, hosted := ann.AskRoom(ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "duel"}})
-		for _, err := range []error{hosted, ann.Inventory(ctx, "duel", nil), ann.ChangeInventory(ctx, "duel", duel.Request{Buy: 4}, nil)} {
-			if game.CodeOf(err, 0) != wirepb.Code_LEVEL_LOW {
-				w.t.Errorf("got %v, want LEVEL_LOW", err)
-			}
-		}
-		_, err := ann.Join(ctx, &wirepb.JoinRequest{Queue: "duel"})
-		w.must(err)
-		if table, err := ann.WaitMatched(ctx); game.CodeOf(err, 0) != wirepb.Code_QUEUE_CLOSED {
-			w.t.Errorf("the queue gives the table %v, %v", table, err)
-		}
-	})
-}

@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"teahouse/bench/chaos"
-	"teahouse/node/coordinator/state"
-	"teahouse/node/host"
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/client"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -93,28 +91,6 @@ func TestOnlyVotersKeepTheCoordinator(t *testing.T) {
 		if sum.Disconnects != 0 {
 			t.Errorf("%d connections are lost", sum.Disconnects)
 		}
-	})
-}
-
-func TestRaisedLevelSendsTheOthersOut(t *testing.T) {
-	slow(t)
-	level := uint32(state.LevelLists - 1)
-	simulate(t, 1, 4, 1, func(cfg *host.Config) { cfg.MaxLevel = level }, func(w *world) {
-		w.play(func() {
-			w.keptBy(w.nodes)
-			level++
-			for _, name := range w.nodes {
-				w.term(name)
-				w.start(name)
-				w.rest()
-			}
-			w.keptBy(w.nodes)
-			w.await(func() error {
-				_, err := w.operator.Level(w.t.Context(), level, nil, false)
-				return err
-			})
-			w.voters(3)
-		})
 	})
 }
 

@@ -100,12 +100,7 @@ func orderedName(o *coordpb.Order, seat int) string {
 
 var errMaintenance = game.Errorf(wirepb.Code_MAINTENANCE, "no new tables start during maintenance")
 
-// RefuseOrder returns why a backend's order for a live table must be refused now. nil means that it only needs a shard with room.
-func (s *State) RefuseOrder(o *coordpb.Order) error {
-	return s.RefusePlay(&coordpb.RoomPlay{Order: o})
-}
-
-// RefusePlay is RefuseOrder for play.Order, which may also ask for a correspondence match.
+// RefusePlay returns why a backend's order must be refused now. nil means that it only needs a shard with room.
 func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
 	o, correspondence := play.GetOrder(), play.GetTimers().GetCorrespondence()
 	refuseSeat := s.refuseLiveSeat

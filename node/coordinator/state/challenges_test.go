@@ -470,8 +470,8 @@ func TestRatedChallengesInQueueFile(t *testing.T) {
 	if again, err := ReadQueues(file, completed); err != nil || again[0].RatedChallenges != 3 {
 		t.Errorf("%s reads as %+v, %v", file, again, err)
 	}
-	if below := versions.Challenges.Level() - 1; CheckLevel(queues, below) == nil || QueueMessages(queues, below)[0].RatedChallenges != 0 {
-		t.Error("the key is accepted below its level")
+	if below := versions.Challenges.Level() - 1; QueueMessages(queues, below)[0].RatedChallenges != 0 {
+		t.Error("the key is logged below its level")
 	}
 	for _, keys := range []string{`3`, `-1, "correspondence": true`, `1001, "correspondence": true`, `true, "correspondence": true`} {
 		if _, err := read(`"rated_challenges": ` + keys); err == nil || !strings.Contains(err.Error(), "rated_challenges") {

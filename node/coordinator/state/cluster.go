@@ -19,11 +19,8 @@ const (
 	LevelFamilies = 3
 	LevelOwners   = 3
 	LevelNodes    = 4
-	LevelAccounts = 5
 	LevelRooms    = 6
-	LevelWatchers = 7
 	LevelWishes   = 8
-	LevelLists    = 9
 	LevelWide     = versions.LevelOpen
 	LevelPolicy   = versions.LevelBudgets
 )

@@ -57,16 +57,10 @@ func QueueMessages(queues []Queue, level uint32) []*coordpb.Queue {
 	return queueconfig.QueueMessages(queues, level)
 }
 
-// CheckLevel reports the first queue that needs a higher cluster level.
-func CheckLevel(queues []Queue, level uint32) error { return queueconfig.CheckLevel(queues, level) }
-
 // Declarations returns what the coordinator's replicas need to know about games, sorted by name.
 func Declarations(games map[string]game.Traits) []*coordpb.Declaration {
 	return queueconfig.Declarations(games)
 }
-
-// NeedsPolicy reports whether a game would give wrong results, or reveal secrets, below LevelPolicy.
-func NeedsPolicy(t game.Traits) bool { return queueconfig.NeedsPolicy(t) }
 
 // adoptSettings applies a new leader's settings.
 func (s *State) adoptSettings(settings *coordpb.Settings) game.Code {

@@ -65,9 +65,6 @@ func TestQueueTurnsTheTimeCreditOff(t *testing.T) {
 			t.Fatal(err)
 		}
 		below := versions.Liveness.Level() - 1
-		if err := CheckLevel(queues, below); !strings.Contains(fmt.Sprint(err), "needs cluster level 15") {
-			t.Errorf("%t at level %d: %v", credit, below, err)
-		}
 		if old := QueueMessages(queues, below); len(old) != 1 || old[0].Timers != nil {
 			t.Errorf("%t: level %d stores %v", credit, below, old)
 		}

@@ -25,8 +25,8 @@ func TestModeNamesItsRatingPool(t *testing.T) {
 			t.Fatal(err)
 		}
 		below := versions.Liveness.Level() - 1
-		if accepted, offered := CheckLevel(queues, below) == nil, len(QueueMessages(queues, below)) == 1; accepted != (want == "") || offered != accepted {
-			t.Errorf("%q at level %d: accepted %t, offered %t", want, below, accepted, offered)
+		if offered := len(QueueMessages(queues, below)) == 1; offered != (want == "") {
+			t.Errorf("%q at level %d: offered %t", want, below, offered)
 		}
 		w := newWorld(t, func(s *coordpb.Settings) { s.Queues = QueueMessages(queues, newest) })
 		w.queued(1, "q")

@@ -53,8 +53,8 @@ func TestQueuesOfOpenAndLongRounds(t *testing.T) {
 		if code != wirepb.Code_OK || key.Hands != c.hands || w.config.Play(key.ModeKey).Open != c.open || c.open && w.config.LowestFloor(key.ModeKey) != 0 {
 			t.Errorf("%+v: %v, %d hands, in %v", c, code, key.Hands, messages)
 		}
-		if err := CheckLevel(queues, 11); (err != nil) != c.level12 || (len(QueueMessages(queues, 11)) == 0) != c.level12 {
-			t.Errorf("%+v at level 11: %v", c, err)
+		if offered := QueueMessages(queues, 11); (len(offered) == 0) != c.level12 {
+			t.Errorf("%+v at level 11: %v", c, offered)
 		}
 		file, _ := QueuesFile(messages)
 		again, err := ReadQueues(file, completeRounds)

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -187,7 +188,7 @@ func TestDefaultQueueFollowsItsGame(t *testing.T) {
 		t.Errorf("bench offers the hands %v", hands)
 	}
 	for _, p := range []*game.Policy{{Increment: time.Second}, {NoSpectators: true}} {
-		if !NeedsPolicy(game.Traits{Policy: p}) {
+		if !queueconfig.NeedsPolicy(game.Traits{Policy: p}) {
 			t.Errorf("a game with %+v is offered below level 11", p)
 		}
 	}

@@ -24,8 +24,8 @@ func TestUnratedQueue(t *testing.T) {
 			t.Fatal(err)
 		}
 		below := versions.FairResults.Level() - 1
-		if accepted, offered := CheckLevel(queues, below) == nil, len(QueueMessages(queues, below)) == 1; accepted != rated || offered != rated {
-			t.Errorf("rated %t, at level %d: accepted %t, offered %t", rated, below, accepted, offered)
+		if offered := len(QueueMessages(queues, below)) == 1; offered != rated {
+			t.Errorf("rated %t, at level %d: offered %t", rated, below, offered)
 		}
 		w := newWorld(t, func(s *coordpb.Settings) { s.Queues = QueueMessages(queues, newest) })
 		w.queued(1, "q")

@@ -25,7 +25,7 @@ func TestQueueWithSeatRange(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(QueueMessages(queues, LevelWide-1)) != 0 || CheckLevel(queues, LevelWide-1) == nil || CheckLevel(queues, LevelWide) != nil {
+	if len(QueueMessages(queues, LevelWide-1)) != 0 || len(QueueMessages(queues, LevelWide)) == 0 {
 		t.Error("the queue is not bound to its level")
 	}
 	// What the cluster prints must read back the same.

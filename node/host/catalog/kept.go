@@ -8,7 +8,6 @@ import (
 
 	"teahouse/node/coordinator/state"
 	"teahouse/node/table/policy"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -24,8 +23,8 @@ type Start struct {
 // bootstrap. Each admin command that removes a difference has an indented line of its own.
 func (s Start) Differences(level uint32, queues []byte) (all []string) {
 	if level < s.Level {
-		all = append(all, fmt.Sprintf("The cluster keeps level %d of an earlier release. A game that needs more gets no table; afterHand needs %d. "+
-			"To raise the level to %d, which cannot be undone:\n  admin level raise", level, versions.Endings, s.Level))
+		all = append(all, fmt.Sprintf("The cluster keeps level %d of an earlier release, so some features and fixes stay off. "+
+			"To raise the level to %d, which cannot be undone:\n  admin level raise", level, s.Level))
 	}
 	if s.File == "" {
 		return append(all, s.keptHands(queues)...)

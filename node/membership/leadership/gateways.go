@@ -106,7 +106,7 @@ func (all gateways) gainsByKey(successor, leader Replica) bool {
 	return all.signs && slices.ContainsFunc(all.all, gained)
 }
 
-// accepts is true if the gateway or the node, as those of release 0.7.0, does not name its keys.
+// accepts is true if the keys of the gateway or the node are not known.
 func accepts(report *linkpb.Load, key []byte) bool {
 	keys := report.GetTokenKeys()
 	return len(keys) == 0 || len(key) == 0 || slices.ContainsFunc(keys, func(k []byte) bool { return bytes.Equal(k, key) })

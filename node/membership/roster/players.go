@@ -11,7 +11,6 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/storage/revocation"
 	"teahouse/pkg/cluster/link"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -29,7 +28,7 @@ func (r *Roster) Replicates() bool {
 	own := r.cfg.Replica.View()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return !versions.Voters.At(r.level) || slices.Contains(r.newest.Voters, r.cfg.Node) && slices.Contains(own.Voters, r.cfg.Node)
+	return slices.Contains(r.newest.Voters, r.cfg.Node) && slices.Contains(own.Voters, r.cfg.Node)
 }
 
 // Informed reports whether Ended is reliable. It is false on a node that has no replica and has not fetched the revocations yet.

@@ -1,6 +1,6 @@
 // Package roster is a node's cached copy of the coordinator's metadata: members and shards, revoked logins, and players. A voter reads
-// it from its own replica. From cluster level 9 on, the other nodes have no replica and fetch it from the coordinator's leader, so that
-// the cost of a log entry does not grow with the cluster.
+// it from its own replica. The other nodes have no replica and fetch it from the coordinator's leader, so that the cost
+// of a log entry does not grow with the cluster.
 //
 //	r, err := roster.Open(roster.Config{Server: server, File: file, Replica: replica, Call: call})
 //	go r.Run(ctx)
@@ -122,9 +122,8 @@ func (r *Roster) take(m *coordpb.View) {
 func (r *Roster) Offer(v coordinator.View) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	level, newer := state.Level(v.Members), int64(v.Members.GetNumber()-r.newest.Members.GetNumber())
-	if v.Cluster != "" && (newer > 0 || newer == 0 && !versions.Voters.At(level)) {
-		r.newest, r.level = v, max(r.level, level)
+	if v.Cluster != "" && v.Members.GetNumber() > r.newest.Members.GetNumber() {
+		r.newest, r.level = v, max(r.level, state.Level(v.Members))
 		signal(r.changed)
 	}
 }
@@ -145,13 +144,21 @@ func (r *Roster) View() coordinator.View {
 	return r.newest
 }
 
+// Level returns the highest cluster level that the node knows of.
+func (r *Roster) Level() uint32 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.level
+}
+
 // Changed has a value when there is a view to Take.
 func (r *Roster) Changed() <-chan struct{} { return r.changed }
 
-// Take writes the newest view to disk and returns it. Only one goroutine may call it.
+// Take writes the newest view to disk and returns it. A view below versions.BaseLevel is not written, so that the
+// release that the node had can go on. Only one goroutine may call it.
 func (r *Roster) Take() (coordinator.View, error) {
 	v := r.View()
-	if versions.Voters.At(state.Level(v.Members)) {
+	if state.Level(v.Members) >= versions.BaseLevel {
 		data, err := proto.Marshal(&coordpb.KeptView{Server: r.cfg.Server, View: v.Message})
 		if err == nil {
 			err = durable.Replace(r.cfg.File, data, 0o600)
@@ -192,12 +199,7 @@ func (r *Roster) fetch(ctx context.Context) error {
 	r.mu.Lock()
 	level, ask := r.level, &coordpb.Fetch{Server: r.cfg.Server, Members: r.lastView, Revoked: r.revoked.Last()}
 	r.mu.Unlock()
-	if own, ok := r.cfg.Replica.(interface {
-		Revocations(after uint64) *linkpb.RevokedReply
-	}); ok && !versions.Voters.At(level) { // every node has a replica, and the leader answers no fetch
-		r.revoked.Update(own.Revocations(ask.Revoked))
-	}
-	if !versions.Voters.At(level) || !r.cfg.Levels.Holds(level) { // a halted node must not report itself present
+	if !r.cfg.Levels.Holds(level) { // a halted node must not report itself present
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, fetchWithin)

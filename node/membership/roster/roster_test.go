@@ -23,7 +23,7 @@ import (
 )
 
 func view(number uint64, voters ...string) *coordpb.View {
-	return &coordpb.View{Cluster: "c", Members: &linkpb.Members{Number: number, Level: state.LevelLists}, Voters: voters}
+	return &coordpb.View{Cluster: "c", Members: &linkpb.Members{Number: number, Level: versions.BaseLevel}, Voters: voters}
 }
 
 // replica is a fake Replica that returns the same name for every player.
@@ -82,8 +82,8 @@ func (l *leader) call(_ context.Context, _ string, ask, answer proto.Message) er
 
 func config(t *testing.T, l *leader) Config {
 	return Config{
-		Node: "node-4", Server: "node-4-a", File: filepath.Join(t.TempDir(), "view.pb"), Level: state.LevelLists,
-		Levels: versions.Range{Min: 1, Max: state.LevelLists}, Replica: new(replica), Call: l.call, Logger: slog.New(slog.DiscardHandler),
+		Node: "node-4", Server: "node-4-a", File: filepath.Join(t.TempDir(), "view.pb"), Level: versions.BaseLevel,
+		Levels: versions.Range{Min: 1, Max: versions.BaseLevel}, Replica: new(replica), Call: l.call, Logger: slog.New(slog.DiscardHandler),
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -23,10 +22,6 @@ func (s *Service) drain(c service.Call[linkpb.DrainGateway], attempts int) {
 		return
 	}
 	m, members := c.Body, s.cfg.Members()
-	if !m.DryRun && !versions.Resilience.At(members.Level) {
-		c.Reply(service.Refuse(wirepb.Code_LEVEL_LOW, "draining a gateway needs cluster level %d; upgrade every process, then run: admin level raise", versions.Resilience))
-		return
-	}
 	verdict := s.listed(members).decide(m)
 	if m.DryRun || verdict.Code != wirepb.Code_OK {
 		c.Reply(verdict)
@@ -105,7 +100,7 @@ func (f fleet) decide(m *linkpb.DrainGateway) *linkpb.Response {
 		return service.Refuse(wirepb.Code_BAD_REQUEST, "%s is already drained with --force; repeat --force to keep that, or undrain it first", m.Gateway)
 	case repeated:
 	case g.Load == nil && !g.Lost: // a lost gateway learns of the drain from any node that it reaches
-		return refuse(m.Gateway + " does not report its load: it is down, is starting, or runs release 0.6.0 or earlier")
+		return refuse(m.Gateway + " does not report its load: it is down or starting")
 	case others.free == 0:
 		return refuse("no gateway other than " + m.Gateway + " takes new clients")
 	case reply.Room < reply.Clients:

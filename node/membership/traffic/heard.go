@@ -42,7 +42,7 @@ func (s *Service) remembered() map[string]report {
 func (s *Service) Heard() (all []*linkpb.HeardGateway) {
 	reports, linked := s.remembered(), s.cfg.Linked()
 	for _, name := range linked {
-		if _, known := reports[name]; !known { // release 0.6.0 sends no reports
+		if _, known := reports[name]; !known { // its first report has not arrived
 			reports[name] = report{at: time.Now()}
 		}
 	}

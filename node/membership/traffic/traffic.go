@@ -59,7 +59,7 @@ type Service struct {
 
 type report struct {
 	load   *linkpb.Load          // without its Nodes and Health; never modified
-	health *linkpb.ProcessReport // nil for release 0.7.0; never modified
+	health *linkpb.ProcessReport // may be nil; never modified
 	calls  []*linkpb.NodeCalls
 	at     time.Time
 }

@@ -26,7 +26,7 @@ type rig struct {
 }
 
 func newRig() *rig {
-	r := &rig{members: &linkpb.Members{Level: 14}, linked: []string{"a", "b", "c"}}
+	r := &rig{members: &linkpb.Members{}, linked: []string{"a", "b", "c"}}
 	r.Service = New(Config{
 		Leads: func() bool { return true }, Members: func() *linkpb.Members { return r.members }, Linked: func() []string { return r.linked },
 		SigningKey: func() []byte { return []byte("own") }, Fault: func() time.Time { return time.Time{} }, Logger: slog.New(slog.DiscardHandler),
@@ -76,8 +76,7 @@ func TestCheckForRoom(t *testing.T) {
 		"forced":        {func(r *rig) { r.linked = r.linked[:1] }, &request{Gateway: "a", Force: true}, "OK", 1},
 		"stale reports": {func(*rig) { time.Sleep(reportLifetime + 1) }, &request{Gateway: "a"}, "UNAVAILABLE a does not report", 0},
 		"unknown":       {nil, &request{Gateway: "d", Force: true}, "NOT_FOUND", 0},
-		"low level":     {func(r *rig) { r.members.Level = 13 }, &request{Gateway: "a"}, "LEVEL_LOW", 0},
-		"check only":    {func(r *rig) { r.members.Level = 13 }, &request{Gateway: "a", DryRun: true}, "OK", 0},
+		"check only":    {func(r *rig) {}, &request{Gateway: "a", DryRun: true}, "OK", 0},
 		"follower":      {func(r *rig) { r.cfg.Leads = func() bool { return false } }, &request{Gateway: "a"}, "NOT_LEADER", 0},
 		"repeated":      {func(r *rig) { r.members.DrainedGateways = []*linkpb.DrainedGateway{{Name: "d"}} }, &request{Gateway: "d"}, "OK", 1},
 		"drops force":   {func(r *rig) { r.members.DrainedGateways = []*linkpb.DrainedGateway{{Name: "a", Forced: true}} }, &request{Gateway: "a"}, "BAD_REQUEST a is already drained with --force", 0},

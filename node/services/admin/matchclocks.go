@@ -8,11 +8,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
-	"teahouse/node/coordinator/state"
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -36,8 +34,6 @@ func (s *Service) matchClocks(c service.Call[linkpb.SetMatchClocks]) {
 			return &linkpb.SetMatchClocksReply{Paused: old.GetPaused()}, nil
 		case want.AddMs > uint64(game.MaxCorrespondenceTurn.Milliseconds()):
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "at most 14d can be added at a time")
-		case !versions.MatchTime.At(state.Level(view.Members)):
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "changing the clocks of matches needs cluster level %d; see admin level", versions.MatchTime)
 		}
 		orders := &linkpb.MatchClocks{Revision: old.GetRevision() + 1, Paused: old.GetPaused(), AddedMs: old.GetAddedMs() + want.AddMs}
 		if want.Paused != nil {

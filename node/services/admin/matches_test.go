@@ -113,7 +113,7 @@ func TestBanOfAnUnknownPlayerLeavesNothing(t *testing.T) {
 }
 
 func TestOperatorSetsTheMatchClocks(t *testing.T) {
-	c, s := newMatchCluster(t, versions.MatchTime.Level())
+	c, s := newMatchCluster(t, versions.Growth.Level())
 	for _, step := range []struct {
 		ask  *linkpb.SetMatchClocks
 		want string

@@ -9,7 +9,6 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -36,10 +35,6 @@ func (s *Service) setQueues(c service.Call[linkpb.Queues]) {
 	}
 	if len(m.File) == 0 {
 		answer()
-		return
-	}
-	if level := state.Level(s.cfg.Queues.View().Members); !versions.Presence.At(level) {
-		refuse(wirepb.Code_UNAVAILABLE, fmt.Sprintf("the cluster is at level %d, and replacing queues needs level %d; upgrade every node, then run: admin level raise", level, versions.Presence))
 		return
 	}
 	queues, err := state.ReadQueues(m.File, s.cfg.CompleteMode)

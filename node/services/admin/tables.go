@@ -14,11 +14,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
-	"teahouse/node/coordinator/state"
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -59,8 +57,6 @@ func (s *Service) endTable(c service.Call[linkpb.EndTable]) {
 		switch {
 		case reason == "" || utf8.RuneCountInString(reason) > maxEndReason || strings.ContainsFunc(reason, control):
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the reason must be one line of 1 to %d characters", maxEndReason)
-		case !versions.Budgets.At(state.Level(s.cfg.Shards.View().Members)):
-			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "ending a table needs cluster level %d; see admin level", versions.Budgets)
 		case restored && table == 0 && s.cfg.Shards.GiveUp != nil:
 			return &linkpb.EndTableReply{}, s.cfg.Shards.GiveUp(ctx, id, reason)
 		case restored && table == 0:

@@ -147,9 +147,6 @@ func (s *Service) read(ctx context.Context, player game.PlayerID, name string) (
 	if declared == nil {
 		return v, false, game.Errorf(wirepb.Code_NOT_FOUND, "there is no game %.64q with inventories", name)
 	}
-	if !versions.Inventories.At(s.cfg.Level()) {
-		return v, false, game.Errorf(wirepb.Code_LEVEL_LOW, "inventories need cluster level %d", versions.Inventories)
-	}
 	v, err = s.cfg.Store.Inventory(ctx, player, name)
 	if err != nil || v.JSON != nil {
 		v.JSON = declared.Complete(v.JSON)

@@ -29,7 +29,6 @@ import (
 	"teahouse/node/storage/restore"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -59,8 +58,6 @@ type Config struct {
 	Store   Store
 	Chat    Chat
 	Pool    home.Pool
-	// Level returns the cluster level.
-	Level func() uint32
 	// Call asks the leader of a group, and retries until ctx ends.
 	Call func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error
 	// Online returns the connected ones among players, and Tell sends a notice to them.
@@ -95,9 +92,6 @@ func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		player := game.PlayerID(req.GetPlayer())
 		if want.GetFinished() {
 			return s.listFinished(ctx, player, game.TableID(want.GetBefore()))
-		}
-		if !versions.Matches.At(s.cfg.Level()) { // no match can exist, and the coordinator may not know the call
-			return new(wirepb.MatchListReply), nil
 		}
 		var bound linkpb.PlayerMatchesReply
 		if err := s.call(ctx, game.Coordinator, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(player)}, &bound); err != nil {

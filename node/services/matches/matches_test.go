@@ -45,20 +45,18 @@ func TestListDegrades(t *testing.T) {
 	}
 	const none = 99
 	for _, c := range []struct {
-		level   uint32
 		silent  game.GroupID
 		results store.MatchResults
 		want    string
 	}{
-		{11, none, db, "OK, 3 OPEN 0, 2 OPEN 0, 1 OPEN 0, 4 UNREACHABLE 0, 5 FINISHED 1"},
-		{11, 2, db, "OK, 3 OPEN 0, 1 OPEN 0, 2 UNREACHABLE 0, 4 UNREACHABLE 0, 5 FINISHED 1"},
-		{11, 2, silentDatabase{}, "OK, 3 OPEN 0, 1 OPEN 0, 2 UNREACHABLE 0, 4 UNREACHABLE 0, 5 OPEN 0, no results"},
-		{11, game.Coordinator, db, "UNAVAILABLE"},
-		{10, game.Coordinator, db, "OK"},
+		{none, db, "OK, 3 OPEN 0, 2 OPEN 0, 1 OPEN 0, 4 UNREACHABLE 0, 5 FINISHED 1"},
+		{2, db, "OK, 3 OPEN 0, 1 OPEN 0, 2 UNREACHABLE 0, 4 UNREACHABLE 0, 5 FINISHED 1"},
+		{2, silentDatabase{}, "OK, 3 OPEN 0, 1 OPEN 0, 2 UNREACHABLE 0, 4 UNREACHABLE 0, 5 OPEN 0, no results"},
+		{game.Coordinator, db, "UNAVAILABLE"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			s, err := New(Config{
-				Results: c.results, Pool: pool{}, Level: func() uint32 { return c.level },
+				Results: c.results, Pool: pool{},
 				Call: func(ctx context.Context, group game.GroupID, _ string, _, reply proto.Message) error {
 					if group == c.silent {
 						<-ctx.Done()

@@ -54,7 +54,7 @@ func TestEveryEnding(t *testing.T) {
 				reasons := make(map[game.EndReason]bool)
 				g := start(t, style, func(e game.Ending) { r.asked, reasons[e.Reason] = e, true })
 				for seed := range roundsPerShape() * len(shapes) {
-					r = &round{T: t, g: g, shape: shapes[seed%len(shapes)], seed: seed, concludes: style == "afterHand", level: versions.Endings.Level()}
+					r = &round{T: t, g: g, shape: shapes[seed%len(shapes)], seed: seed, concludes: style == "afterHand", level: versions.BaseLevel}
 					r.play()
 					r.check()
 				}

@@ -81,9 +81,9 @@ func (c *Copy) look(player, family uint64) memory {
 	}
 }
 
-// count returns the number of all revocations, of the bans among them, and of those with a number above after.
-func (c *Copy) count(after uint64) (all, bans, later int) {
+// count returns the number of all revocations, and of those with a number above after.
+func (c *Copy) count(after uint64) (all, later int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.list.Len(), c.list.Bans(), len(c.list.After(after, c.list.Len()))
+	return c.list.Len(), len(c.list.After(after, c.list.Len()))
 }

@@ -14,12 +14,11 @@ import (
 	"teahouse/node/runtime/workers"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// nearlyFull is the length from which the revocation list may have dropped entries unsaved, as it does below cluster level 12.
+// nearlyFull is the length from which the revocation list may have dropped entries unsaved, as it did below cluster level 12.
 const nearlyFull = token.MaxRevocations * 8 / 10
 
 // GateConfig describes a Gate. All fields but Renewed are required.
@@ -30,8 +29,7 @@ type GateConfig struct {
 	// Replica returns why a login is revoked, or "", according to this node's replica of the coordinator. That replica is either ahead of
 	// Copy or empty.
 	Replica func(player, family uint64) string
-	Level   func() uint32 // returns the cluster level
-	Renewed uint64        // the log time at which `database renew` began this cluster; 0 = it did not
+	Renewed uint64 // the log time at which `database renew` began this cluster; 0 = it did not
 }
 
 // Gate refuses requests with revoked tokens. It is safe for concurrent use.
@@ -66,19 +64,15 @@ func (g *Gate) Guard(next service.Handler) service.Handler {
 			}
 			next(from, admitted, reply)
 		}
-		var checked uint64
-		stored := versions.Growth.At(g.cfg.Level()) // below that level, the coordinator may drop a revocation before it is saved
-		if stored {
-			checked = max(req.Family.Checked, m.last+1, m.forgotten+1)
-		}
-		covered := stored && req.Family.Checked > m.forgotten && req.Family.Lapsed == 0
+		checked := max(req.Family.Checked, m.last+1, m.forgotten+1)
+		covered := req.Family.Checked > m.forgotten && req.Family.Lapsed == 0
 		enough := covered || g.droppedNone(m, req.Family)
 		switch {
 		case m.reason != "" && !registers(req):
 			reply(service.Refuse(wirepb.Code_LOGGED_OUT, "%s", m.reason))
 			return
 		case m.reason != "" || !m.current:
-		case covered, enough && !stored:
+		case covered:
 			admit(checked)
 			return
 		}
@@ -125,20 +119,16 @@ func registers(req *linkpb.Request) bool {
 type Stats struct {
 	Held    int     `json:"held" help:"Revoked logins in this node's memory. The database has the older ones."`
 	Unsaved int     `json:"unsaved" help:"Revoked logins that the database lacks; 0 except on the coordinator's leader."`
-	Usage   float64 `json:"usage" help:"The used share, 0 to 1, of the nearest limit on revoked logins: of unsaved ones, or below cluster level 12 of all and of bans."`
+	Usage   float64 `json:"usage" help:"The used share, 0 to 1, of the limit on unsaved revoked logins."`
 	Lookups uint64  `json:"lookups" help:"Tokens that were checked against the database."`
 	Unknown uint64  `json:"unknown" help:"Requests refused with UNAVAILABLE because only the database could check their token, and it did not answer."`
 }
 
 // Stats returns the current figures of the Gate and of its node's Keeper.
 func (g *Gate) Stats(k *Keeper) Stats {
-	held, bans, unsaved := g.cfg.Copy.count(k.Saved())
+	held, unsaved := g.cfg.Copy.count(k.Saved())
 	if !k.cfg.Leads() {
 		unsaved = 0
 	}
-	s := Stats{Held: held, Unsaved: unsaved, Usage: float64(unsaved) / state.MaxUnsaved, Lookups: g.lookups.Load(), Unknown: g.unknown.Load()}
-	if !versions.Growth.At(g.cfg.Level()) {
-		s.Usage = max(float64(held)/token.MaxRevocations, float64(bans)/token.MaxBans)
-	}
-	return s
+	return Stats{Held: held, Unsaved: unsaved, Usage: float64(unsaved) / state.MaxUnsaved, Lookups: g.lookups.Load(), Unknown: g.unknown.Load()}
 }

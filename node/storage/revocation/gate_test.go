@@ -39,16 +39,15 @@ func (f *flaky) Account(ctx context.Context, player game.PlayerID) (store.Accoun
 type node struct {
 	*testing.T
 	store  *flaky
-	level  uint32
 	listed []*linkpb.Revocation
 	copy   *Copy
 	gate   *Gate
 	keeper *Keeper
 }
 
-func newNode(t *testing.T, level uint32) *node {
+func newNode(t *testing.T) *node {
 	store, err := gormstore.Open(t.Context(), gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "db")})
-	n := &node{T: t, store: &flaky{Store: store}, level: level}
+	n := &node{T: t, store: &flaky{Store: store}}
 	n.must(err)
 	t.Cleanup(func() { store.Close() })
 	n.must(store.Migrate(t.Context()))
@@ -65,11 +64,10 @@ func (n *node) must(err error) {
 
 // start begins a cluster without revocations.
 func (n *node) start(renewed uint64) {
-	level := func() uint32 { return n.level }
 	n.listed, n.copy = nil, new(Copy)
-	n.gate = NewGate(GateConfig{Store: n.store, Pool: inline{}, Copy: n.copy, Level: level, Renewed: renewed, Replica: func(_, _ uint64) string { return "" }})
+	n.gate = NewGate(GateConfig{Store: n.store, Pool: inline{}, Copy: n.copy, Renewed: renewed, Replica: func(_, _ uint64) string { return "" }})
 	n.gate.lookupWithin, n.gate.confirmWithin = time.Hour, time.Hour
-	n.keeper = NewKeeper(KeeperConfig{Store: n.store, Level: level, Leads: func() bool { return true }, Logger: slog.New(slog.DiscardHandler),
+	n.keeper = NewKeeper(KeeperConfig{Store: n.store, Leads: func() bool { return true }, Logger: slog.New(slog.DiscardHandler),
 		List: func(after uint64) *linkpb.RevokedReply {
 			return &linkpb.RevokedReply{Revocations: n.listed[min(after, uint64(len(n.listed))):]}
 		},
@@ -120,7 +118,7 @@ func guest(number uint64) *linkpb.Family { return &linkpb.Family{Number: number,
 var out, unavailable = wirepb.Code_LOGGED_OUT.String(), wirepb.Code_UNAVAILABLE.String()
 
 func TestRevocationsOutliveMemory(t *testing.T) {
-	n, now := newNode(t, 12), time.Now()
+	n, now := newNode(t), time.Now()
 	n.register(1, store.Account{}, 10, 11)
 	n.register(2, store.Account{}, 20, 22)
 	n.register(3, store.Account{Banned: true}, 30)
@@ -156,7 +154,7 @@ func TestRevocationsOutliveMemory(t *testing.T) {
 }
 
 func TestOnlyOldTokensNeedTheDatabase(t *testing.T) {
-	n := newNode(t, 12)
+	n := newNode(t)
 	n.store.down = true
 	if next := n.expect("of release 0.4.0", "auth.resume", 1, &linkpb.Family{Number: 10}, ""); next.GetChecked() != 0 {
 		t.Errorf("a token that was not checked says %d", next.GetChecked())
@@ -179,7 +177,7 @@ func TestOnlyOldTokensNeedTheDatabase(t *testing.T) {
 }
 
 func TestUnlistedLogins(t *testing.T) {
-	n, later := newNode(t, 12), time.Now().Add(time.Minute)
+	n, later := newNode(t), time.Now().Add(time.Minute)
 	n.register(1, store.Account{})
 	n.register(2, store.Account{Revoked: later})
 	n.start(1000)
@@ -191,43 +189,41 @@ func TestUnlistedLogins(t *testing.T) {
 	}
 }
 
-func TestAFullListBelowLevel12(t *testing.T) {
-	n, now := newNode(t, 11), time.Now()
+// A list that was filled below cluster level 12 may have dropped revocations, so it cannot stand in for the database.
+func TestAFullListAdmitsNoLogin(t *testing.T) {
+	n, now := newNode(t), time.Now()
 	n.register(1, store.Account{}, 10)
-	if next := n.expect("with room", "auth.resume", 1, account(10, now), ""); next.GetChecked() != 0 || n.gate.lookups.Load() != 0 {
-		t.Errorf("%v, after %d lookups", next, n.gate.lookups.Load())
-	}
+	old := account(10, now)
+	old.Checked = 0 // as in a token from below that level
+	n.store.down = true
+	n.expect("with room", "auth.resume", 1, old, "")
+	n.store.down = false
 	for i := range uint64(nearlyFull) {
 		n.revoke(&linkpb.Revocation{Player: 100 + i, Family: 1})
 	}
-	n.expect("the owner", "auth.resume", 1, account(10, now), "")
-	n.expect("dropped from the list", "auth.resume", 1, account(11, now), out)
-	if s := n.gate.Stats(n.keeper); s.Usage != 0.8 {
-		t.Errorf("%+v", s)
-	}
+	n.store.down = true
+	n.expect("full", "auth.resume", 1, old, unavailable)
 }
 
 // A node that has just started knows only some revocations, so it cannot stand in for the database.
 func TestAnUnfilledCopyAdmitsNoLogin(t *testing.T) {
-	for _, level := range []uint32{11, 12} {
-		n := newNode(t, level)
-		n.store.down = true
-		*n.copy = Copy{}
-		n.copy.Update(&linkpb.RevokedReply{More: true})
-		var got *linkpb.Response
-		admit := func(string, *linkpb.Request, func(*linkpb.Response)) {
-			t.Errorf("level %d: the login is admitted", level)
-		}
-		request := &linkpb.Request{Method: "auth.resume", Player: 1, Family: guest(10)}
-		n.gate.Guard(admit)("", request, func(r *linkpb.Response) { got = r })
-		if got.GetCode() != wirepb.Code_UNAVAILABLE {
-			t.Errorf("level %d: got %v", level, got)
-		}
+	n := newNode(t)
+	n.store.down = true
+	*n.copy = Copy{}
+	n.copy.Update(&linkpb.RevokedReply{More: true})
+	var got *linkpb.Response
+	admit := func(string, *linkpb.Request, func(*linkpb.Response)) {
+		t.Error("the login is admitted")
+	}
+	request := &linkpb.Request{Method: "auth.resume", Player: 1, Family: guest(10)}
+	n.gate.Guard(admit)("", request, func(r *linkpb.Response) { got = r })
+	if got.GetCode() != wirepb.Code_UNAVAILABLE {
+		t.Errorf("got %v", got)
 	}
 }
 
 func TestAYoungTokenThatNeedsTheDatabaseIsReplaced(t *testing.T) {
-	n := newNode(t, 12)
+	n := newNode(t)
 	kept := func(f *linkpb.Family) (young bool) {
 		n.copy.Update(new(linkpb.RevokedReply))
 		req := &linkpb.Request{Method: "auth.resume", Player: 1, Family: f, YoungToken: f}

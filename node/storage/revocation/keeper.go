@@ -10,7 +10,6 @@ import (
 	"teahouse/node/runtime/duty"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
-	"teahouse/pkg/cluster/versions"
 )
 
 // The keys under which this package stores numbers (marks) in the database.
@@ -43,7 +42,6 @@ type KeeperConfig struct {
 	Store  Ledger
 	List   func(after uint64) *linkpb.RevokedReply // the next revocations in this node's replica of the coordinator
 	Leads  func() bool                             // whether this node serves as the coordinator's leader
-	Level  func() uint32                           // returns the cluster level
 	Logger *slog.Logger
 }
 
@@ -111,7 +109,7 @@ func (k *Keeper) save(ctx context.Context) error {
 			return err
 		}
 	}
-	if k.sealed || !versions.Growth.At(k.cfg.Level()) {
+	if k.sealed {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, saveWithin)

@@ -9,7 +9,7 @@ import (
 // A logout is confirmed after one save, so that save must reach the newest revocation however many batches precede it.
 func TestOneSaveTakesEveryBatch(t *testing.T) {
 	const revoked, batch = 7, 2
-	n := newNode(t, 12)
+	n := newNode(t)
 	n.keeper.cfg.List = func(after uint64) *linkpb.RevokedReply {
 		rest := n.listed[after:]
 		return &linkpb.RevokedReply{Revocations: rest[:min(batch, len(rest))], More: len(rest) > batch}
@@ -25,7 +25,7 @@ func TestOneSaveTakesEveryBatch(t *testing.T) {
 }
 
 func TestFlushAnswersOnceTheRevocationsAreSaved(t *testing.T) {
-	n := newNode(t, 12)
+	n := newNode(t)
 	n.revoke(&linkpb.Revocation{Player: 1, Family: 10})
 	answers := make(chan error, 2)
 	n.keeper.Flush(func(err error) { answers <- err })

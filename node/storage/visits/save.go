@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"teahouse/node/runtime/duty"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -91,10 +90,9 @@ func (b *Book) save(ctx context.Context, names map[game.PlayerID]string) error {
 	return b.cfg.Store.SaveVisits(ctx, names, time.Now())
 }
 
-// listEverybody saves the guests that nodes of earlier releases have admitted. It does so once per cluster, when none of those
-// nodes is left.
+// listEverybody saves the guests that nodes of earlier releases have admitted. It does so once per cluster.
 func (b *Book) listEverybody(ctx context.Context) error {
-	if b.listed || !b.cfg.Leads() || !versions.Growth.At(b.cfg.Level()) {
+	if b.listed || !b.cfg.Leads() {
 		return nil
 	}
 	done, err := b.cfg.Store.Mark(ctx, listedMark)

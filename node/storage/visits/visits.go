@@ -47,8 +47,7 @@ type Config struct {
 	Remembered func(game.PlayerID) (name string, known bool) // must not block
 	// Everybody lists the players in this node's replica of the coordinator.
 	Everybody func(yield func(game.PlayerID, string) bool)
-	Leads     func() bool   // whether this node serves as the coordinator's leader
-	Level     func() uint32 // returns the cluster level
+	Leads     func() bool // whether this node serves as the coordinator's leader
 	Logger    *slog.Logger
 }
 

@@ -47,7 +47,7 @@ func (m *memory) SaveVisits(_ context.Context, names map[game.PlayerID]string, _
 func forgetful(db *memory) *Book {
 	return New(Config{
 		Store: db, Pool: inline{}, Remembered: func(game.PlayerID) (string, bool) { return "", false },
-		Leads: func() bool { return true }, Level: func() uint32 { return 12 },
+		Leads: func() bool { return true },
 		Everybody: func(yield func(game.PlayerID, string) bool) {
 			for id := game.PlayerID(1); id <= batch+1 && yield(id, "Old"); id++ {
 			}
@@ -159,13 +159,11 @@ func TestRememberedPlayerNeedsNoDatabase(t *testing.T) {
 	}
 }
 
-func TestOnlyALeaderAtLevel12ListsAllGuests(t *testing.T) {
-	for level, leads := range map[uint32]bool{11: true, 12: false} {
-		db := &memory{names: map[game.PlayerID]string{}}
-		b := forgetful(db)
-		b.cfg.Leads, b.cfg.Level = func() bool { return leads }, func() uint32 { return level }
-		if err := b.listEverybody(t.Context()); err != nil || db.writes != 0 {
-			t.Errorf("level %d: %d writes, %v", level, db.writes, err)
-		}
+func TestOnlyALeaderListsAllGuests(t *testing.T) {
+	db := &memory{names: map[game.PlayerID]string{}}
+	b := forgetful(db)
+	b.cfg.Leads = func() bool { return false }
+	if err := b.listEverybody(t.Context()); err != nil || db.writes != 0 {
+		t.Errorf("%d writes, %v", db.writes, err)
 	}
 }

@@ -9,7 +9,7 @@ import (
 // PrivateQueue is the queue name of tables created by rooms, backends and unrated challenges.
 const PrivateQueue = "private"
 
-// HasInventories reports whether a game requires the cluster level versions.Inventories. declared may be nil.
+// HasInventories reports whether a game declares inventories. declared may be nil.
 func HasInventories(declared *game.Policy) bool { return declared != nil && declared.Inventory != nil }
 
 // inventoryTerms returns nil for a game without inventories.

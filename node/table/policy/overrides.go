@@ -1,7 +1,6 @@
 // Package policy decides how a table treats time and absence. A policy passes through it in four steps:
 //
 //	problem := overrides.Check(untimed)       // what a queue, a room or a backend asks for
-//	need := policy.Needs(spec, g)             // the cluster level that the table requires
 //	policy.Resolve(timing, g, spec, level)    // once, by the shard's leader; the log keeps the result
 //	behaviour := policy.Of(timing, traits)    // on every replica, at creation and load
 //

@@ -72,31 +72,17 @@ func TestMessageHasOnlyWhatItsLevelKnows(t *testing.T) {
 	}
 }
 
-// A replica of an earlier release must be able to read each stored policy.
-func TestResolveAddsEachFieldAtItsLevel(t *testing.T) {
+func TestResolveCombinesNodeGameAndOverrides(t *testing.T) {
 	g := Game{Guarded: true, Traits: game.Traits{Policy: &game.Policy{NoSpectators: true, Increment: time.Second}}}
-	for name, c := range map[string]struct {
-		from versions.Feature
-		has  func(*tablepb.Timing) bool
-	}{
-		"the clock": {versions.Clocks, func(t *tablepb.Timing) bool {
-			return t.Clock.GetTurnMs() == 7 && t.Clock.ReserveMs == 8 && t.AutoMs == 9
-		}},
-		"desertion":     {versions.Desertion, func(t *tablepb.Timing) bool { return t.DesertedMs != 0 }},
-		"checksums":     {versions.OpenGames, func(t *tablepb.Timing) bool { return t.Checked }},
-		"budgets":       {versions.Budgets, func(t *tablepb.Timing) bool { return t.Budgeted }},
-		"no spectators": {versions.Policies, func(t *tablepb.Timing) bool { return t.Unwatched }},
-		"the increment": {versions.Policies, func(t *tablepb.Timing) bool { return t.Clock.GetIncrementMs() == 1000 }},
-		"rounds":        {versions.Rounds, func(t *tablepb.Timing) bool { return t.Rounds != nil }},
-		"endings":       {versions.Endings, func(t *tablepb.Timing) bool { return t.Rounds.GetEndings() }},
-	} {
-		for level := uint32(versions.FirstLevel); level <= versions.Levels().Max; level++ {
-			timing := &tablepb.Timing{DesertedMs: 5, Clock: &tablepb.Clock{}}
-			Resolve(timing, g, &linkpb.CreateTable{Timers: &linkpb.Timers{TurnMs: 7, ReserveMs: new(uint32(8)), AutoMs: new(uint32(9))}}, level)
-			if c.has(timing) != c.from.At(level) {
-				t.Errorf("%s at level %d: %v", name, level, timing)
-			}
-		}
+	got := &tablepb.Timing{DesertedMs: 5, Clock: &tablepb.Clock{}}
+	Resolve(got, g, &linkpb.CreateTable{Timers: &linkpb.Timers{TurnMs: 7, ReserveMs: new(uint32(8)), AutoMs: new(uint32(9))}}, versions.BaseLevel)
+	want := &tablepb.Timing{
+		DesertedMs: 5, AutoMs: 9, Checked: true, Budgeted: true, Unwatched: true,
+		Clock:  &tablepb.Clock{Declared: true, TurnMs: 7, ReserveMs: 8, IncrementMs: 1000, NoAuto: true, TimeCredit: true, Late: tablepb.Clock_LATE_TIMEOUT},
+		Rounds: &tablepb.Rounds{Endings: true, TracksPresence: true, FairResults: true, UnratedBots: true, JudgesQuitters: true, Leavers: true},
+	}
+	if !proto.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }
 
@@ -173,7 +159,7 @@ func TestRoundHands(t *testing.T) {
 		}
 	}
 	for p, want := range map[*game.Policy]bool{{}: false, {Carries: true}: true, {EndsRound: true}: true, {OpenSeats: true}: true} {
-		if NeedsRounds(p) != want || Concludes(Game{Traits: game.Traits{Policy: p}}) {
+		if NeedsRounds(p) != want {
 			t.Errorf("%+v needs the wrong level", p)
 		}
 	}

@@ -30,40 +30,14 @@ func TestLateRule(t *testing.T) {
 		"a match":                     {bot, &linkpb.Timers{Correspondence: true}, resign, resign},
 		"a match with a timeout rule": {Game{}, &linkpb.Timers{Correspondence: true}, timeout, 0},
 	} {
-		for level, want := range map[versions.Feature]tablepb.Clock_Late{versions.LateRules: c.want, versions.Policies: c.at040} {
-			timing := &tablepb.Timing{Clock: &tablepb.Clock{}}
-			Resolve(timing, c.game, &linkpb.CreateTable{Timers: c.over}, level.Level())
-			if got := Of(timing, c.game.Traits).Late; got != want {
-				t.Errorf("%s at level %d: %v, want %v", name, level, got, want)
-			}
-			if level == versions.Policies && timing.Clock.Late != 0 {
-				t.Errorf("%s: level %d stores a rule that release 0.4.0 cannot read", name, level)
-			}
+		timing := &tablepb.Timing{Clock: &tablepb.Clock{}}
+		Resolve(timing, c.game, &linkpb.CreateTable{Timers: c.over}, versions.BaseLevel)
+		if got := Of(timing, c.game.Traits).Late; got != c.want {
+			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
-	}
-}
-
-func TestNeeds(t *testing.T) {
-	for _, c := range []struct {
-		spec *linkpb.CreateTable
-		game Game
-		want uint32
-	}{
-		{&linkpb.CreateTable{}, Game{Seats: 8, Traits: game.Traits{MinSeats: 8, Scoring: game.ZeroSum}}, 1},
-		{&linkpb.CreateTable{Untimed: true}, Game{}, 2},
-		{&linkpb.CreateTable{Untimed: true, Unrated: true}, Game{}, 6},
-		{&linkpb.CreateTable{Seats: []*linkpb.Seat{{Rating: 1}}}, Game{}, 7},
-		{&linkpb.CreateTable{WatchS: 1, Conceal: new(false)}, Game{}, 8},
-		{&linkpb.CreateTable{Timers: &linkpb.Timers{}}, Game{}, 10},
-		{&linkpb.CreateTable{}, Game{Seats: 9, Traits: game.Traits{MinSeats: 9}}, 10},
-		{&linkpb.CreateTable{}, Game{Traits: game.Traits{Scoring: game.Points}}, 10},
-		{&linkpb.CreateTable{}, Game{Scripted: true}, 10},
-		{&linkpb.CreateTable{Seats: []*linkpb.Seat{{Team: 1}}}, Game{Scripted: true}, 11},
-		{&linkpb.CreateTable{Timers: &linkpb.Timers{IncrementMs: new(uint32(0))}}, Game{}, 11},
-		{&linkpb.CreateTable{Timers: &linkpb.Timers{Correspondence: true}}, Game{}, 11},
-	} {
-		if got, what := Needs(c.spec, c.game); got.Level() != c.want {
-			t.Errorf("%v with %+v: %s needs level %d, want %d", c.spec, c.game, what, got, c.want)
+		timing.Clock.Late = 0 // release 0.4.0 stored no rule
+		if got := Of(timing, c.game.Traits).Late; got != c.at040 {
+			t.Errorf("%s without a stored rule: %v, want %v", name, got, c.at040)
 		}
 	}
 }
@@ -98,17 +72,15 @@ func TestCheck(t *testing.T) {
 func TestBotsCountAtTheirDeclaredStrength(t *testing.T) {
 	for _, c := range []struct {
 		declared   []game.Strength
-		level      uint32
 		node, want game.Strength
 	}{
-		{nil, 14, game.Strong, game.Strong},
-		{game.Strengths(), 14, game.Middle, game.Middle},
-		{[]game.Strength{game.Weak, game.Middle}, 14, game.Strong, game.Middle},
-		{[]game.Strength{game.Strong, game.Weak}, 14, game.Middle, game.Weak},
-		{[]game.Strength{game.Weak}, 13, game.Strong, game.Strong},
+		{nil, game.Strong, game.Strong},
+		{game.Strengths(), game.Middle, game.Middle},
+		{[]game.Strength{game.Weak, game.Middle}, game.Strong, game.Middle},
+		{[]game.Strength{game.Strong, game.Weak}, game.Middle, game.Weak},
 	} {
 		timing := &tablepb.Timing{Clock: &tablepb.Clock{Strength: uint32(c.node)}}
-		Resolve(timing, Game{Traits: game.Traits{Policy: &game.Policy{BotStrengths: c.declared}}}, &linkpb.CreateTable{}, c.level)
+		Resolve(timing, Game{Traits: game.Traits{Policy: &game.Policy{BotStrengths: c.declared}}}, &linkpb.CreateTable{}, versions.BaseLevel)
 		if game.Strength(timing.Clock.Strength) != c.want || timing.Rounds.UnratedBots != (c.declared == nil) {
 			t.Errorf("%+v: %v", c, timing)
 		}
@@ -118,19 +90,17 @@ func TestBotsCountAtTheirDeclaredStrength(t *testing.T) {
 func TestRatedTableWaits(t *testing.T) {
 	g := Game{Traits: game.Traits{Policy: &game.Policy{Absence: game.AbsenceAutoPlay, RatedWaits: true}}}
 	for name, c := range map[string]struct {
-		spec  *linkpb.CreateTable
-		level versions.Feature
-		want  AutoPlay
+		spec *linkpb.CreateTable
+		want AutoPlay
 	}{
-		"rated":     {&linkpb.CreateTable{}, versions.Returns, OnRequest},
-		"auto_play": {&linkpb.CreateTable{Timers: &linkpb.Timers{Auto: true}}, versions.Returns, WhenAbsent},
-		"unrated":   {&linkpb.CreateTable{Unrated: true}, versions.Returns, WhenAbsent},
-		"untimed":   {&linkpb.CreateTable{Untimed: true}, versions.Returns, WhenAbsent},
-		"level 12":  {&linkpb.CreateTable{}, versions.Growth, WhenAbsent},
+		"rated":     {&linkpb.CreateTable{}, OnRequest},
+		"auto_play": {&linkpb.CreateTable{Timers: &linkpb.Timers{Auto: true}}, WhenAbsent},
+		"unrated":   {&linkpb.CreateTable{Unrated: true}, WhenAbsent},
+		"untimed":   {&linkpb.CreateTable{Untimed: true}, WhenAbsent},
 	} {
 		timing := &tablepb.Timing{Clock: &tablepb.Clock{}}
-		Resolve(timing, g, c.spec, c.level.Level())
-		if b := Of(timing, g.Traits); b.AutoPlay != c.want || b.TracksPresence != (c.level == versions.Returns) {
+		Resolve(timing, g, c.spec, versions.BaseLevel)
+		if b := Of(timing, g.Traits); b.AutoPlay != c.want || !b.TracksPresence {
 			t.Errorf("%s: %+v", name, b)
 		}
 	}

@@ -11,9 +11,6 @@ import (
 	"teahouse/pkg/game"
 )
 
-// narrowSeats is the most seats that a table can have below cluster level versions.OpenGames.
-const narrowSeats = 8
-
 // DefaultCloseAfter is how long an open table stays without any player, unless it has a time of its own.
 const DefaultCloseAfter = 2 * time.Minute
 
@@ -26,107 +23,42 @@ type Game struct {
 	Guarded    bool // a third party's Go game
 }
 
-// Needs returns the feature with the highest level among those that a new table uses, and describes it.
-func Needs(spec *linkpb.CreateTable, g Game) (f versions.Feature, what string) {
-	t, seats := cmp.Or(spec.Timers, &linkpb.Timers{}), spec.GetSeats()
-	teamOrData := func(s *linkpb.Seat) bool { return s.GetTeam() != 0 || len(s.GetData()) > 0 }
-	rated := func(s *linkpb.Seat) bool { return s.GetRating() != 0 }
-	switch {
-	case spec.RatingPool != "":
-		return versions.Liveness, "a mode with its own rating"
-	case t.NoTimeCredit:
-		return versions.Liveness, "a table without time credit"
-	case spec.Open != nil, t.OpenSeats != nil, t.CloseAfterMs != 0:
-		return versions.OpenTables, "an open table"
-	case t.Aborts != nil, NeedsRounds(g.Policy):
-		return versions.Rounds, "this game, or a setting for aborts"
-	case t.Correspondence:
-		return versions.Matches, "a correspondence match"
-	case t.IncrementMs != nil, t.NoTurnLimit, t.Auto, t.Spectators != nil:
-		return versions.Policies, "an increment, a chess clock, or an override of auto-play or spectators"
-	case len(spec.Data) > 0, spec.Key != "", slices.ContainsFunc(seats, teamOrData):
-		return versions.Policies, "a table with teams, setup data or a backend's key"
-	case spec.Timers != nil:
-		return versions.OpenGames, "a table with its own times"
-	case g.Scripted, g.Scoring.Wire() != "", g.MinSeats != g.Seats, max(g.Seats, len(seats)) > narrowSeats:
-		return versions.OpenGames, "this game"
-	case spec.Conceal != nil, spec.DesertedMs != 0:
-		return versions.QueueTiming, "per-queue timing"
-	case spec.WatchS != 0, spec.Unwatched, slices.ContainsFunc(seats, rated):
-		return versions.Spectators, "restricting spectators or showing ratings"
-	case spec.Unrated:
-		return versions.Rooms, "an unrated table"
-	case spec.Untimed:
-		return versions.Clocks, "an untimed table"
-	}
-	return versions.FirstLevel, "a table"
-}
-
 // Resolve turns t, which holds the node's defaults, into the policy of a new table. The game's declaration replaces the
 // defaults, and the overrides in spec replace both. The result has only fields that the cluster level knows.
 func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) {
 	over, c := cmp.Or(spec.Timers, &linkpb.Timers{}), t.Clock
-	t.AutoMs, t.WatchS, t.Unwatched = *cmp.Or(over.AutoMs, &t.AutoMs), spec.GetWatchS(), spec.GetUnwatched()
-	t.Budgeted = versions.Budgets.At(level)
-	t.Checked = g.Guarded && versions.OpenGames.At(level)
-	c.Untimed, c.Unrated, c.TurnMs, c.NoAuto, c.AutoAfter = spec.GetUntimed(), spec.GetUnrated(), over.TurnMs, over.NoAuto, over.AutoAfter
-	c.ReserveMs = *cmp.Or(over.ReserveMs, optionalMS(g.Reserve), &c.ReserveMs)
-	if !versions.Desertion.At(level) {
-		t.DesertedMs = 0
-	}
-	if !versions.Clocks.At(level) {
-		t.Clock = nil
-	}
-	if !versions.Policies.At(level) {
-		return
-	}
+	t.AutoMs, t.WatchS = *cmp.Or(over.AutoMs, &t.AutoMs), spec.GetWatchS()
 	declared := cmp.Or(g.Policy, &game.Policy{})
-	t.Unwatched = t.Unwatched || !over.Admits(!declared.NoSpectators) || Private(spec)
+	t.Budgeted, t.Checked = true, g.Guarded
+	t.Unwatched = spec.GetUnwatched() || !over.Admits(!declared.NoSpectators) || Private(spec)
+	c.Untimed, c.Unrated, c.TurnMs, c.AutoAfter = spec.GetUntimed(), spec.GetUnrated(), over.TurnMs, over.AutoAfter
+	c.ReserveMs = *cmp.Or(over.ReserveMs, optionalMS(g.Reserve), &c.ReserveMs)
 	c.Declared, c.HiddenClocks, c.NoTurnLimit = true, declared.HiddenClocks, over.NoTurnLimit
 	c.IncrementMs = *cmp.Or(over.IncrementMs, new(ms(declared.Increment)))
 	absence := declared.Absence
-	if rated := !c.Unrated && !c.Untimed; rated && declared.RatedWaits && versions.Returns.At(level) {
+	if rated := !c.Unrated && !c.Untimed; rated && declared.RatedWaits {
 		absence = game.AbsenceWait
 	}
 	c.NoAuto = waits(g, absence, over, c.IncrementMs)
 	if over.Correspondence {
 		correspond(t, over)
 	}
-	if versions.LateRules.At(level) {
-		c.Late = late(c, g)
+	c.Late = late(c, g)
+	c.Strength = uint32(botStrength(declared.BotStrengths, game.Strength(c.Strength)))
+	c.TimeCredit = !over.Correspondence && !over.NoTimeCredit
+
+	r := rounds(g, declared, spec)
+	r.UnratedBots, r.RatingPool = len(declared.BotStrengths) == 0, spec.GetRatingPool()
+	r.Inventories = inventoryTerms(declared.Inventory, spec)
+	r.Endings, r.TracksPresence, r.FairResults, r.JudgesQuitters, r.Leavers = true, true, true, true, true // tables of earlier releases lack these
+	r.TellsUnwatched = versions.PrivateTables.At(level)
+	r.OwnPlay = versions.OwnPlay.At(level)
+	r.PrivateReplays = versions.PrivateReplays.At(level) && !declared.OpenReplays
+	r.Shares = versions.Shares.At(level)
+	if r.Inventories != nil {
+		r.Inventories.Current = versions.CurrentInventories.At(level)
 	}
-	if versions.Rounds.At(level) {
-		t.Rounds = rounds(g, declared, spec)
-		t.Rounds.Endings = versions.Endings.At(level)
-		t.Rounds.TracksPresence = versions.Returns.At(level)
-	}
-	if versions.FairResults.At(level) {
-		t.Rounds.FairResults, t.Rounds.UnratedBots = true, len(declared.BotStrengths) == 0
-		c.Strength = uint32(botStrength(declared.BotStrengths, game.Strength(c.Strength)))
-	}
-	if versions.Liveness.At(level) {
-		t.Rounds.JudgesQuitters, t.Rounds.RatingPool = true, spec.GetRatingPool()
-		t.Rounds.Inventories = inventoryTerms(declared.Inventory, spec)
-		c.TimeCredit = !over.Correspondence && !over.NoTimeCredit
-	}
-	if versions.PrivateTables.At(level) {
-		t.Rounds.TellsUnwatched = true
-	}
-	if versions.Leavers.At(level) {
-		t.Rounds.Leavers = true
-	}
-	if versions.OwnPlay.At(level) {
-		t.Rounds.OwnPlay = true
-	}
-	if versions.CurrentInventories.At(level) && t.Rounds.Inventories != nil {
-		t.Rounds.Inventories.Current = true
-	}
-	if versions.PrivateReplays.At(level) {
-		t.Rounds.PrivateReplays = !declared.OpenReplays
-	}
-	if versions.Shares.At(level) {
-		t.Rounds.Shares = true
-	}
+	t.Rounds = r
 }
 
 // botStrength returns the declared strength that is nearest to the node's, or the weaker of two. Without any, it returns the node's.
@@ -138,7 +70,7 @@ func botStrength(declared []game.Strength, node game.Strength) game.Strength {
 	return slices.MinFunc(declared, func(a, b game.Strength) int { return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(a, b)) })
 }
 
-// rounds returns the part of a policy that versions.Rounds adds.
+// rounds returns the policy's rules for the round's length, open seats, draw offers and aborts.
 func rounds(g Game, declared *game.Policy, spec *linkpb.CreateTable) *tablepb.Rounds {
 	r := &tablepb.Rounds{OpenEnded: declared.EndsRound, DrawOffers: declared.DrawOffers}
 	if open := spec.GetOpen(); open != nil {

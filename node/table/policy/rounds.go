@@ -13,9 +13,6 @@ func NeedsRounds(declared *game.Policy) bool {
 	return declared != nil && (declared.Carries || declared.EndsRound || declared.OpenSeats)
 }
 
-// Concludes reports whether a game has an afterHand function, which requires the cluster level versions.Endings.
-func Concludes(g Game) bool { return g.Policy != nil && g.Policy.Concludes }
-
 // MostHands returns the most hands that a round of a game may have. open means an open table. declared may be nil.
 func MostHands(declared *game.Policy, open bool) uint32 {
 	if open {

@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"cmp"
 	"testing"
 
 	"google.golang.org/protobuf/proto"
@@ -30,7 +31,7 @@ func TestPrivateReplaysAreStoredFromTheirLevelOn(t *testing.T) {
 	}
 }
 
-func TestRoundsArePinnedFromTheirLevelOn(t *testing.T) {
+func TestRounds(t *testing.T) {
 	board := Game{Traits: game.Traits{MinSeats: 2, NoBots: true, Policy: &game.Policy{PerfectInformation: true}}}
 	for name, c := range map[string]struct {
 		game Game
@@ -46,11 +47,8 @@ func TestRoundsArePinnedFromTheirLevelOn(t *testing.T) {
 			OpenEnded: true, Open: &linkpb.OpenSeats{Chairs: 4, MinSeats: 2, CloseAfterMs: 120_000},
 		}},
 	} {
-		for level, want := range map[versions.Feature]*tablepb.Rounds{versions.Rounds: c.want, versions.Policies: nil} {
-			timing := &tablepb.Timing{Clock: &tablepb.Clock{}}
-			if Resolve(timing, c.game, c.spec, level.Level()); !proto.Equal(timing.Rounds, want) {
-				t.Errorf("%s at level %d: %v, want %v", name, level, timing.Rounds, want)
-			}
+		if got := rounds(c.game, cmp.Or(c.game.Policy, &game.Policy{}), c.spec); !proto.Equal(got, c.want) {
+			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
 }

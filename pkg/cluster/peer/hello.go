@@ -101,6 +101,7 @@ func (t *Transport) meet(nc net.Conn, who Peer, p Protocol, h *peerpb.Hello) (Pe
 	}
 	peer := who
 	peer.Server, peer.Boot, peer.Run, peer.After, peer.Addr = h.Server, h.Boot, h.Run, h.After, nc.RemoteAddr().String()
+	peer.Protocol = p.Name
 	speaks := versions.Range{Min: h.Oldest, Max: h.Newest}
 	var common bool
 	peer.Version, common = versions.Common(p.Versions, speaks)

@@ -28,13 +28,15 @@ type Protocol struct {
 // Peer is the process at the other end, as authenticated by the handshake.
 type Peer struct {
 	Identity
-	Server  string // Raft server id of a node, "" = it has none
-	Boot    uint64 // how many times Server has started
-	Run     uint64 // random id of the process; two may run on copies of one data directory
-	After   uint64 // the Run of the process that it replaces in a hot restart; 0 = none
-	Serial  string // serial number of its certificate, hexadecimal
-	Addr    string // remote address of this connection, for logs
-	Version uint32 // the negotiated version of the protocol
+	Server string // Raft server id of a node, "" = it has none
+	Boot   uint64 // how many times Server has started
+	Run    uint64 // random id of the process; two may run on copies of one data directory
+	After  uint64 // the Run of the process that it replaces in a hot restart; 0 = none
+	Serial string // serial number of its certificate, hexadecimal
+	Addr   string // remote address of this connection, for logs
+
+	Protocol string // name of the connection's protocol
+	Version  uint32 // its negotiated version
 }
 
 // Target is the peer that a dialer expects. Empty fields match any peer.

@@ -3,14 +3,16 @@ package versions
 // FirstLevel is the cluster level of logs, snapshots and member lists that name none.
 const FirstLevel = 1
 
+// BaseLevel is the lowest cluster level at which this build serves. It reads the logs and snapshots of lower levels, and then raises
+// the level. So a feature of this level or below is gated only where stored data is applied or read.
+const BaseLevel = 16
+
 // Feature is something that a cluster may replicate or send only from a certain level on, because
 // earlier builds cannot read it. Its value is that level.
 type Feature uint32
 
 // The features, each with the cluster level that introduces it.
 const (
-	// Clocks are time banks, untimed tables, ready checks and the grace for a client's round trip.
-	Clocks Feature = 2
 	// Choices are a queue's lists of stakes and hands, practice queues, and tables that know their queue.
 	Choices Feature = 2
 
@@ -18,14 +20,9 @@ const (
 	Revocations Feature = 3
 	// Presence ends tickets when their players leave. It also adds replicated queue settings, points, and quotas per client address.
 	Presence Feature = 3
-	// Desertion ends tables that all players have left. It comes with timing padding.
-	Desertion Feature = 3
 
 	// Scaling adds and removes nodes.
 	Scaling Feature = 4
-
-	// Accounts puts account names into the coordinator's log.
-	Accounts Feature = 5
 
 	// Rooms adds rooms, unrated tables, bot accounts and penalties for abandoning a round.
 	Rooms Feature = 6
@@ -35,8 +32,6 @@ const (
 
 	// Placement is the operator's choice of voters, zones, retiring shards and manual admission.
 	Placement Feature = 8
-	// QueueTiming is a queue's own timing padding and desertion time.
-	QueueTiming Feature = 8
 
 	// Voters limits the coordinator's Raft group to its voters. Other nodes fetch the cluster's topology from it, versioned by
 	// the member list's number.
@@ -53,10 +48,6 @@ const (
 	// Matches are correspondence matches and their restore from the database.
 	Matches Feature = LevelBudgets
 
-	// LateRules stores with each table the rule for what happens when a player misses a deadline.
-	LateRules Feature = Growth
-	// MatchTime stops the clocks of correspondence matches during an outage, and lets operators pause them and add time.
-	MatchTime Feature = Growth
 	// Rounds adds a round's history of hands, long rounds, finished seats, draw offers and aborts.
 	Rounds Feature = Growth
 	// OpenTables change their players between hands.
@@ -66,14 +57,10 @@ const (
 	// Growth is every replicated format that release 0.4.0 cannot read.
 	Growth Feature = 12
 
-	// RefusedArrivals lets a shard's leader refuse a player who is to join an open table.
-	RefusedArrivals Feature = Continuity
 	// Stalls records the leader's executable in the log, and preserves a correspondence match through any fault of its Go game.
 	Stalls Feature = Continuity
 	// Continuity is every replicated format that release 0.5.0 cannot read.
 	Continuity Feature = 13
-	// Endings lets the game's rules handle the end of a round and assign its places.
-	Endings Feature = Continuity
 	// Returns adds the rules for players that leave and return: idle chairs, moves between open tables, the end of auto-play and of
 	// draw offers, and aborts that give the aborting player no advantage.
 	Returns Feature = Continuity
@@ -95,10 +82,6 @@ const (
 	// Balancing is every replicated format that release 0.8.0 cannot read. New tables are placed by the nodes' weights and headroom,
 	// and wait while the cluster is full.
 	Balancing Feature = 16
-	// DelayedEnds tells the players when the end of their round waits for the database.
-	DelayedEnds Feature = Balancing
-	// PlainIntegers lets a leader log the integers of a move in plain digits. An earlier leader would not recognize that move's resend.
-	PlainIntegers Feature = Balancing
 	// Leavers keeps a player who leaves a table early from escaping its changes to inventories, and a quitter's team from keeping its
 	// lead through a pause. It also lets an open table deal without a newcomer whose inventory is unread, and completes the
 	// record of a hand in which a seat attaches again.
@@ -151,5 +134,5 @@ func (f Feature) At(level uint32) bool { return level >= uint32(f) }
 // Level returns the lowest cluster level that allows the feature.
 func (f Feature) Level() uint32 { return uint32(f) }
 
-// Levels returns the cluster levels at which this build can run.
+// Levels returns the cluster levels whose formats this build can read.
 func Levels() Range { return Range{FirstLevel, Custody.Level()} }

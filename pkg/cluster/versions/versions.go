@@ -24,6 +24,9 @@ const (
 	passage          = 1    // the internal HTTP transport, pkg/cluster/passage
 )
 
+// RaisingRaft is the first Raft protocol version of the builds that raise a cluster to BaseLevel by themselves.
+const RaisingRaft = 5
+
 // Link returns the supported versions of the link protocol.
 func Link() Range { return Range{minLink, maxLink} }
 

@@ -125,7 +125,7 @@ func build(d Description) (g *Game, err error) {
 	}
 	g = &Game{description: d}
 	g.encoded, err = json.Marshal(&d)
-	if err != nil || len(g.OldEncoded()) > maxDescription { // the Declaration is not counted here; game.CheckTraits limits its size
+	if err != nil || len(g.undeclared()) > maxDescription { // the Declaration is not counted here; game.CheckTraits limits its size
 		return nil, fmt.Errorf("script: the description must be JSON of at most %d bytes", maxDescription)
 	}
 	defer func() {
@@ -184,19 +184,10 @@ func (g *Game) Build() string { return g.description.Build }
 // Encoded returns the description as a table stores it. It must not be modified.
 func (g *Game) Encoded() []byte { return g.encoded }
 
-// OldEncoded is Encoded for a table below cluster level 11, where a replica may not know the Declaration.
-func (g *Game) OldEncoded() []byte {
+// undeclared is Encoded without the Declaration.
+func (g *Game) undeclared() []byte {
 	d := g.description
 	d.Declaration = Declaration{}
-	encoded, _ := json.Marshal(&d) // cannot fail: build has already encoded the description
-	return encoded
-}
-
-// EncodedWithoutRounds is Encoded without the keys that cluster level 12 adds. A table at level 11 stores this form, because a replica
-// of an older release would drop those keys and so hold different bytes.
-func (g *Game) EncodedWithoutRounds() []byte {
-	d := g.description
-	d.Carries, d.EndsRound, d.OpenSeats, d.DrawOffers, d.PerfectInformation = false, false, false, false, false
 	encoded, _ := json.Marshal(&d) // cannot fail: build has already encoded the description
 	return encoded
 }

@@ -73,6 +73,12 @@ func (n *Transport) Counters() Counters {
 	return Counters{c.appends.Load(), c.heartbeats.Load(), c.snapshots.Load(), c.bytes.Load(), c.silent.Load(), n.clock.late.Load()}
 }
 
+// The names of this package's protocols.
+const raftProtocol, controlProtocol = "raft", "raft-control"
+
+// Speaks reports whether a protocol is one of this package's.
+func Speaks(protocol string) bool { return protocol == raftProtocol || protocol == controlProtocol }
+
 // origin identifies an incoming connection by its server and protocol.
 type origin struct {
 	server   ServerID
@@ -81,8 +87,8 @@ type origin struct {
 
 // New returns a Transport. It accepts connections after Start.
 func New(cfg Config) *Transport {
-	protocol := peer.Protocol{Name: "raft", Versions: cfg.Versions}
-	control := peer.Protocol{Name: "raft-control", Versions: cfg.Versions}
+	protocol := peer.Protocol{Name: raftProtocol, Versions: cfg.Versions}
+	control := peer.Protocol{Name: controlProtocol, Versions: cfg.Versions}
 	n := &Transport{
 		dialer:    cfg.Peers,
 		protocol:  protocol,

@@ -8,7 +8,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/table/policy"
-	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
@@ -109,35 +108,6 @@ func (q Queue) liveOnly() (field string) {
 		return ".deserted_after"
 	}
 	return ""
-}
-
-// CheckLevel reports the first queue that needs a higher cluster level.
-func CheckLevel(queues []Queue, level uint32) error {
-	for _, q := range queues {
-		over := policy.Overrides(q.Timers)
-		over.AutoPlay = false // ignore it: auto-play is the default at the levels that cannot store the setting
-		over.OpenSeats = nil  // ignore it: false is the default at the levels that cannot store it, and true is checked below
-		needed, _ := policy.Needs(&linkpb.CreateTable{Timers: over.Message(versions.Levels().Max)}, policy.Game{})
-		for _, m := range q.Modes {
-			needed = max(needed, m.needs())
-		}
-		if q.asksOpen() {
-			needed = max(needed, versions.OpenTables)
-		}
-		if q.RatedChallenges != 0 {
-			needed = max(needed, versions.Challenges)
-		}
-		if q.Unrated {
-			needed = max(needed, versions.FairResults)
-		}
-		if q.Timers.TimeCredit != nil {
-			needed = max(needed, versions.Liveness)
-		}
-		if !needed.At(level) {
-			return fmt.Errorf("queue %q needs cluster level %d, and the cluster is at level %d; upgrade every node, then run: admin level raise", q.Name, needed, level)
-		}
-	}
-	return nil
 }
 
 // StartAfter returns the wait before a table of a mode starts with empty seats, in ms; 0 = it never does.
