@@ -2,7 +2,8 @@ package audit
 
 import (
 	"bytes"
-	"sort"
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/cespare/xxhash/v2"
@@ -121,10 +122,15 @@ func (s *Stream) Size() int {
 	return size
 }
 
+// search returns the index of the first event at or above number, and whether it has that number.
+func (s *Stream) search(number uint64) (i int, found bool) {
+	return slices.BinarySearchFunc(s.events, number, func(e span, number uint64) int { return cmp.Compare(e.number, number) })
+}
+
 // at returns the payload of an event.
 func (s *Stream) at(number uint64) (payload []byte, ok bool) {
-	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
-	if i == len(s.events) || s.events[i].number != number {
+	i, found := s.search(number)
+	if !found {
 		return nil, false
 	}
 	return s.payload(i), true
@@ -132,8 +138,8 @@ func (s *Stream) at(number uint64) (payload []byte, ok bool) {
 
 // when returns the arrival time of an event.
 func (s *Stream) when(number uint64) (at time.Time, ok bool) {
-	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
-	if i == len(s.events) || s.events[i].number != number {
+	i, found := s.search(number)
+	if !found {
 		return at, false
 	}
 	return time.Unix(0, s.events[i].at), true
@@ -141,7 +147,7 @@ func (s *Stream) when(number uint64) (at time.Time, ok bool) {
 
 // around returns the period from the arrival of the last event below number to that of the first event at or above it.
 func (s *Stream) around(number uint64) (p report.Period) {
-	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
+	i, _ := s.search(number)
 	if i > 0 {
 		p.From = time.Unix(0, s.events[i-1].at)
 	}

@@ -1,5 +1,7 @@
 package mahjong
 
+import "slices"
+
 // What comes before play: the swap of three tiles and the void suits.
 
 // chooseSwap takes a seat's three tiles for the swap.
@@ -45,7 +47,7 @@ func (h *Hand) swap() {
 			h.seats[to].add(t)
 		}
 		h.seats[to].received = given
-		e.Shown.Given[i], e.Shown.Received[to] = clone(given), clone(given)
+		e.Shown.Given[i], e.Shown.Received[to] = slices.Clone(given), slices.Clone(given)
 	}
 	e.Shown.Hands = h.hands()
 	h.emit(e)

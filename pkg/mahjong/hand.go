@@ -1,5 +1,7 @@
 package mahjong
 
+import "slices"
+
 // Hand is one deal in progress, with everything that is hidden from players. It is not safe for
 // concurrent use. Make one with New or UnmarshalBinary.
 type Hand struct {
@@ -180,7 +182,7 @@ func (h *Hand) Result() (Result, bool) {
 	if h.end == nil {
 		return Result{}, false
 	}
-	r := Result{End: *h.end, Items: clone(h.items), Wins: clone(h.wins), Hands: h.hands()}
+	r := Result{End: *h.end, Items: slices.Clone(h.items), Wins: slices.Clone(h.wins), Hands: h.hands()}
 	for i := range h.seats {
 		r.Melds[i] = cloneMelds(h.seats[i].melds)
 	}

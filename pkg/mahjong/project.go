@@ -68,7 +68,7 @@ func (h *Hand) View(viewer int) View {
 	}
 	s := &h.seats[viewer]
 	v.Hand = s.tiles.tiles()
-	v.Given, v.Received = clone(s.given), clone(s.received)
+	v.Given, v.Received = slices.Clone(s.given), slices.Clone(s.received)
 	v.Void = s.void
 	if h.phase == PhaseTurn && h.turn.seat == viewer {
 		v.Drawn = h.turn.drawn
@@ -81,7 +81,7 @@ func (h *Hand) View(viewer int) View {
 func (h *Hand) viewSeat(i int, own bool) SeatView {
 	s := &h.seats[i]
 	v := SeatView{
-		Concealed: s.tiles.len(), Melds: cloneMelds(s.melds), River: clone(s.river), Void: NoSuit,
+		Concealed: s.tiles.len(), Melds: cloneMelds(s.melds), River: slices.Clone(s.river), Void: NoSuit,
 		Out: !h.plays(i), Locked: h.locked(i), Score: s.score, Hand: h.shownHand(i),
 	}
 	if !own && h.phase != PhaseEnd {
@@ -117,10 +117,8 @@ func (h *Hand) shownHand(i int) []Tile {
 	return shown.tiles()
 }
 
-func clone[T any](s []T) []T { return slices.Clone(s) }
-
 func cloneMeld(m Meld) *Meld {
-	m.Tiles = clone(m.Tiles)
+	m.Tiles = slices.Clone(m.Tiles)
 	return &m
 }
 

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -87,9 +88,7 @@ func (c Config) withDefaults() (Config, error) {
 	if c.MaxBody < 0 {
 		return c, fmt.Errorf("embedded: MaxBody is %d", c.MaxBody)
 	}
-	if c.Logger == nil {
-		c.Logger = slog.New(slog.DiscardHandler)
-	}
+	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	return c, nil
 }
 

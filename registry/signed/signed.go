@@ -16,6 +16,7 @@
 package signed
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -68,9 +69,7 @@ func New(cfg Config) (*Registry, error) {
 	if cfg.Registry == nil || cfg.Credentials == nil {
 		return nil, errors.New("signed: Registry or Credentials are missing")
 	}
-	if cfg.Logger == nil {
-		cfg.Logger = slog.New(slog.DiscardHandler)
-	}
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	return &Registry{
 		Registry: cfg.Registry, creds: cfg.Credentials, log: cfg.Logger, ended: make(chan struct{}), turn: make(chan struct{}, 1),
 		kept: make(map[string]*registration), seen: seen{newest: make(map[string]order)}, cache: openNodeCache(cfg.Known, cfg.Logger),

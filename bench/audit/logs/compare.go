@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"iter"
-	"maps"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
@@ -249,9 +248,4 @@ func (r *Report) note(format string, args ...any) {
 	if len(r.Notes) < maxNotes {
 		r.Notes = append(r.Notes, fmt.Sprintf(format, args...))
 	}
-}
-
-// sortedKeys keeps reports equal for equal logs.
-func sortedKeys[V any](m map[Move]V) []Move {
-	return slices.SortedFunc(maps.Keys(m), Move.compare)
 }

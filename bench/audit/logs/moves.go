@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 
@@ -131,7 +133,7 @@ func (b *book) entry(data []byte, majority bool) error {
 // the beginning.
 func (b *book) verdict(whole map[raftgroup.GroupID]bool, note func(string, ...any)) Moves {
 	v := Moves{Acknowledged: b.total, Found: b.total - len(b.wanted)}
-	for _, m := range sortedKeys(b.wanted) {
+	for _, m := range slices.SortedFunc(maps.Keys(b.wanted), Move.compare) { // equal logs give equal reports
 		_, known := whole[raftgroup.GroupID(m.Table.Shard())]
 		switch {
 		case b.wanted[m]:

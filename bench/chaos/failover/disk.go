@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/base/value"
 	"teahouse/pkg/process/status"
 )
@@ -95,8 +96,8 @@ func (f *Failover) clearDiskFault(ctx context.Context, v victim) error {
 		if !slices.ContainsFunc(state.Processes, func(p cluster.Process) bool { return p.Runs() && p.PID == v.process.PID }) {
 			return f.start(ctx, v.name)
 		}
-		if err := sleep(ctx, pollEvery); err != nil {
-			return fmt.Errorf("%s kept running with a broken disk: %w", v.name, err)
+		if !retry.Sleep(ctx, pollEvery) {
+			return fmt.Errorf("%s kept running with a broken disk: %w", v.name, ctx.Err())
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"syscall"
 
 	"teahouse/node/host"
+	"teahouse/pkg/base/retry"
 )
 
 // follower reports whether a node leads nothing, but replicates tables in play.
@@ -41,8 +42,8 @@ func (f *Failover) demote(ctx context.Context) error {
 		if err := f.client.Kill(ctx, name, syscall.SIGKILL); err != nil {
 			return err
 		}
-		if err := sleep(ctx, f.cfg.Calm); err != nil { // let the other nodes take over its leaderships
-			return fmt.Errorf("every node still leads a group, so there is no pure follower: %w", err)
+		if !retry.Sleep(ctx, f.cfg.Calm) { // let the other nodes take over its leaderships
+			return fmt.Errorf("every node still leads a group, so there is no pure follower: %w", ctx.Err())
 		}
 		if err := f.start(ctx, name); err != nil {
 			return err

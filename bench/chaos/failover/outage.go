@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"teahouse/pkg/base/retry"
 )
 
 // Outage describes the effect of a database outage.
@@ -63,8 +65,8 @@ func (f *Failover) drain(ctx context.Context) (ms float64, err error) {
 		if left == 0 && len(drained) > 0 {
 			return float64(time.Since(began).Microseconds()) / 1000, nil
 		}
-		if err := sleep(ctx, pollEvery); err != nil {
-			return 0, fmt.Errorf("%d shards have hands that are not in the database: %w", left, err)
+		if !retry.Sleep(ctx, pollEvery) {
+			return 0, fmt.Errorf("%d shards have hands that are not in the database: %w", left, ctx.Err())
 		}
 	}
 }

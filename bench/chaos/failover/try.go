@@ -81,8 +81,8 @@ func ignore(err, kind error) error {
 // fault injects the fault while s plays, waits until play resumes without the victim,
 // restores it and waits until the cluster has healed.
 func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err error) {
-	if err := sleep(ctx, f.cfg.Warmup); err != nil {
-		return try, err
+	if !retry.Sleep(ctx, f.cfg.Warmup) {
+		return try, ctx.Err()
 	}
 	if f.cfg.Role == Follower {
 		if err := f.demote(ctx); err != nil {
@@ -119,8 +119,8 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		}
 	}
 
-	if err := sleep(ctx, time.Until(began.Add(undisturbed))); err != nil {
-		return try, err
+	if !retry.Sleep(ctx, time.Until(began.Add(undisturbed))) {
+		return try, ctx.Err()
 	}
 	next, err := f.newLeaders(ctx, v, began)
 	if err != nil {
@@ -128,8 +128,8 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 	}
 	try.LeaderMS, try.AllMS = next.first, next.last
 	rest := max(f.cfg.Calm, time.Until(began.Add(f.cfg.Fault.Stop+f.cfg.Fault.Down)))
-	if err := sleep(ctx, rest); err != nil {
-		return try, err
+	if !retry.Sleep(ctx, rest) {
+		return try, ctx.Err()
 	}
 	try.FaultGapMS, try.FaultOutMS = lap(s)
 	if f.cfg.Role == Database && !f.cfg.Fault.None {
@@ -153,7 +153,8 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 	if try.DetectionMS, err = f.detection(ctx, v, began); err != nil {
 		return try, err
 	}
-	err = sleep(ctx, f.cfg.Calm)
+	retry.Sleep(ctx, f.cfg.Calm)
+	err = ctx.Err()
 	try.BackGapMS, try.BackOutMS = lap(s)
 	try.HealGapMS, try.HealOutMS = max(try.FaultGapMS, try.BackGapMS), max(try.FaultOutMS, try.BackOutMS)
 	if err == nil && f.cfg.Fault.Wipe {
@@ -183,8 +184,8 @@ func (f *Failover) hit(ctx context.Context, v victim) error {
 func (f *Failover) aim(ctx context.Context, busy func() int) error {
 	deadline := time.Now().Add(aimFor)
 	for busy() < 2 && time.Now().Before(deadline) {
-		if err := sleep(ctx, 50*time.Microsecond); err != nil {
-			return err
+		if !retry.Sleep(ctx, 50*time.Microsecond) {
+			return ctx.Err()
 		}
 		if time.Until(deadline) < aimFor/2 && busy() > 0 {
 			return nil // after half of the time, one move in flight is enough
@@ -205,7 +206,7 @@ func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 		if n > 0 || !waits || time.Now().After(deadline) {
 			return n
 		}
-		if sleep(ctx, 50*time.Microsecond) != nil {
+		if !retry.Sleep(ctx, 50*time.Microsecond) {
 			return n
 		}
 	}
@@ -250,11 +251,6 @@ func (f *Failover) healthy(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()
 	return f.client.AwaitHealthy(ctx)
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	retry.Sleep(ctx, d)
-	return ctx.Err()
 }
 
 // serves says whether a move at table, sent through gateway, needs the victim.

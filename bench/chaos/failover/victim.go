@@ -8,6 +8,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
+	"teahouse/pkg/base/retry"
 )
 
 // The roles of processes in the state file.
@@ -63,8 +64,8 @@ func (f *Failover) choose(ctx context.Context) (victim, error) {
 			}
 			return v, nil
 		}
-		if err := sleep(ctx, pollEvery); err != nil {
-			return victim{}, fmt.Errorf("no process with role %s: %w", f.cfg.Role, err)
+		if !retry.Sleep(ctx, pollEvery) {
+			return victim{}, fmt.Errorf("no process with role %s: %w", f.cfg.Role, ctx.Err())
 		}
 	}
 }
@@ -141,8 +142,8 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 		if len(served) == len(v.groups) {
 			return next, nil
 		}
-		if err := sleep(ctx, pollEvery); err != nil {
-			return succession{}, fmt.Errorf("only %d of the %d groups that %s led have a new leader: %w", len(served), len(v.groups), v.name, err)
+		if !retry.Sleep(ctx, pollEvery) {
+			return succession{}, fmt.Errorf("only %d of the %d groups that %s led have a new leader: %w", len(served), len(v.groups), v.name, ctx.Err())
 		}
 	}
 }

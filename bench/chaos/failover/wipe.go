@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"teahouse/bench/load/swarm"
+	"teahouse/pkg/base/retry"
 )
 
 // prove kills another node after a wiped one was replaced. Play can continue only if the
@@ -39,8 +40,8 @@ func (f *Failover) prove(ctx context.Context, s *swarm.Swarm, wiped victim) (err
 		return fmt.Errorf("after %s was replaced: %w", wiped.name, err)
 	}
 	moves := s.Moves()
-	if err := sleep(ctx, f.cfg.Calm); err != nil {
-		return err
+	if !retry.Sleep(ctx, f.cfg.Calm) {
+		return ctx.Err()
 	}
 	if s.Moves() == moves {
 		return fmt.Errorf("%s was replaced, but no move is acknowledged while %s is down", wiped.name, other.name)

@@ -77,7 +77,10 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	}
 	cfg.Say("%d clients are connected", cfg.Connections)
 	r := Result{Connections: cfg.Connections}
-	quiet, err := cfg.exchange(ctx, crowds, func(ctx context.Context) error { return sleep(ctx, cfg.Quiet) })
+	quiet, err := cfg.exchange(ctx, crowds, func(ctx context.Context) error {
+		retry.Sleep(ctx, cfg.Quiet)
+		return ctx.Err()
+	})
 	if err != nil {
 		return r, err
 	}
@@ -93,8 +96,8 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 				return err
 			}
 			took := time.Since(began)
-			if err := sleep(ctx, settled); err != nil {
-				return err
+			if !retry.Sleep(ctx, settled) {
+				return ctx.Err()
 			}
 			now, err := look(ctx, client, cfg.Gateway)
 			if err != nil {
@@ -159,11 +162,6 @@ func (cfg Config) exchange(ctx context.Context, crowds []*echo.Crowd, during fun
 }
 
 const forever = 24 * time.Hour
-
-func sleep(ctx context.Context, d time.Duration) error {
-	retry.Sleep(ctx, d)
-	return ctx.Err()
-}
 
 // look reads a gateway's resource usage.
 func look(ctx context.Context, client *cluster.Client, name string) (p Process, err error) {

@@ -12,6 +12,7 @@
 package siege
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,21 +48,13 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Players < 0 || c.Size < 0 || c.Calm < 0 || c.Least < 0 || c.Patience < 0 {
 		return c, errors.New("siege: values must not be negative")
 	}
-	setDefault(&c.Players, 40)
-	setDefault(&c.Size, 50)
-	setDefault(&c.Calm, 10*time.Second)
-	setDefault(&c.Least, 5*time.Second)
-	setDefault(&c.Patience, time.Minute)
-	if c.Logger == nil {
-		c.Logger = slog.New(slog.DiscardHandler)
-	}
+	c.Players = cmp.Or(c.Players, 40)
+	c.Size = cmp.Or(c.Size, 50)
+	c.Calm = cmp.Or(c.Calm, 10*time.Second)
+	c.Least = cmp.Or(c.Least, 5*time.Second)
+	c.Patience = cmp.Or(c.Patience, time.Minute)
+	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	return c, nil
-}
-
-func setDefault[T comparable](v *T, value T) {
-	if *v == *new(T) {
-		*v = value
-	}
 }
 
 // Run executes the attacks. An error means that it could not; violated expectations are in the Report.

@@ -7,6 +7,7 @@
 package play
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -92,9 +93,7 @@ func Run(ctx context.Context, cfg Config) error {
 	} else if who.Language == "" {
 		who.Language = systemLanguage()
 	}
-	if cfg.Logger == nil {
-		cfg.Logger = slog.New(slog.DiscardHandler)
-	}
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	known, err := rules.Games()
 	if err != nil {
 		return err

@@ -7,7 +7,6 @@
 package child
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -73,17 +72,6 @@ func (p *Process) Group() int { return p.cmd.Process.Pid }
 
 // Ended is closed when the process has ended.
 func (p *Process) Ended() <-chan struct{} { return p.ended }
-
-// Wait waits for the process to exit. If ctx is done first, it stops the process.
-func (p *Process) Wait(ctx context.Context) error {
-	select {
-	case <-p.ended:
-	case <-ctx.Done():
-		p.Stop()
-		return context.Cause(ctx)
-	}
-	return p.Failure()
-}
 
 // Failure returns the error of an exited process with its last output, or nil if it succeeded.
 func (p *Process) Failure() error {

@@ -8,6 +8,7 @@ import (
 
 	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
+	"teahouse/pkg/base/retry"
 )
 
 // constantLoad measures each size of the plan with Config.PlayersPerNode players for each node. Running tables do not move
@@ -57,7 +58,8 @@ func (s *Scale) measureSize(ctx context.Context, nodes int) (step Step, sum repo
 	case err := <-played:
 		return step, sum, fmt.Errorf("swarm: %w", err)
 	}
-	if err = sleep(ctx, min(s.cfg.Calm/2, maxWarmUp)); err == nil {
+	retry.Sleep(ctx, min(s.cfg.Calm/2, maxWarmUp))
+	if err = ctx.Err(); err == nil {
 		step, err = s.step(ctx, 0, nodes)
 	}
 	s.swarm.Stop()

@@ -11,6 +11,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/retry"
 )
 
 // Victim says which node is killed.
@@ -64,17 +65,17 @@ func (s *Scale) kill(ctx, moving context.Context) (name string, err error) {
 			return "", nil
 		}
 		if over {
-			_ = sleep(ctx, pollEvery)
+			retry.Sleep(ctx, pollEvery)
 		} else {
-			over = sleep(moving, pollEvery) != nil
+			over = !retry.Sleep(moving, pollEvery)
 		}
 		if ctx.Err() != nil {
 			return "", ctx.Err()
 		}
 	}
 	s.cfg.Logger.Warn("killed", "node", name)
-	if err := sleep(ctx, away); err != nil {
-		return name, err
+	if !retry.Sleep(ctx, away) {
+		return name, ctx.Err()
 	}
 	return name, s.restart(ctx, name)
 }

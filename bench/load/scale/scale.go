@@ -12,6 +12,7 @@
 package scale
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +25,6 @@ import (
 	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
 	"teahouse/deploy/cluster"
-	"teahouse/pkg/base/retry"
 )
 
 // Config says what to do. State and Plan must be set.
@@ -89,9 +89,7 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Report == nil {
 		c.Report = func(Step) {}
 	}
-	if c.Logger == nil {
-		c.Logger = slog.New(slog.DiscardHandler)
-	}
+	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	return c, nil
 }
 
@@ -218,9 +216,4 @@ func (s *Scale) stopped() bool {
 	default:
 		return false
 	}
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	retry.Sleep(ctx, d)
-	return ctx.Err()
 }

@@ -10,6 +10,7 @@ import (
 	"teahouse/bench/harness/target"
 	"teahouse/bench/report"
 	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
 )
 
@@ -64,8 +65,8 @@ func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 	s.swarm.Lap()
 	terms, totals := s.target.Terms(ctx), s.totals(ctx)
 	began, before, moves := time.Now(), s.spent(ctx), s.swarm.Moves()
-	if err := sleep(ctx, max(s.cfg.Calm, time.Duration(step.RestS*float64(time.Second)))); err != nil {
-		return step, err
+	if !retry.Sleep(ctx, max(s.cfg.Calm, time.Duration(step.RestS*float64(time.Second)))) {
+		return step, ctx.Err()
 	}
 	moves = s.swarm.Moves() - moves
 	step.Quiet, step.QuietS = s.felt(), time.Since(began).Seconds()
@@ -181,7 +182,7 @@ func (s *Scale) insist(ctx context.Context, do func() error) error {
 			return err
 		}
 		s.cfg.Logger.Warn("restarting the step", "err", err)
-		if sleep(ctx, pollEvery) != nil {
+		if !retry.Sleep(ctx, pollEvery) {
 			return err
 		}
 	}
@@ -206,8 +207,8 @@ func (s *Scale) playedOut(ctx context.Context) error {
 		if now.AtRest() && !pending {
 			return nil
 		}
-		if err := sleep(ctx, pollEvery); err != nil {
-			return fmt.Errorf("a retiring shard still has running tables, or a leadership transfer is pending: %w", err)
+		if !retry.Sleep(ctx, pollEvery) {
+			return fmt.Errorf("a retiring shard still has running tables, or a leadership transfer is pending: %w", ctx.Err())
 		}
 	}
 }

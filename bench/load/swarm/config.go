@@ -144,29 +144,21 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Ranked && (c.Queue == store.LoadTestQueue || slices.ContainsFunc(c.Mix, unranked)) {
 		return c, errors.New("swarm: rounds in the queue bench reach no leaderboard; with --ranked, choose another with --queue")
 	}
-	setDefault(&c.Players, 200)
+	c.Players = cmp.Or(c.Players, 200)
 	c.MaxPlayers = max(c.MaxPlayers, c.Players)
 	if c.MaxPlayers < len(c.Mix) {
 		return c, fmt.Errorf("swarm: %d players are too few for the %d queues of --mix", c.MaxPlayers, len(c.Mix))
 	}
-	setDefault(&c.DropEvery, 30*time.Second)
-	setDefault(&c.Duration, 30*time.Second)
-	setDefault(&c.Hands, 1)
-	setDefault(&c.Stay, 5)
-	setDefault(&c.LoginTimeout, 60*time.Second)
-	setDefault(&c.Memory, 256<<20)
-	setDefault(&c.Auditors, 2)
+	c.DropEvery = cmp.Or(c.DropEvery, 30*time.Second)
+	c.Duration = cmp.Or(c.Duration, 30*time.Second)
+	c.Hands = cmp.Or(c.Hands, 1)
+	c.Stay = cmp.Or(c.Stay, 5)
+	c.LoginTimeout = cmp.Or(c.LoginTimeout, 60*time.Second)
+	c.Memory = cmp.Or(c.Memory, 256<<20)
+	c.Auditors = cmp.Or(c.Auditors, 2)
 	if c.Acknowledged == nil {
 		c.Acknowledged = func(game.TableID, game.PlayerID, audit.Move) {}
 	}
-	if c.Logger == nil {
-		c.Logger = slog.New(slog.DiscardHandler)
-	}
+	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	return c, nil
-}
-
-func setDefault[T comparable](v *T, value T) {
-	if *v == *new(T) {
-		*v = value
-	}
 }
