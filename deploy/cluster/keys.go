@@ -235,7 +235,7 @@ func (s *Supervisor) bootstrappedID() (string, error) {
 	if err == nil {
 		defer db.Close()
 		var birth store.Birth
-		if birth, err = db.Born(ctx); err == nil {
+		if birth, err = db.History.Born(ctx); err == nil {
 			return birth.Cluster, nil
 		}
 	}

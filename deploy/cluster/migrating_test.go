@@ -100,11 +100,11 @@ func TestANodeMigratesTheClustersMariaDB(t *testing.T) {
 		return errors.Join(f(store), store.Close())
 	}
 	err = errors.Join(db.CreateDatabase(ctx, database), makeAccounts(ctx, db.DSN(database), node.accounts()),
-		with(db.DSN(database), func(s *gormstore.Store) error { return s.MigrateTo(ctx, 33) }))
+		with(db.DSN(database), func(s *gormstore.Store) error { return s.Schema.MigrateTo(ctx, 33) }))
 	if err != nil {
 		t.Fatal(err)
 	}
-	start := func(s *gormstore.Store) error { return s.Migrate(ctx) }
+	start := func(s *gormstore.Store) error { return s.Schema.Migrate(ctx) }
 	if with(node.Database, start) == nil {
 		t.Fatal("the node's account has migrated the schema")
 	}

@@ -251,7 +251,7 @@ func (r roleSpec) migrate(ctx context.Context, logger *slog.Logger) error {
 	}
 	store, err := gormstore.Open(ctx, gormstore.Config{DSN: r.account(gormstore.Migration), Logger: logger})
 	if err == nil {
-		err = errors.Join(store.Migrate(ctx), store.Close())
+		err = errors.Join(store.Schema.Migrate(ctx), store.Close())
 	}
 	if errors.Is(err, gormstore.ErrUnreachable) {
 		return nil
@@ -264,7 +264,7 @@ func makeAccounts(ctx context.Context, dsn, folder string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(store.Accounts(ctx, "localhost", folder), store.Close())
+	return errors.Join(store.Schema.CreateAccounts(ctx, "localhost", folder), store.Close())
 }
 
 // Main is process.Main for a program that can also run as any process of a local cluster, so that it can be that cluster's

@@ -139,7 +139,7 @@ func (a *aged) number(query string, args ...any) (n int) {
 func (a *aged) moderate() {
 	id := fmt.Sprint(uint64(a.veteran))
 	for before, pages := game.TableID(0), 0; pages < 2; pages++ { // the first page, and one from the middle
-		page, err := a.store.PastMatches(a.ctx, a.veteran, before, 20)
+		page, err := a.store.Matches.PastMatches(a.ctx, a.veteran, before, 20)
 		if err != nil || len(page) != 20 {
 			a.Fatalf("%d finished matches, %v", len(page), err)
 		}
@@ -176,7 +176,7 @@ func (a *aged) pack(hands int) {
 	})
 	listed := 0
 	for after := [32]byte{}; ; {
-		page, err := a.store.Packs(a.ctx, after, 500)
+		page, err := a.store.Packs.Packs(a.ctx, after, 500)
 		a.must(err)
 		if len(page) == 0 {
 			break
@@ -190,7 +190,7 @@ func (a *aged) pack(hands int) {
 
 // expire runs the batches of a retention pass. A node would wait ten minutes for its first pass, and rest for nine tenths of it.
 func (a *aged) expire() {
-	keeper, err := retention.New(retention.Config{Store: a.store, Leads: func() (uint64, bool) { return 0, false }, Known: func(game.PlayerID) bool { return false }})
+	keeper, err := retention.New(retention.Config{Store: a.store.Retention, Leads: func() (uint64, bool) { return 0, false }, Known: func(game.PlayerID) bool { return false }})
 	a.must(err)
 	kinds, err := keeper.Kept(a.ctx)
 	a.must(err)
@@ -202,7 +202,7 @@ func (a *aged) expire() {
 		}
 		for out := (store.Expired{More: true}); out.More; gone[kind.What] += out.Gone {
 			term := uint64(a.number("SELECT term FROM retention"))
-			out, err = a.store.Expire(a.ctx, store.Expiry{What: kind.What, Before: time.Now().AddDate(0, 0, -days), After: out.After, Limit: 200, Term: term})
+			out, err = a.store.Retention.Expire(a.ctx, store.Expiry{What: kind.What, Before: time.Now().AddDate(0, 0, -days), After: out.After, Limit: 200, Term: term})
 			a.must(err)
 		}
 	}

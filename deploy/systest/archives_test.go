@@ -86,7 +86,7 @@ func TestOldArchivesMove(t *testing.T) {
 
 		store := f.store(t)
 		old := func() (n int) {
-			waiting, err := store.Unpacked(t.Context(), 1000)
+			waiting, err := store.Packs.Unpacked(t.Context(), 1000)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -98,7 +98,7 @@ func TestOldArchivesMove(t *testing.T) {
 			return n
 		}
 		eventually(t, "the last one", func() bool { return old() == 0 })
-		found, err := packs.New(packs.Config{Packs: store, Objects: k.Store, Leads: func() (uint64, bool) { return 0, false }})
+		found, err := packs.New(packs.Config{Packs: store.Packs, Objects: k.Store, Leads: func() (uint64, bool) { return 0, false }})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -107,7 +107,7 @@ func TestOldArchivesMove(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer all.Close()
-		birth, err := all.Born(t.Context())
+		birth, err := all.History.Born(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -97,11 +97,11 @@ func watchBoard(t *testing.T, now cluster.State) (shown func() (*wirepb.BoardRep
 		if err != nil || reply.Partial || len(reply.Lines) == 0 {
 			return false
 		}
-		ids, err := store.Ranked(ctx, 0, 100)
+		ids, err := store.Standings.Ranked(ctx, 0, 100)
 		if err != nil {
 			t.Fatal(err)
 		}
-		standings, err := store.Standings(ctx, ids, 0)
+		standings, err := store.Standings.Standings(ctx, ids, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -159,11 +159,11 @@ func testCheckpointsStayHidden(t *testing.T, p *venue, store *gormstore.Store) {
 	defer c.Close()
 	opened, err := p.shop.OpenTable(p.ctx, operator.TableOrder{Key: "cup-2", Game: "mahjong", Players: append(ids, fmt.Sprint(uint64(c.Player()))), Correspondence: true})
 	must(t, err)
-	birth, err := store.Born(p.ctx)
+	birth, err := store.History.Born(p.ctx)
 	must(t, err)
 	var secrets map[string][]byte
 	eventually(t, "a checkpoint holds the first hand", func() bool {
-		saved, _ := store.Checkpoint(p.ctx, birth.Cluster, opened.Table)
+		saved, _ := store.Matches.Checkpoint(p.ctx, birth.Cluster, opened.Table)
 		m, err := table.ReadCheckpoint(saved.State, opened.Table)
 		secrets = map[string][]byte{"checkpoint": saved.State, "secret": m.GetSecret(), "seed": m.GetSeed(), "hand": m.GetPlay()}
 		return err == nil && len(m.GetPlay()) > 0

@@ -74,9 +74,9 @@ func (f fixture) continuesExtras(t *testing.T, c *cluster.Client, signer *token.
 			r.continueExtra(e, m)
 		}
 		eventually(t, "the end of "+e.Order.Key, func() bool {
-			event, err := recorded.RoundEvent(r.ctx, e.Table) // the cluster deletes the events of a fixture that is over a week old
+			event, err := recorded.Webhooks.RoundEvent(r.ctx, e.Table) // the cluster deletes the events of a fixture that is over a week old
 			if err != nil {
-				event, err = store.RoundEvent(r.ctx, e.Table)
+				event, err = store.Webhooks.RoundEvent(r.ctx, e.Table)
 			}
 			endings[e.Order.Key] = event.Result.Ending
 			return err == nil

@@ -251,7 +251,7 @@ func (f fixture) store(t *testing.T) *gormstore.Store {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { store.Close() })
-	if err := store.Migrate(t.Context()); err != nil {
+	if err := store.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return store
@@ -259,7 +259,7 @@ func (f fixture) store(t *testing.T) *gormstore.Store {
 
 func settlements(t *testing.T, store *gormstore.Store, clusterID string) []gormstore.Settlement {
 	t.Helper()
-	list, err := store.Settlements(t.Context(), clusterID, 0, 1<<20)
+	list, err := store.Results.Settlements(t.Context(), clusterID, 0, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -340,7 +340,7 @@ func TestFixturesRead(t *testing.T) {
 			}
 		}
 		store := f.store(t)
-		birth, err := store.Born(t.Context())
+		birth, err := store.History.Born(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -379,7 +379,7 @@ func replays(t *testing.T, db *gormstore.Store, s gormstore.Settlement) error {
 	if i < 0 {
 		return errors.New("no player sat there")
 	}
-	archive, err := db.Archive(t.Context(), s.Key, s.Players[i])
+	archive, err := db.Results.Archive(t.Context(), s.Key, s.Players[i])
 	if errors.Is(err, store.ErrNotOver) && !s.Last { // an open match withholds its hands; TestUpgrade ends it and replays them
 		return nil
 	}

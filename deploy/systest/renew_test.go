@@ -75,7 +75,7 @@ func TestRenewed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := store.Renew(t.Context(), time.Now()); err != nil {
+	if _, err := store.History.Renew(t.Context(), time.Now()); err != nil {
 		t.Fatal(err)
 	}
 	if err := store.Close(); err != nil {
@@ -135,7 +135,7 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 	r.must(err)
 	defer store.Close()
 	r.must(operate(t, r.state).Revoke(r.ctx, "a1", time.Now().Add(time.Hour)))
-	r.must(store.SaveCarryover(r.ctx, gormstore.Carryover{Level: versions.BaseLevel, Revoked: map[string]int64{"expired": 1}}))
+	r.must(store.Carryover.SaveCarryover(r.ctx, gormstore.Carryover{Level: versions.BaseLevel, Revoked: map[string]int64{"expired": 1}}))
 	out, err := exec.CommandContext(r.ctx, alias(t, nodeProgram), renew...).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "a node is still running") {
 		t.Fatalf("renewing under a running node: %v\n%s", err, out)
@@ -146,14 +146,14 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 		r.admin("weigh", "node-1", "7")
 		r.admin("admission", mode)
 		eventually(t, "the saved settings", func() bool {
-			saved, err := store.Carryover(r.ctx)
+			saved, err := store.Carryover.Carryover(r.ctx)
 			return err == nil && saved.ManualAdmission == manual && saved.Revoked["a1"] != 0
 		})
 		if manual {
 			r.must(r.Stop(r.ctx))
 			r.node(renew...)
 		} else { // renew under a running node, as if the check for running nodes had missed it
-			_, err := store.Renew(r.ctx, time.Now())
+			_, err := store.History.Renew(r.ctx, time.Now())
 			r.must(err)
 			eventually(t, "the node's alarm", func() bool {
 				return strings.Contains(r.state.Statuses(r.ctx)["node-1"].DatabaseBehind, "was renewed")
@@ -201,7 +201,7 @@ func TestARestoreKeepsWhatWasStored(t *testing.T) {
 	r.must(r.Stop(r.ctx))
 	store, err := gormstore.Open(r.ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(data, "teahouse.db")})
 	r.must(err)
-	_, err = store.Renew(r.ctx, time.Now())
+	_, err = store.History.Renew(r.ctx, time.Now())
 	r.must(errors.Join(err, store.Close()))
 	lost, _ := filepath.Glob(filepath.Join(data, "node*")) // includes nodes.json
 	for _, path := range lost {

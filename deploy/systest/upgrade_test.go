@@ -31,7 +31,7 @@ func TestUpgrade(t *testing.T) {
 	eachFixture(t, atOnce, func(t *testing.T, file string) {
 		before := unpackFixture(t, file) // inspect a separate copy, so that the cluster starts on untouched data
 		store := before.store(t)
-		birth, err := store.Born(t.Context())
+		birth, err := store.History.Born(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

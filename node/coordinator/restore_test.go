@@ -57,6 +57,8 @@ func (b *backup) Departed(context.Context, []game.PlayerID) ([]game.PlayerID, er
 	return b.departed, nil
 }
 
+func (*backup) Suspended(context.Context, []game.PlayerID) ([]game.PlayerID, error) { return nil, nil }
+
 // renewed starts two replicas with a Restorer each; the first one leads. stop ends them.
 func renewed(t *testing.T, db *backup, edit func(*Config)) (cl *cluster, restorers []*restore.Restorer, stop func()) {
 	restorers, n := make([]*restore.Restorer, 2), 0
@@ -71,7 +73,7 @@ func renewed(t *testing.T, db *backup, edit func(*Config)) (cl *cluster, restore
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	for i, r := range cl.nodes {
-		restorers[i] = restore.New(restore.Config{Cluster: "c1", Store: db, Coordinator: r.c, Leads: r.c.serves, Logger: slog.New(slog.DiscardHandler)})
+		restorers[i] = restore.New(restore.Config{Cluster: "c1", Matches: db, Accounts: db, VoidRound: db.VoidRound, Coordinator: r.c, Leads: r.c.serves, Logger: slog.New(slog.DiscardHandler)})
 		running.Go(func() { _ = restorers[i].Run(ctx) })
 	}
 	cl.log.lead(cl.nodes[0])

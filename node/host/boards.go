@@ -4,16 +4,9 @@ import (
 	"errors"
 
 	"teahouse/node/runtime/home"
-	"teahouse/node/services/login"
 	"teahouse/node/services/rank"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/redisstore"
-)
-
-// The services detect these optional interfaces by type assertion, so check them at compile time.
-var (
-	_ rank.Inspector = (*redisstore.Store)(nil)
-	_ login.Buckets  = (*redisstore.Store)(nil)
 )
 
 // openRedis returns the Redis store, which connects in the background, or nil if Redis is not configured.
@@ -34,8 +27,8 @@ func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 // makeBoards creates the leaderboard service. The coordinator's leader keeps the leaderboards up to date.
 func (n *node) makeBoards(redis *redisstore.Store, looking home.Pool) (err error) {
 	cfg := rank.Config{
-		Standings: n.cached, Pool: looking, Logger: n.log,
-		Leads: n.member.LeadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.Friends,
+		Standings: n.cached.standings, Pool: looking, Logger: n.log,
+		Leads: n.member.LeadsCoordinator, TimeZone: n.cfg.timeZone, Friends: n.store.People.Friends,
 		Days: func() int { return n.keep.Days(store.OldDays) },
 	}
 	if redis != nil {

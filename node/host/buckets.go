@@ -20,7 +20,7 @@ func (n *node) makeBuckets(store blobstore.Store) (err error) {
 	if store == nil {
 		return nil
 	}
-	n.buckets, err = buckets.New(buckets.Config{Names: n.store, Objects: store, Leads: n.member.LeadsCoordinator, Note: admin.Describe, Logger: n.log})
+	n.buckets, err = buckets.New(buckets.Config{Names: n.store.Buckets, Objects: store, Leads: n.member.LeadsCoordinator, Note: admin.Describe, Logger: n.log})
 	return err
 }
 

@@ -15,16 +15,22 @@ import (
 	"teahouse/pkg/store/gormstore"
 )
 
-// cached is the database with an in-memory cache of profiles and names. Writes that affect them must go through it.
+// cached has the stores whose profiles and names are cached in memory. Writes that affect them must go through it.
 type cached struct {
-	*gormstore.Store
-	known  *cache.Cache
-	record func(store.HandResult, error) // is told of each attempt to settle a hand
+	known     *cache.Cache
+	accounts  *cachedAccounts
+	results   *cachedResults
+	standings *cachedStandings
 }
 
 func newCached(n *node) (*cached, error) {
-	known, err := cache.New(cache.Config{Source: n.store, Tell: n.invalidatePlayers})
-	return &cached{n.store, known, n.recordSettlement}, err
+	known, err := cache.New(cache.Config{Profile: n.store.Results.Profile, Names: n.store.Standings.Names, Tell: n.invalidatePlayers})
+	return &cached{
+		known:     known,
+		accounts:  &cachedAccounts{n.store.Accounts, known},
+		results:   &cachedResults{n.store.Results, known, n.recordSettlement},
+		standings: &cachedStandings{n.store.Standings, known},
+	}, err
 }
 
 // invalidatePlayers invalidates players in the other nodes' caches. A node that misses this catches up after cache.Config.Lifetime.
@@ -75,16 +81,27 @@ func (n *node) stale(c service.Call[linkpb.Stale]) {
 	c.Reply(&linkpb.Response{})
 }
 
-func (c *cached) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
-	return c.known.Profile(ctx, player)
+type cachedStandings struct {
+	*gormstore.StandingStore
+	known *cache.Cache
 }
 
-func (c *cached) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
+func (c *cachedStandings) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	return c.known.Names(ctx, players)
 }
 
-func (c *cached) Settle(ctx context.Context, r store.HandResult) error {
-	err := c.Store.Settle(ctx, r)
+type cachedResults struct {
+	*gormstore.ResultStore
+	known  *cache.Cache
+	record func(store.HandResult, error) // is told of each attempt to settle a hand
+}
+
+func (c *cachedResults) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
+	return c.known.Profile(ctx, player)
+}
+
+func (c *cachedResults) Settle(ctx context.Context, r store.HandResult) error {
+	err := c.ResultStore.Settle(ctx, r)
 	c.record(r, err)
 	if !r.Practice { // also after an error: the write may have succeeded
 		c.known.Changed(r.Players...)
@@ -92,27 +109,32 @@ func (c *cached) Settle(ctx context.Context, r store.HandResult) error {
 	return err
 }
 
-func (c *cached) Points(ctx context.Context, player game.PlayerID, least int64, now time.Time) (int64, error) {
-	points, err := c.Store.Points(ctx, player, least, now)
+func (c *cachedResults) Points(ctx context.Context, player game.PlayerID, least int64, now time.Time) (int64, error) {
+	points, err := c.ResultStore.Points(ctx, player, least, now)
 	if points == game.StartPoints { // the player's points may just have been topped up
 		c.known.Changed(player)
 	}
 	return points, err
 }
 
-func (c *cached) Register(ctx context.Context, a store.Account) error {
-	defer c.known.Changed(a.Player)
-	return c.Store.Register(ctx, a)
+type cachedAccounts struct {
+	*gormstore.AccountStore
+	known *cache.Cache
 }
 
-func (c *cached) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
+func (c *cachedAccounts) Register(ctx context.Context, a store.Account) error {
 	defer c.known.Changed(a.Player)
-	return c.Store.RegisterExternal(ctx, a, l)
+	return c.AccountStore.Register(ctx, a)
 }
 
-func (c *cached) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (store.Account, error) {
+func (c *cachedAccounts) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
+	defer c.known.Changed(a.Player)
+	return c.AccountStore.RegisterExternal(ctx, a, l)
+}
+
+func (c *cachedAccounts) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (store.Account, error) {
 	renamed := false
-	a, err := c.Store.Change(ctx, player, now, func(a *store.Account) error {
+	a, err := c.AccountStore.Change(ctx, player, now, func(a *store.Account) error {
 		before := a.Name
 		err := f(a)
 		renamed = a.Name != before
@@ -124,12 +146,12 @@ func (c *cached) Change(ctx context.Context, player game.PlayerID, now time.Time
 	return a, err
 }
 
-func (c *cached) WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
+func (c *cachedAccounts) WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
 	defer c.known.Changed(player)
-	return c.Store.WithdrawName(ctx, player, withdrawn, replacement, keys)
+	return c.AccountStore.WithdrawName(ctx, player, withdrawn, replacement, keys)
 }
 
-func (c *cached) Delete(ctx context.Context, player game.PlayerID, anonymous string) error {
+func (c *cachedAccounts) Delete(ctx context.Context, player game.PlayerID, anonymous string) error {
 	defer c.known.Changed(player)
-	return c.Store.Delete(ctx, player, anonymous)
+	return c.AccountStore.Delete(ctx, player, anonymous)
 }

@@ -12,7 +12,7 @@ import (
 // saveCarryover has the coordinator's leader copy to the database what a restore must keep. In a restored cluster, it first ends the
 // stays and challenges that were lost. It returns when ctx ends.
 func (n *node) saveCarryover(ctx context.Context) error {
-	saver := &carryover.Saver{Store: n.store, Coordinator: n.coord, Leads: n.member.ServesCoordinator}
+	saver := &carryover.Saver{Store: n.store.Carryover, Coordinator: n.coord, Leads: n.member.ServesCoordinator}
 	interrupted := n.birth.Log > 0
 	return duty.Poll{
 		Job: duty.Carryover, Every: storeEvery, Wake: n.coord.SettingsChanged(), Leads: n.member.ServesCoordinator, Idle: saver.Forget,
@@ -32,12 +32,12 @@ func (n *node) saveCarryover(ctx context.Context) error {
 }
 
 func (n *node) carryoverRestorer() carryover.Restorer {
-	return carryover.Restorer{Store: n.store, Coordinator: n.coord, Logger: n.log}
+	return carryover.Restorer{Store: n.store.Carryover, Accounts: n.store.Accounts, Outbox: n.store.Webhooks, Coordinator: n.coord, Logger: n.log}
 }
 
 // loadCarryover prepares the bootstrap: the first members, and the settings that a restore carries over.
 func (n *node) loadCarryover(ctx context.Context) error {
-	saved, err := awaitDatabase(ctx, n.log, func() (carryover.Saved, error) { return carryover.Load(ctx, n.store, n.log) })
+	saved, err := awaitDatabase(ctx, n.log, func() (carryover.Saved, error) { return carryover.Load(ctx, n.store.Carryover, n.log) })
 	if err != nil {
 		return err
 	}

@@ -40,7 +40,7 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	observeJobs(c, &n.jobs)
 	limit := n.store.ConnectionLimit()
 	c.When(limit != nil, health.DatabaseConnectionLimit, "gets no further database connections: %v", limit)
-	skipped := n.store.SkippedChange(time.Now().Add(-skipShown))
+	skipped := n.store.Inventories.SkippedChange(time.Now().Add(-skipShown))
 	c.When(skipped != nil, health.InventoryChangeSkipped, "has skipped a hand's change to an inventory: %v", skipped)
 	difference := n.keep.Difference()
 	c.When(difference != "", health.RetentionDiffers, "%s", difference)

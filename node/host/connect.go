@@ -45,7 +45,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	}
 	keeper := n.newKeeper()
 	accounts, err := account.New(account.Config{
-		Results: n.cached, Profiles: n.store.Profiles, Ratings: n.store.Ratings, Pool: n.lookup, Derive: n.signer.Derive, Logger: n.cfg.Logger,
+		Results: n.cached.results, Profiles: n.store.Results.Profiles, Ratings: n.store.Results.Ratings, Pool: n.lookup, Derive: n.signer.Derive, Logger: n.cfg.Logger,
 		Remembered: n.names().Of,
 	})
 	if err != nil {
@@ -53,25 +53,26 @@ func (n *node) connect(cfg link.Config) (err error) {
 	}
 	thinkers := home.NewThinkers()
 	n.daily, err = daily.New(daily.Config{
-		Dailies: n.store, Games: n.games, Pool: n.lookup, Now: time.Now, TimeZone: n.cfg.timeZone, Names: n.names(), Thinkers: thinkers, Logger: n.cfg.Logger,
+		Dailies: n.store.Dailies, Games: n.games, Pool: n.lookup, Now: time.Now, TimeZone: n.cfg.timeZone, Names: n.names(), Thinkers: thinkers, Logger: n.cfg.Logger,
 	})
 	if err != nil {
 		return err
 	}
 	bots, err := ladder.New(ladder.Config{
-		Ladder: n.store, Account: n.store.Account, Game: n.games["mahjong"], Pool: n.lookup, Thinkers: thinkers, Names: n.names(), Logger: n.cfg.Logger,
+		Ladder: n.store.Ladder, Account: n.store.Accounts.Account, Game: n.games["mahjong"], Pool: n.lookup, Thinkers: thinkers, Names: n.names(), Logger: n.cfg.Logger,
 	})
 	if err != nil {
 		return err
 	}
 	n.archives, err = archive.New(archive.Config{
-		Results: n.store, Links: n.store, Daily: n.daily, Cluster: n.birth.Cluster, Games: n.games, Pool: n.lookup, Thinkers: thinkers, Logger: n.cfg.Logger,
+		Results: n.store.Results, Links: n.store.Links, Restores: n.store.History.Restores,
+		Daily: n.daily, Cluster: n.birth.Cluster, Games: n.games, Pool: n.lookup, Thinkers: thinkers, Logger: n.cfg.Logger,
 	})
 	if err != nil {
 		return err
 	}
 	n.inventories, err = inventory.New(inventory.Config{
-		Store: n.store, Games: n.games, Names: n.names().Of, Level: n.clusterLevel, Pool: n.lookup, Logger: n.log,
+		Store: n.store.Inventories, Games: n.games, Names: n.names().Of, Level: n.clusterLevel, Pool: n.lookup, Logger: n.log,
 		Playing: func(ctx context.Context, m *linkpb.Inventory) error {
 			return n.member.Call(ctx, game.Coordinator, link.MethodPlaying, 0, m, new(linkpb.Inventory))
 		},
@@ -80,7 +81,8 @@ func (n *node) connect(cfg link.Config) (err error) {
 		return err
 	}
 	n.backend, err = backend.New(n.cfg.Backend, backend.Node{
-		Store: n.cached, RPCs: n.cfg.RPCs, Inventories: n.inventories, Leads: n.member.ServesCoordinator, Backlog: n.webhookBacklog, Logger: n.log,
+		Users: n.cached.accounts, Outbox: n.store.Webhooks, History: n.store.History,
+		RPCs: n.cfg.RPCs, Inventories: n.inventories, Leads: n.member.ServesCoordinator, Backlog: n.webhookBacklog, Logger: n.log,
 		OpenTable: func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
 			return n.coord.OpenTable(ctx, m, players) // n.coord is set below
 		},
@@ -96,7 +98,8 @@ func (n *node) connect(cfg link.Config) (err error) {
 		return fmt.Errorf("host: %w", err)
 	}
 	n.accounts, err = login.New(login.Config{
-		Accounts: n.cached, Pool: n.logins, Cost: n.cfg.PasswordCost, Tries: n.tries, Ways: n.backend.Ways(), Disabled: n.disabled(), Logger: n.cfg.Logger,
+		Accounts: n.cached.accounts, History: n.store.History,
+		Pool: n.logins, Cost: n.cfg.PasswordCost, Tries: n.tries, Ways: n.backend.Ways(), Disabled: n.disabled(), Logger: n.cfg.Logger,
 		Coordinator: func(ctx context.Context, req *linkpb.Request) (*linkpb.Response, error) {
 			return n.peers.Call(ctx, game.Coordinator, req)
 		},
@@ -128,7 +131,8 @@ func (n *node) connect(cfg link.Config) (err error) {
 	}
 	n.signer.Once(keys.due)
 	n.matches, err = matches.New(matches.Config{
-		Results: n.store, Store: n.store, Pool: n.talks, Online: n.topics.Here, Tell: n.topics.Tell, Logger: n.log,
+		Results: n.store.Matches, Store: n.store.Matches, History: n.store.History,
+		Pool: n.talks, Online: n.topics.Here, Tell: n.topics.Tell, Logger: n.log,
 		Chat: matches.Chat{Off: n.off("chat"), Line: n.line, Report: n.chat.ReportNearby, Push: func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) }},
 		Call: func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
 			return n.member.Call(ctx, group, method, 0, req, reply)
@@ -138,7 +142,10 @@ func (n *node) connect(cfg link.Config) (err error) {
 		return err
 	}
 	sender := outbox.New(n.cfg.callShards(n))
-	players := directory.Players{Store: n.store, Pool: n.lookup, Remembered: func(id game.PlayerID) string { return n.coord.Who(id).Name }}
+	players := directory.Players{
+		Accounts: n.store.Accounts, Credited: n.store.Inventories.Credited, Pool: n.lookup,
+		Remembered: func(id game.PlayerID) string { return n.coord.Who(id).Name },
+	}
 	n.coord, err = coordinator.New(coordinator.Config{
 		Revocations: keeper, Tell: n.tell, Pacer: func() *raftgroup.Pacer { return n.raft.Pacer() },
 		Node: n.name, LedShards: n.cfg.Commit.shards(n.birth),
@@ -163,9 +170,12 @@ func (n *node) connect(cfg link.Config) (err error) {
 		SendForfeit: sender.Forfeit,
 		Identify:    players.Identify,
 		Broadcast:   func(p *linkpb.Push) { n.in.Broadcast(p) },
-		Challenges:  directory.Challenges{Store: n.store, Known: n.blocks, Cluster: n.birth.Cluster, Pool: n.talks, Remembered: players.Remembered, Find: n.accounts.Find},
-		Renewed:     n.birth.Log > 0,
-		IsGuest:     players.IsGuest, IsCreditedGuest: players.IsCreditedGuest,
+		Challenges: directory.Challenges{
+			Accounts: n.store.Accounts, People: n.store.People, Matches: n.store.Matches, Outbox: n.store.Webhooks,
+			Known: n.blocks, Cluster: n.birth.Cluster, Pool: n.talks, Remembered: players.Remembered, Find: n.accounts.Find,
+		},
+		Renewed: n.birth.Log > 0,
+		IsGuest: players.IsGuest, IsCreditedGuest: players.IsCreditedGuest,
 		Unrestored: func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // n.restorer is set below
 		NoRoomList: n.off("room-list"),
 		Line:       n.line,
@@ -187,7 +197,8 @@ func (n *node) connect(cfg link.Config) (err error) {
 		return err
 	}
 	n.restorer = restore.New(restore.Config{
-		Cluster: n.birth.Cluster, Store: n.store, Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log, Carry: n.carryoverRestorer().Restore,
+		Cluster: n.birth.Cluster, Matches: n.store.Matches, Accounts: n.store.Accounts, VoidRound: n.store.Results.VoidRound,
+		Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log, Carry: n.carryoverRestorer().Restore,
 	})
 	n.roster, err = roster.Open(roster.Config{
 		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: membership.BirthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,

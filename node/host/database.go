@@ -54,7 +54,7 @@ func (n *node) openStore(ctx context.Context) (*gormstore.Store, error) {
 // migrate brings the schema up to date, or waits until another process has.
 func (n *node) migrate(ctx context.Context) error {
 	n.page.waits("migrating the database schema")
-	_, err := awaitDatabase(ctx, n.log, func() (any, error) { return nil, n.store.Migrate(ctx) })
+	_, err := awaitDatabase(ctx, n.log, func() (any, error) { return nil, n.store.Schema.Migrate(ctx) })
 	return err
 }
 
@@ -83,12 +83,12 @@ func (n *node) databaseIsEmpty(ctx context.Context) (bool, error) {
 // checkIssuers refuses OIDC settings that would detach players from their accounts.
 func (n *node) checkIssuers(ctx context.Context) error {
 	return n.cfg.Backend.CheckIssuers(func() ([]string, error) {
-		return awaitDatabase(ctx, n.log, func() ([]string, error) { return n.store.Issuers(ctx) })
+		return awaitDatabase(ctx, n.log, func() ([]string, error) { return n.store.Accounts.Issuers(ctx) })
 	}, n.log)
 }
 
 // births returns the store of the cluster's bootstrap record. Its calls wait while the database is unreachable.
-func (n *node) births() store.Births { return awaitedBirths{n.store, n.log} }
+func (n *node) births() store.Births { return awaitedBirths{n.store.History, n.log} }
 
 type awaitedBirths struct {
 	store store.Births

@@ -26,7 +26,7 @@ func TestObjectsNeedTheirDatabase(t *testing.T) {
 	db, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
 	must(err)
 	defer db.Close()
-	must(db.Migrate(ctx))
+	must(db.Schema.Migrate(ctx))
 	disk, err := raftstore.Open(filepath.Join(t.TempDir(), "data"), raftstore.Config{Cluster: "c"})
 	must(err)
 	defer disk.Close()
@@ -39,8 +39,8 @@ func TestObjectsNeedTheirDatabase(t *testing.T) {
 	if err := n.refuseForeignObjects(ctx); err == nil || !strings.Contains(err.Error(), "the database has no cluster") {
 		t.Errorf("objects and an empty database: %v", err)
 	}
-	_, born := db.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a"}}})
-	_, renewed := db.Renew(ctx, time.Now())
+	_, born := db.History.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a"}}})
+	_, renewed := db.History.Renew(ctx, time.Now())
 	must(errors.Join(born, renewed))
 	if err := n.refuseForeignObjects(ctx); err != nil {
 		t.Errorf("a restore: %v", err)

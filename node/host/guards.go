@@ -25,7 +25,7 @@ func (n *node) clusterLevel() uint32 { return n.raft.Level() }
 // newKeeper creates the service that saves revoked logins to the database. It may be called before n.coord is set.
 func (n *node) newKeeper() *revocation.Keeper {
 	return revocation.NewKeeper(revocation.KeeperConfig{
-		Store: n.store, Leads: n.member.ServesCoordinator, Logger: n.log,
+		Marks: n.store.Marks, Save: n.store.Accounts.SaveRevocations, Leads: n.member.ServesCoordinator, Logger: n.log,
 		List: func(after uint64) *linkpb.RevokedReply { return n.coord.Revocations(after) },
 	})
 }
@@ -34,10 +34,12 @@ func (n *node) newGuards(keeper *revocation.Keeper) guards {
 	return guards{
 		keeper: keeper,
 		gate: revocation.NewGate(revocation.GateConfig{
-			Store: n.store, Pool: n.lookup, Copy: n.roster.Revocations(), Replica: n.coord.RevocationReason, Renewed: n.birth.Log,
+			Accounts: n.store.Accounts, Marks: n.store.Marks, Pool: n.lookup,
+			Copy: n.roster.Revocations(), Replica: n.coord.RevocationReason, Renewed: n.birth.Log,
 		}),
 		visits: visits.New(visits.Config{
-			Store: n.store, Pool: n.lookup, Remembered: n.roster.Name, Leads: n.member.ServesCoordinator, Logger: n.log,
+			Accounts: n.store.Accounts, Marks: n.store.Marks, Names: n.store.Standings.Names, Pool: n.lookup,
+			Remembered: n.roster.Name, Leads: n.member.ServesCoordinator, Logger: n.log,
 			Everybody: func(yield func(game.PlayerID, string) bool) { n.coord.Roll().All(yield) },
 		}),
 	}

@@ -10,14 +10,14 @@ import (
 // makeRetention makes the services that decide what the cluster keeps, and delete the rest.
 func (n *node) makeRetention() (err error) {
 	n.keep, err = retention.NewPolicy(retention.PolicyConfig{
-		Store: n.store, Node: n.name, Members: n.memberNames, Leads: n.member.ServesCoordinator, StoreEvents: n.store.StoreEvents, Logger: n.log,
+		Store: n.store.Marks, Node: n.name, Members: n.memberNames, Leads: n.member.ServesCoordinator, StoreEvents: n.store.Webhooks.StoreEvents, Logger: n.log,
 		Settings: retention.Settings{Keep: n.cfg.Keep, WebhookBacklog: n.cfg.Backend.WebhookBacklog, Webhooks: n.cfg.Backend.WebhookURL != ""},
 	})
 	if err != nil {
 		return err
 	}
 	n.old, err = retention.New(retention.Config{
-		Store: n.store, Leads: n.member.LeadsCoordinator, Limits: n.keep.InForce, Logger: n.log,
+		Store: n.store.Retention, Leads: n.member.LeadsCoordinator, Limits: n.keep.InForce, Logger: n.log,
 		Known: func(player game.PlayerID) bool { return n.coord.Searching() || n.coord.Who(player).Name != "" }, // n.coord is set before any group has a leader
 	})
 	return err

@@ -12,7 +12,7 @@ import (
 
 func (n *node) enforcement() admin.Enforcement {
 	return admin.Enforcement{
-		Store: n.cached, Revoke: n.coord.Revoke, AssignName: n.accounts.AssignName,
+		Bans: n.cached.accounts, Chat: n.store.Chat, News: n.store.People, Revoke: n.coord.Revoke, AssignName: n.accounts.AssignName,
 		Online: func(ctx context.Context, player game.PlayerID) bool {
 			return len(n.topics.Here(ctx, []game.PlayerID{player})) > 0
 		},

@@ -66,7 +66,7 @@ func prepareFolder(archive string, loopback bool) error {
 func (n *node) openObjects(ctx context.Context, cluster string) (blobstore.Store, error) {
 	c := n.cfg
 	earlier := objects.Earlier{Data: c.Data, Cluster: cluster, Logger: n.log, Places: func(ctx context.Context) ([]string, error) {
-		return awaitDatabase(ctx, n.log, func() ([]string, error) { return n.store.ArchivePlaces(ctx) })
+		return awaitDatabase(ctx, n.log, func() ([]string, error) { return n.store.Packs.ArchivePlaces(ctx) })
 	}}
 	kind, rest, _ := strings.Cut(c.Archive, ":")
 	switch {
@@ -205,7 +205,7 @@ func (n *node) makePacks(store blobstore.Store) (err error) {
 		return nil
 	}
 	n.packs, err = packs.New(packs.Config{
-		Packs: n.store, Objects: store, Place: n.cfg.Archive, After: n.cfg.ArchiveAfter, Leads: n.member.LeadsCoordinator, Others: n.store.KnownPieces, Logger: n.log,
+		Packs: n.store.Packs, Objects: store, Place: n.cfg.Archive, After: n.cfg.ArchiveAfter, Leads: n.member.LeadsCoordinator, Others: n.store.Buckets.KnownPieces, Logger: n.log,
 	})
 	return err
 }

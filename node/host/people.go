@@ -19,7 +19,7 @@ import (
 
 // names returns the lookup for players' names.
 func (n *node) names() home.Names {
-	return home.Names{Remembered: n.remembered, Stored: n.cached.Names, Logger: n.log}
+	return home.Names{Remembered: n.remembered, Stored: n.cached.standings.Names, Logger: n.log}
 }
 
 func (n *node) remembered(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]string {
@@ -29,9 +29,10 @@ func (n *node) remembered(ctx context.Context, players ...game.PlayerID) map[gam
 // makePeople creates the services for chat, friends and announcements.
 func (n *node) makePeople() (err error) {
 	names := n.names()
-	n.blocks = directory.NewKnownBlocks(n.store, filepath.Join(n.cfg.Data, blocksFile))
+	n.blocks = directory.NewKnownBlocks(n.store.People, filepath.Join(n.cfg.Data, blocksFile))
 	n.chat, err = chat.New(chat.Config{
-		Talks: n.store, Restrictions: n.store, ComplainNearby: n.store.ComplainNearby, Blocks: n.store, Pool: n.talks, Names: names, Words: n.words.Words,
+		Talks: n.store.Chat, Restrictions: n.store.Chat, ComplainNearby: n.store.Chat.ComplainNearby, Blocks: n.store.People,
+		Pool: n.talks, Names: names, Words: n.words.Words,
 		Tell: n.topics.Tell, Publish: n.topics.Publish, Enforce: n.enforceBlock, Logger: n.log,
 		LastBlocked: n.blocks.By, BlockChanged: n.blockChanged, MuteChanged: n.muteChanged, File: filepath.Join(n.cfg.Data, mutesFile),
 	})
@@ -39,8 +40,9 @@ func (n *node) makePeople() (err error) {
 		return err
 	}
 	n.people, err = people.New(people.Config{
-		People: n.store, News: n.store, Results: n.cached, Pool: n.talks, Names: names, Find: n.accounts.Find, Logger: n.log,
-		FriendsOf: n.store.FriendsOf, Public: func() []string { return n.roster.PublicQueues() },
+		People: n.store.People, News: n.store.People, Results: n.cached.results, Standings: n.store.Standings.Standings,
+		Pool: n.talks, Names: names, Find: n.accounts.Find, Logger: n.log,
+		FriendsOf: n.store.People.FriendsOf, Public: func() []string { return n.roster.PublicQueues() },
 		Tell: n.topics.Tell, Unannounced: n.topics.Repeat,
 		Here: func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence {
 			here := make(map[game.PlayerID]wirepb.Friend_Presence)

@@ -19,7 +19,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 	n.member.Attach(membership.Parts{
 		Raft: n.raft, Ingress: n.in, Peers: n.peers, Coordinator: n.coord, Roster: n.roster, Transport: n.transport, Port: n.port,
 		Work: n.pool, Lookups: n.lookup, Handlers: n.services.Handlers, Void: n.voidLost, CopiesObjects: n.copiesObjects,
-		Restorer: n.restorer, Fence: n.store.FenceTable, Describe: n.describe, CompareWork: n.compareWork, SecureObjects: n.secureObjects,
+		Restorer: n.restorer, Fence: n.store.Matches.FenceTable, Describe: n.describe, CompareWork: n.compareWork, SecureObjects: n.secureObjects,
 		InRegistry: func() bool { return !n.proposals().Degraded }, FullAt: n.cfg.Capacity.FullAt,
 	})
 	tasks := membership.Tasks{
@@ -59,7 +59,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 // voidLost voids a table whose shard is lost.
 func (n *node) voidLost(ctx context.Context, cluster string, table game.TableID) error {
 	const reason = "The table was lost in a server failure."
-	return n.store.VoidRound(ctx, store.VoidedRound{Cluster: cluster, Table: table, BackendKey: n.coord.BackendKey(table), Reason: reason})
+	return n.store.Results.VoidRound(ctx, store.VoidedRound{Cluster: cluster, Table: table, BackendKey: n.coord.BackendKey(table), Reason: reason})
 }
 
 // onMembers passes the member list of a new view to the services that place data by it.
@@ -78,12 +78,13 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 	}
 	return shard.New(shard.Config{
 		Group: id, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
-		Results: n.cached, Reports: n.store, Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: n.pool, Tell: n.matches.Tell,
+		Results: n.cached.results, Inventories: n.store.Inventories, Reports: n.store.Moderation,
+		Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: n.pool, Tell: n.matches.Tell,
 		Push:          func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Silent:        func() map[string]time.Duration { return n.in.Silent() },
 		Announce:      func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Voters:        func() []shard.Voter { return n.member.OtherVoters(id) },
-		Checkpoints:   n.store,
+		Checkpoints:   n.store.Matches,
 		Notify:        n.matches.Notify,
 		TalkInMatch:   n.matches.TalkAtTable,
 		Refuse:        n.space.Refuse,

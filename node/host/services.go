@@ -23,10 +23,14 @@ import (
 // makeServices lists the node's services. It fails if a declared method has no handler, or two.
 func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g guards) (err error) {
 	operators := admin.Config{
-		Cluster: n.birth.Cluster, Node: n.name, Leads: n.member.ServesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store,
-		Spool:      filepath.Join(n.cfg.Data, "audit"),
-		Moderation: admin.Moderation{Store: n.store, Names: n.names().Of, NameKey: login.SearchKey, Seated: n.coord.Seated, MatchOf: n.coord.MatchOf, Named: n.coord.Named},
-		Accounts:   n.accounts, DeleteAccount: n.accounts.Delete, Mute: n.chat.Mute, EndLogins: n.coord.Ban, RevokeIDTokens: n.accounts.RevokeIDTokens, Announce: n.people.Announce, Retention: n.old,
+		Cluster: n.birth.Cluster, Node: n.name, Leads: n.member.ServesCoordinator, Lookups: n.lookup, Writes: n.pool, Log: n.store.Audit,
+		Spool: filepath.Join(n.cfg.Data, "audit"),
+		Moderation: admin.Moderation{
+			Cases: n.store.Moderation, Accounts: n.store.Accounts, Results: n.store.Results, Clips: n.store.Buckets,
+			InventoriesOf: n.store.Inventories.InventoriesOf, MutedUntil: n.store.Chat.MutedUntil,
+			Names: n.names().Of, NameKey: login.SearchKey, Seated: n.coord.Seated, MatchOf: n.coord.MatchOf, Named: n.coord.Named,
+		},
+		Accounts: n.accounts, DeleteAccount: n.accounts.Delete, Mute: n.chat.Mute, EndLogins: n.coord.Ban, RevokeIDTokens: n.accounts.RevokeIDTokens, Announce: n.people.Announce, Retention: n.old,
 		Enforcement: n.enforcement(), Replay: n.archives.Evidence,
 		Queues: n.coord, Clocks: n.coord, CompleteMode: n.catalog.Complete, Report: n.report, Root: n.cfg.Logger, Logger: n.log,
 		Shards: admin.Shards{View: n.member.View, Call: n.peers.Call, Owns: n.coord.Owns, GiveUp: n.restorer.GiveUp, MatchTable: n.coord.MatchTable},
@@ -103,7 +107,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		},
 		{
 			Name: "restore", Run: n.restorer.Run, Status: func(s *Status) { s.Restore = n.restorer.Stats() },
-			Methods: restore.Directory{Restorer: n.restorer, History: n.store, MatchTable: n.coord.MatchTable, Successor: n.coord.Successor, Notify: n.matches.Notify, Pool: n.lookup}.Methods(),
+			Methods: restore.Directory{Restorer: n.restorer, History: n.store.History, MatchTable: n.coord.MatchTable, Successor: n.coord.Successor, Notify: n.matches.Notify, Pool: n.lookup}.Methods(),
 		},
 		{Name: "carryover", Run: n.saveCarryover},
 		{

@@ -10,12 +10,21 @@ import (
 	"teahouse/node/storage/restore"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 
+// bareNode has just enough to list its services.
+func bareNode() *node {
+	return &node{
+		boards: new(rank.Service), accounts: new(login.Service), store: new(gormstore.Store), cached: new(cached),
+		member: new(membership.Node), restorer: restore.New(restore.Config{}),
+	}
+}
+
 // A node with a missing or duplicate handler does not start.
 func TestEveryMethodHasOneHandler(t *testing.T) {
-	n := &node{boards: new(rank.Service), accounts: new(login.Service), cached: new(cached), member: new(membership.Node), restorer: restore.New(restore.Config{})}
+	n := bareNode()
 	if err := n.makeServices(nil, nil, guards{}); err != nil {
 		t.Error(err)
 	}
@@ -25,7 +34,7 @@ func TestDisable(t *testing.T) {
 	if err := checkFeatures([]string{"chat", "frends"}); err == nil {
 		t.Error("an unknown feature is accepted")
 	}
-	n := &node{boards: new(rank.Service), accounts: new(login.Service), cached: new(cached), member: new(membership.Node), restorer: restore.New(restore.Config{})}
+	n := bareNode()
 	n.cfg.Disable = []string{"friends", "chat"} // without mahjong, daily and ladder are off too
 	if err := n.makeServices(nil, nil, guards{}); err != nil {
 		t.Fatal(err)

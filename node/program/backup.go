@@ -104,7 +104,7 @@ func clusterCommand(with func(*cobra.Command, bool, func(context.Context, *gorms
 		Use: "cluster", Short: "Print the ID of the database's cluster, as keygen --cluster takes it", Args: process.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
-				cluster, err := store.Cluster(ctx)
+				cluster, err := store.History.Cluster(ctx)
 				if err == nil {
 					_, err = fmt.Fprintln(cmd.OutOrStdout(), cluster)
 				}

@@ -33,11 +33,11 @@ a deploy. It fails if the build cannot continue one. The cluster may keep runnin
 				return err
 			}
 			defer func() { err = errors.Join(err, store.Close()) }()
-			birth, err := store.Born(cmd.Context())
+			birth, err := store.History.Born(cmd.Context())
 			if err != nil {
 				return fmt.Errorf("cannot find a cluster in the database: %w", err)
 			}
-			return scripts.CheckMatches(cmd.Context(), games, store, birth.Cluster, p.Logger(), cmd.OutOrStdout())
+			return scripts.CheckMatches(cmd.Context(), games, store.Matches, birth.Cluster, p.Logger(), cmd.OutOrStdout())
 		},
 	}
 	cmd.Flags().StringVar(&dsn, "db", "", "`DSN` of the database, in the same form as for a node (required)")

@@ -29,7 +29,7 @@ func databaseCommand(p *process.Process) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		err = store.UntilUnlocked(cmd.Context(), func() error { return f(cmd.Context(), store) })
+		err = store.Schema.UntilUnlocked(cmd.Context(), func() error { return f(cmd.Context(), store) })
 		return errors.Join(err, store.Close())
 	}
 
@@ -45,14 +45,14 @@ the nodes that need them first. After an interruption, migrate in either directi
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, false, func(ctx context.Context, store *gormstore.Store) error {
 				err := error(nil)
-				steps := store.Migrate
+				steps := store.Schema.Migrate
 				if cmd.Flags().Changed("to") {
-					steps = func(ctx context.Context) error { return store.MigrateTo(ctx, to) }
+					steps = func(ctx context.Context) error { return store.Schema.MigrateTo(ctx, to) }
 				}
 				if err := steps(ctx); err != nil {
 					return err
 				}
-				now, needed, err := store.Version(ctx)
+				now, needed, err := store.Schema.Version(ctx)
 				if err == nil {
 					_, err = fmt.Fprintf(cmd.OutOrStdout(), "the schema has version %d; this program needs %d\n", now, needed)
 				}
@@ -82,7 +82,9 @@ The command is safe to repeat; an account whose file is missing gets a new passw
 			if folder == "" {
 				return errors.New("--dir is required: name a directory for the DSN files")
 			}
-			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error { return store.Accounts(ctx, host, folder) })
+			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
+				return store.Schema.CreateAccounts(ctx, host, folder)
+			})
 		},
 	}
 	accounts.Flags().StringVar(&host, "host", "%", "MySQL `HOST` pattern from which the accounts may connect")
@@ -113,14 +115,14 @@ certificates from the same CA and --expect, as for a new cluster.`,
 				return errors.New("renew is only safe when no node runs: stop all nodes, then add --all-nodes-have-ended")
 			}
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
-				running, err := store.RollCall(ctx, dbmonitor.AnswersWithin)
+				running, err := store.History.RollCall(ctx, dbmonitor.AnswersWithin)
 				if err != nil {
 					return fmt.Errorf("%s was not renewed: %w", store.Location(), err)
 				}
 				if running {
 					return fmt.Errorf("a node is still running on %s, so it was not renewed; stop all nodes first", store.Location())
 				}
-				cluster, err := store.Renew(ctx, time.Now())
+				cluster, err := store.History.Renew(ctx, time.Now())
 				if err == nil {
 					_, err = fmt.Fprintf(cmd.OutOrStdout(), "cluster %s will be bootstrapped again by the next nodes\n", cluster)
 				}
@@ -141,7 +143,7 @@ tells both. Nodes may keep running. They still stop at any later loss, and refus
 		Example: "  node database accept-loss --db file:service.dsn",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
-				if err := store.AcceptLoss(ctx, time.Now()); err != nil {
+				if err := store.History.AcceptLoss(ctx, time.Now()); err != nil {
 					return err
 				}
 				_, err := fmt.Fprintf(cmd.OutOrStdout(), "nodes now overlook the writes that %s has lost\n", store.Location())

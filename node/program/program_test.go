@@ -47,8 +47,8 @@ func TestRestoreCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	migrated := db.Migrate(ctx)
-	_, err = db.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now()})
+	migrated := db.Schema.Migrate(ctx)
+	_, err = db.History.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now()})
 	if err := errors.Join(migrated, err, db.Close(), backup.Take(ctx, backup.Config{Dir: backups, Database: dsn, Days: 1, Out: t.Output()})); err != nil {
 		t.Fatal(err)
 	}

@@ -355,7 +355,6 @@ func dump(t testing.TB, s *Shard) []byte {
 
 // fakeResults is a database of hands.
 type fakeResults struct {
-	store.Results
 	mu      sync.Mutex
 	settled map[store.HandKey]store.HandResult
 	calls   int
@@ -373,14 +372,20 @@ func (f *fakeResults) Report(_ context.Context, r store.Report) error {
 	return f.err
 }
 
-func (f *fakeResults) Void(_ context.Context, _ string, id game.TableID) error {
+func (f *fakeResults) VoidRound(_ context.Context, r store.VoidedRound) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.err == nil {
-		f.voided = append(f.voided, id)
+		f.voided = append(f.voided, r.Table)
 	}
 	return f.err
 }
+
+func (*fakeResults) RatingChanges(context.Context, store.HandKey) ([]*store.RatingChange, error) {
+	return nil, nil
+}
+
+func (*fakeResults) RecordStays(context.Context, string, []store.StayEvent) error { return nil }
 
 func (f *fakeResults) Settle(_ context.Context, r store.HandResult) error {
 	f.mu.Lock()

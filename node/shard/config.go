@@ -55,6 +55,8 @@ type Config struct {
 
 	// Results settles hands; called in Pool.
 	Results store.Results
+	// Inventories is required for games that declare an inventory; called in Pool.
+	Inventories store.Inventories
 	// Checkpoints stores correspondence matches; called in Pool. Default: they are stored nowhere, and leave no result.
 	Checkpoints store.Checkpoints
 	// Notify tells a player of a turn or the end of a correspondence match. It must neither block nor call the Shard. Optional.

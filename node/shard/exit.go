@@ -14,10 +14,10 @@ import (
 
 // recordExit stores a departure from a match; it is idempotent.
 func (s *Shard) recordExit(ctx context.Context, e *store.MatchExit) error {
-	if store, ok := s.cfg.Checkpoints.(store.MatchExits); ok && e != nil {
-		return store.LeaveMatch(ctx, s.cfg.Cluster, *e)
+	if e == nil || s.cfg.Checkpoints == nil {
+		return nil
 	}
-	return nil
+	return s.cfg.Checkpoints.LeaveMatch(ctx, s.cfg.Cluster, *e)
 }
 
 // forfeitUnlessInTime calls forfeit if a banned player's deadline can pass before the ban ends, and otherwise answers that the

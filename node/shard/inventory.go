@@ -2,12 +2,10 @@ package shard
 
 import (
 	"context"
-	"errors"
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
-	"teahouse/pkg/store"
 )
 
 // inventoryQuery is the work of a job that reads the inventories for a table.
@@ -37,15 +35,11 @@ func (j *jobs) findInventoryReads(t *table.Table) {
 
 // readInventories is idempotent.
 func (s *Shard) readInventories(ctx context.Context, q *inventoryQuery) error {
-	store, keeps := s.cfg.Results.(store.Inventories)
-	if !keeps {
-		return errors.New("the store keeps no inventories")
-	}
 	var players []game.PlayerID
 	for _, e := range q.command.Entries {
 		players = append(players, game.PlayerID(e.Player))
 	}
-	stored, err := store.SeatInventories(ctx, q.game, players, q.initial)
+	stored, err := s.cfg.Inventories.SeatInventories(ctx, q.game, players, q.initial)
 	if err != nil {
 		return err
 	}

@@ -198,12 +198,12 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 		return s.readInventories(ctx, one.query)
 	}
 	if one.key.stays {
-		return s.recordStays(ctx, one.stays)
+		return s.cfg.Results.RecordStays(ctx, s.cfg.Cluster, one.stays)
 	}
 	if one.ended != nil {
 		// The database first: players are freed only once their table is marked void there.
 		if one.voided != nil {
-			if err := s.void(ctx, *one.voided); err != nil {
+			if err := s.cfg.Results.VoidRound(ctx, *one.voided); err != nil {
 				return err
 			}
 		}

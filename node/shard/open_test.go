@@ -55,10 +55,6 @@ func (o *outboxes) VoidRound(_ context.Context, r store.VoidedRound) error {
 	return nil
 }
 
-func (o *outboxes) RoundEvent(context.Context, game.TableID) (store.Webhook, error) {
-	return store.Webhook{}, store.ErrNotFound
-}
-
 func (o *outboxes) ended(_ context.Context, e *linkpb.TableEnded) (err error) {
 	o.locked(func() {
 		if o.down {
@@ -74,7 +70,7 @@ func openCluster(t *testing.T, games ...game.Game) (*cluster, *outboxes) {
 	o := &outboxes{notices: make(map[game.PlayerID]*wirepb.Notice)}
 	c := newCluster(t, 2, func(cfg *Config) {
 		o.fakeResults = cfg.Results.(*fakeResults)
-		cfg.Results, cfg.Ended = o, o.ended
+		cfg.Results, cfg.Inventories, cfg.Ended = o, o, o.ended
 		cfg.Tell = func(p game.PlayerID, n *wirepb.Notice) { o.locked(func() { o.notices[p] = n }) }
 		for _, g := range games {
 			cfg.Games[g.Name()] = g

@@ -72,9 +72,9 @@ func (s mailroomStore) Settle(ctx context.Context, r store.HandResult) error {
 	return s.fakeResults.Settle(ctx, r)
 }
 
-func (s mailroomStore) Void(ctx context.Context, cluster string, id game.TableID) error {
+func (s mailroomStore) VoidRound(ctx context.Context, r store.VoidedRound) error {
 	s.m.note("void")
-	return s.fakeResults.Void(ctx, cluster, id)
+	return s.fakeResults.VoidRound(ctx, r)
 }
 
 func inMailroom(t *testing.T, g game.Game, test func(*testing.T, *mailroom)) {

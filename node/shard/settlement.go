@@ -36,11 +36,10 @@ func (s *Shard) settle(ctx context.Context, r store.HandResult, transcribed []by
 // ratingChanges reads what a settled hand has done to the ratings, for its Settled command. It asks the database because an earlier
 // leader may have settled the hand.
 func (s *Shard) ratingChanges(ctx context.Context, r store.HandResult) (all []*wirepb.RatingChange, err error) {
-	history, remembers := s.cfg.Results.(store.RatingHistory)
-	if !remembers || len(r.Totals) == 0 {
+	if len(r.Totals) == 0 {
 		return nil, nil
 	}
-	changes, err := history.RatingChanges(ctx, r.Key)
+	changes, err := s.cfg.Results.RatingChanges(ctx, r.Key)
 	if !slices.ContainsFunc(changes, func(c *store.RatingChange) bool { return c != nil }) {
 		return nil, err
 	}
@@ -61,22 +60,6 @@ func voidedRound(cluster string, t *table.Table) *store.VoidedRound {
 	r := &store.VoidedRound{Cluster: cluster, Table: t.MatchID(), Reason: v.GetReason(), JSON: game.TraitsOf(t.Game()).JSON, Aborted: v.GetAborted(), Closed: closed}
 	r.Ending, r.View, r.BackendKey = t.Conclusion()
 	return r
-}
-
-// void records a voided round in the database; it is idempotent.
-func (s *Shard) void(ctx context.Context, r store.VoidedRound) error {
-	if rounds, ok := s.cfg.Results.(store.Rounds); ok {
-		return rounds.VoidRound(ctx, r)
-	}
-	return s.cfg.Results.Void(ctx, r.Cluster, r.Table)
-}
-
-// recordStays writes the webhooks of an open table's arrivals and departures; it is idempotent.
-func (s *Shard) recordStays(ctx context.Context, events []store.StayEvent) error {
-	if stays, ok := s.cfg.Results.(store.Stays); ok {
-		return stays.RecordStays(ctx, s.cfg.Cluster, events)
-	}
-	return nil
 }
 
 // outage is a series of failures. It is logged only when it begins and when it ends, because the

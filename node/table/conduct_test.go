@@ -30,7 +30,7 @@ func newcomers(table uint64, f fixture, hands uint32, timers *linkpb.Timers) *li
 func (l ledger) changes(table uint64, hands []store.HandResult) (changes []int64) {
 	l.settle(table, hands...)
 	for _, player := range hands[0].Players {
-		p, err := l.store.Profile(l.Context(), player)
+		p, err := l.store.Results.Profile(l.Context(), player)
 		if errors.Is(err, store.ErrNotFound) { // no round has counted for the player
 			p.Rating = 1000
 		} else if err != nil {

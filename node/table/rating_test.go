@@ -305,7 +305,7 @@ type ledger struct {
 func (l ledger) settle(id uint64, hands ...store.HandResult) {
 	for _, h := range hands {
 		h.Key.Table, h.Hash = game.TableID(id), table.Hash(h)
-		if err := l.store.Settle(l.Context(), h); err != nil {
+		if err := l.store.Results.Settle(l.Context(), h); err != nil {
 			l.Fatal(err)
 		}
 	}
@@ -331,7 +331,7 @@ func newLedger(t *testing.T) ledger {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { store.Close() })
-	if err := store.Migrate(t.Context()); err != nil {
+	if err := store.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return ledger{t, store}
@@ -351,7 +351,7 @@ func TestRatingsOfOlderGeneratedRounds(t *testing.T) {
 			}
 			property, least, most := r.expect(seat, before)
 			checked[property]++
-			got, err := l.store.Profile(t.Context(), player)
+			got, err := l.store.Results.Profile(t.Context(), player)
 			where := fmt.Sprintf("%s: seed %d, seat %d, teams %v, resigned %v, late in %v, places %v", property, seed, seat, r.teams, r.resigned, r.lateIn, r.ended.Places)
 			if err != nil || got.Rating < least || got.Rating > most {
 				t.Errorf("%s: the rating went from %d to %d, want %d to %d (%v)", where, before[seat].Shown(), got.Rating, least, most, err)

@@ -77,6 +77,14 @@ type Accounts interface {
 	// Named finds an account by its Key, and Account by its player. Both fail with ErrNotFound.
 	Named(ctx context.Context, key string) (Account, error)
 	Account(context.Context, game.PlayerID) (Account, error)
+	// NameHeld reports whether an account holds one of the keys, as its first or second key or as a former name.
+	NameHeld(ctx context.Context, keys []string, now time.Time) (bool, error)
+	// BanOf returns a player's ban, or the zero value.
+	BanOf(context.Context, game.PlayerID) (Ban, error)
+	// Departed returns the deleted and the banned players among these.
+	Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
+	// RevokedFamilies returns those of a player's token families whose revocation is stored.
+	RevokedFamilies(ctx context.Context, player game.PlayerID, families []uint64) ([]uint64, error)
 	// Owned lists a player's bots, oldest first.
 	Owned(ctx context.Context, owner game.PlayerID) ([]Account, error)
 	// Change calls f with exclusive access to an account, and stores the result unless f returns an error. f may run several times,

@@ -29,6 +29,11 @@ type ExternalLogins interface {
 	RegisterExternal(context.Context, Account, ExternalLogin) error
 	// LinkExternal maps a user to an existing account. The error is ErrLinked, or ErrNotFound without the account.
 	LinkExternal(context.Context, game.PlayerID, ExternalLogin) error
+	// ExternalGuest returns the guest that an anonymous user is mapped to, or ErrNotFound. LinkGuest stores such a mapping.
+	ExternalGuest(context.Context, ExternalLogin) (Account, error)
+	LinkGuest(context.Context, game.PlayerID, ExternalLogin) error
+	// SaveVisits records the names of guests, and when they were last seen.
+	SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error
 	// Subjects returns the subjects of those players who have one at the issuer.
 	Subjects(ctx context.Context, issuer string, players []game.PlayerID) (map[game.PlayerID]string, error)
 }
@@ -131,14 +136,6 @@ type VoidedRound struct {
 	Closed *WebhookResult
 }
 
-// Rounds is an outbox that also records how rounds end. It keeps the last event of a backend's table even if webhooks are off.
-type Rounds interface {
-	// VoidRound is Results.Void with the details for its event.
-	VoidRound(context.Context, VoidedRound) error
-	// RoundEvent returns a table's RoundEnded or RoundVoided event with its View, or ErrNotFound.
-	RoundEvent(context.Context, game.TableID) (Webhook, error)
-}
-
 // WebhookBacklog summarizes the outbox.
 type WebhookBacklog struct {
 	Pending, Dropped int64     // the count of Dropped may stop at a million
@@ -156,10 +153,13 @@ type WebhookFilter struct {
 
 // Webhooks is a transactional outbox for results. Implementations are safe for concurrent use.
 type Webhooks interface {
-	// EnableWebhooks makes Results.Settle and Results.Void of this handle write their events, in the same transaction.
+	// EnableWebhooks makes Results.Settle and Results.VoidRound of this handle write their events, in the same transaction.
 	EnableWebhooks()
 	// DueWebhooks lists pending events that are due, the longest due first.
 	DueWebhooks(ctx context.Context, now time.Time, limit int) ([]Webhook, error)
+	// RoundEvent returns a table's RoundEnded or RoundVoided event with its View, or ErrNotFound. The last event of a backend's table
+	// is kept even if webhooks are off.
+	RoundEvent(context.Context, game.TableID) (Webhook, error)
 	// RecordWebhooks stores the outcome of one attempt for each event: delivered at now if Failure is empty, otherwise
 	// to be retried at Due. A failure changes only an event that is still pending.
 	RecordWebhooks(ctx context.Context, now time.Time, attempts []Webhook) error

@@ -146,4 +146,10 @@ type Buckets interface {
 	// KnownPieces lists up to limit pieces above after, in order of Piece.Object. kept reports for each whether it must exist, because
 	// it belongs to a complete object or part that has not been removed.
 	KnownPieces(ctx context.Context, after [32]byte, limit int) (pieces []Piece, kept []bool, err error)
+
+	// These serve S3's conditional writes, part checksums and CORS; gormstore.BucketStore documents them.
+	PublishOver(ctx context.Context, o Object, parts []uint64, gone time.Time, previous uint64) error
+	RemoveCurrent(ctx context.Context, object uint64, gone time.Time) error
+	PartPieces(ctx context.Context, part uint64) ([]Piece, error)
+	SetBucketCORS(ctx context.Context, bucket uint64, document string) error
 }

@@ -56,6 +56,9 @@ type Checkpoints interface {
 	SaveMatches(ctx context.Context, cluster string, checkpoints []Checkpoint, turns []Turn) (superseded []game.TableID, err error)
 	// FinishMatch replaces a match's checkpoint with its result, unseen by all players. A repetition has no effect.
 	FinishMatch(ctx context.Context, cluster string, result MatchResult) error
+	// LeaveMatch stores a departure and its webhook, unless the match has finished, so that the match stays in the departed player's
+	// match list. A repetition has no effect.
+	LeaveMatch(ctx context.Context, cluster string, e MatchExit) error
 	// OpenMatches lists the checkpoints of matches with ids above after, by id and without State.
 	OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]Checkpoint, error)
 	// Checkpoint returns the checkpoint of an open match, or ErrNotFound.
@@ -66,8 +69,6 @@ type Checkpoints interface {
 type MatchResults interface {
 	// UnseenMatches lists a player's unseen results, newest first and without View.
 	UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]MatchResult, error)
-	// UnseenMatch returns one of a player's unseen results with its View, or ErrNotFound.
-	UnseenMatch(ctx context.Context, player game.PlayerID, match game.TableID) (MatchResult, error)
 	// SeeMatch removes a result from the player's list, if it is there.
 	SeeMatch(ctx context.Context, player game.PlayerID, match game.TableID) error
 }

@@ -17,7 +17,7 @@ type StoredInventory struct {
 	Credit bool
 }
 
-// Inventories is a store of Results that also applies HandResult.InventoryChanges.
+// Inventories gives tables their players' inventories. Results.Settle applies HandResult.InventoryChanges to them.
 type Inventories interface {
 	// SeatInventories returns the players' inventories for a table. It stores initial for those who have none, and gives
 	// each a new version.

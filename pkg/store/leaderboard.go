@@ -107,4 +107,8 @@ type Boards interface {
 	Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (BoardPage, error)
 	// Among lists the given players' places on the whole leaderboard, best first. Players without a place are omitted.
 	Among(ctx context.Context, board string, players []game.PlayerID) ([]Place, error)
+	// Entries returns the board, player and value of every entry that the players have.
+	Entries(ctx context.Context, players []game.PlayerID) ([]BoardUpdate, error)
+	// Members scans all boards for players, about limit at a time. A scan begins and ends with the cursor "".
+	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
 }

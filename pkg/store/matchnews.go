@@ -1,8 +1,6 @@
 package store
 
 import (
-	"context"
-
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -20,10 +18,4 @@ type MatchExit struct {
 	StayEvent // Type is PlayerLeft, Table is the match's id, and the scores are those so far
 	Seat      int
 	Out       wirepb.Out
-}
-
-// MatchExits is a Checkpoints that records departures from running matches, so that a match stays in the departed player's match list.
-type MatchExits interface {
-	// LeaveMatch stores a departure and its webhook, unless the match has finished. A repetition has no effect.
-	LeaveMatch(ctx context.Context, cluster string, e MatchExit) error
 }

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"context"
 	"time"
 
 	"teahouse/pkg/game"
@@ -58,3 +59,13 @@ func (r Restore) String() string {
 
 // Loss explains to a player that the restore has lost a match.
 func (r Restore) Loss() string { return r.String() + " This match began later and is lost." }
+
+// History is what the database knows about its restores.
+type History interface {
+	// Restores does not use the database.
+	Restores() Restores
+	// Lost returns the restore that has left a table without a result, or ErrNotFound.
+	Lost(context.Context, game.TableID) (Restore, error)
+	// LossAccepted returns when an operator last accepted that the database has lost writes, or the zero time.
+	LossAccepted(context.Context) (time.Time, error)
+}

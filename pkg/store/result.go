@@ -87,13 +87,6 @@ type MoveCount struct{ Own, Auto uint32 }
 // RatingChange is a player's rating before and after a round, as rating.Rating.Shown has it.
 type RatingChange struct{ Before, After int64 }
 
-// RatingHistory is a store of Results that remembers what each round did to its players' ratings.
-type RatingHistory interface {
-	// RatingChanges returns the changes that a settled hand has made in its rating pool, by seat. Those of bots are nil, as are all of
-	// a hand that has changed no rating.
-	RatingChanges(context.Context, HandKey) ([]*RatingChange, error)
-}
-
 // HandLine is one line of a player's history.
 type HandLine struct {
 	ID       uint64 // order of settlement
@@ -145,14 +138,6 @@ type Deed struct {
 	Detail  string // why it was refused
 }
 
-// Deeds stores what operators have asked for.
-type Deeds interface {
-	// Note stores deeds in one transaction, except those whose nonce is stored already. Long texts are cut.
-	Note(ctx context.Context, deeds ...Deed) error
-	// Noted lists at most limit deeds of a cluster with ids below before, newest first; before 0 = from the newest on.
-	Noted(ctx context.Context, cluster string, before uint64, limit int) ([]Deed, error)
-}
-
 // Results stores finished hands. Implementations are safe for concurrent use.
 type Results interface {
 	// Settle writes the result, the players' scores and the archive, all or nothing, and with Totals their
@@ -160,16 +145,14 @@ type Results interface {
 	// and hash again succeeds and changes nothing; another hash is ErrResultConflict. A new hand of a table that
 	// is void is refused. Any other error may be retried.
 	Settle(context.Context, HandResult) error
-	// Void records that the table's round ended without a last hand; all its finished hands are
-	// settled, or lost with its shard. Repeating it changes nothing.
-	Void(ctx context.Context, cluster string, table game.TableID) error
-	// Archive is the record of a hand in which player sat, else ErrNotFound. It is ErrNotOver until
-	// the table's last hand is settled or the table is void.
-	Archive(ctx context.Context, key HandKey, player game.PlayerID) ([]byte, error)
-	// Hands lists player's hands below id before (0 = newest), newest first.
-	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]HandLine, error)
-	// Profile is the player's standing, else ErrNotFound.
-	Profile(ctx context.Context, player game.PlayerID) (Profile, error)
+	// VoidRound records that a table's round ended without a last hand; all its finished hands are settled, or lost with its shard.
+	// Repeating it changes nothing.
+	VoidRound(context.Context, VoidedRound) error
+	// RatingChanges returns the changes that a settled hand has made in its rating pool, by seat. Those of bots are nil, as are all of
+	// a hand that has changed no rating.
+	RatingChanges(context.Context, HandKey) ([]*RatingChange, error)
+	// RecordStays writes the webhooks of arrivals and departures at an open table, unless it has them already.
+	RecordStays(ctx context.Context, cluster string, events []StayEvent) error
 }
 
 // Birth is the record that decides which nodes form a new cluster.

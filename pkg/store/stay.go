@@ -1,8 +1,6 @@
 package store
 
 import (
-	"context"
-
 	"teahouse/pkg/game"
 )
 
@@ -33,10 +31,4 @@ type Stay struct {
 	// Heir is set in PlayerArrived if the player took part in the event's Hand during an earlier stay, and Total does not include
 	// that hand yet.
 	Heir bool `json:",omitempty"`
-}
-
-// Stays is a webhook outbox that also reports arrivals and departures at open tables.
-type Stays interface {
-	// RecordStays writes the webhooks of the events, unless it has them already.
-	RecordStays(ctx context.Context, cluster string, events []StayEvent) error
 }

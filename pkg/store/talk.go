@@ -53,14 +53,16 @@ type Talks interface {
 	// Said lists up to limit of a player's lobby messages, in an order that the store chooses. from is 0 for the first page, and then
 	// the previous call's next. next is 0 at the end.
 	Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []Line, next uint64, err error)
+	// SaidInMatches is Said for the chat of correspondence matches.
+	SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []MatchLine, next uint64, err error)
 	// Talks lists up to limit of a player's conversations, newest first. behind is the last one of the previous page, or the zero Talk.
 	// Read marks one as read.
 	Talks(ctx context.Context, player game.PlayerID, behind Talk, limit int) ([]Talk, error)
 	Read(ctx context.Context, player, with game.PlayerID) error
 	// Mute mutes a player until the given time. The zero time unmutes.
 	Mute(ctx context.Context, player game.PlayerID, until time.Time) error
-	// Muted lists up to limit muted players, starting with those whose mute ends soonest.
-	Muted(ctx context.Context, now time.Time, limit int) ([]game.PlayerID, error)
+	// MutedAfter lists a page of muted players with ids above after. next is the value of after for the next page; 0 = there is none.
+	MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) (players []game.PlayerID, next game.PlayerID, err error)
 	// Complain stores a player's report about another player's message, with the messages around it. It replaces that player's earlier
 	// report about the same message. It fails with ErrNotFound if the player cannot see such a message.
 	Complain(context.Context, Complaint) error

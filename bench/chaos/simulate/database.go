@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 )
 
@@ -17,7 +16,7 @@ type database struct {
 
 var errDatabase = errors.New("the database does not answer")
 
-// Settle implements game.Results.
+// Settle implements store.Results.
 func (d *database) Settle(_ context.Context, r store.HandResult) error {
 	w := d.w
 	if g := w.groups[r.Key.Table.Shard()]; w.fault(w.plan.aim) && g.leader() != nil {
@@ -49,23 +48,16 @@ func (d *database) Settle(_ context.Context, r store.HandResult) error {
 	return nil
 }
 
-// Void implements game.Results.
-func (d *database) Void(context.Context, string, game.TableID) error { return nil }
+// VoidRound implements store.Results.
+func (d *database) VoidRound(context.Context, store.VoidedRound) error { return nil }
 
-// Archive implements game.Results.
-func (d *database) Archive(context.Context, store.HandKey, game.PlayerID) ([]byte, error) {
-	return nil, store.ErrNotFound
-}
-
-// Hands implements game.Results.
-func (d *database) Hands(context.Context, game.PlayerID, uint64, int) ([]store.HandLine, error) {
+// RatingChanges implements store.Results.
+func (d *database) RatingChanges(context.Context, store.HandKey) ([]*store.RatingChange, error) {
 	return nil, nil
 }
 
-// Profile implements game.Results.
-func (d *database) Profile(context.Context, game.PlayerID) (store.Profile, error) {
-	return store.Profile{}, store.ErrNotFound
-}
+// RecordStays implements store.Results.
+func (d *database) RecordStays(context.Context, string, []store.StayEvent) error { return nil }
 
-// Report implements game.Reports.
+// Report implements store.Reports.
 func (d *database) Report(context.Context, store.Report) error { return nil }

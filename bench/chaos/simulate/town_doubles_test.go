@@ -208,6 +208,8 @@ func (db townDatabase) SaveEvents(events []store.ChallengeEvent, done func(error
 	})
 }
 
+func (townDatabase) LeaveMatch(context.Context, string, store.MatchExit) error { return nil }
+
 func (db townDatabase) SaveMatches(_ context.Context, _ string, _ []store.Checkpoint, turns []store.Turn) ([]game.TableID, error) {
 	for _, turn := range turns {
 		if o := db.t.offers[uint64(turn.Match)]; o != nil && turn.OfferedBy != 0 && turn.Player == o.to.id {

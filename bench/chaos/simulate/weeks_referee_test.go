@@ -165,6 +165,8 @@ func (s *season) write(commit func()) error {
 	return nil
 }
 
+func (*season) LeaveMatch(context.Context, string, store.MatchExit) error { return nil }
+
 func (s *season) SaveMatches(_ context.Context, _ string, _ []store.Checkpoint, turns []store.Turn) ([]game.TableID, error) {
 	return nil, s.write(func() {
 		for _, got := range turns {

@@ -155,7 +155,7 @@ func (b *book) auditStays(ctx context.Context, c *chapter) (audit.Result, error)
 func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uint32) (map[uint32]audit.Hand, error) {
 	hands := make(map[uint32]audit.Hand, len(wanted))
 	for deadline := time.Now().Add(askTimeout); len(hands) < len(wanted) && time.Now().Before(deadline); {
-		settlements, err := l.store.TableSettlements(ctx, l.cluster, table)
+		settlements, err := l.store.Results.TableSettlements(ctx, l.cluster, table)
 		if err != nil {
 			return nil, err
 		}
@@ -190,7 +190,7 @@ func (l *ledger) storedRecord(ctx context.Context, key store.HandKey, players []
 	if record, _ := l.shelf.get(key); record != nil {
 		return record, nil
 	}
-	record, _, err := l.store.SeatArchive(ctx, key, slices.Max(players))
+	record, _, err := l.store.Results.SeatArchive(ctx, key, slices.Max(players))
 	if absent(err) {
 		return nil, nil
 	}

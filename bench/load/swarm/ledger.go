@@ -60,7 +60,7 @@ func clusterID(ctx context.Context, t target.Target, store *gormstore.Store) (st
 			}
 		}
 		if !t.Visible() {
-			birth, err := store.Born(ctx)
+			birth, err := store.History.Born(ctx)
 			if err != nil {
 				return "", fmt.Errorf("--db does not point to a Teahouse database: %w", err)
 			}
@@ -78,13 +78,13 @@ func (l *ledger) close() { l.store.Close() }
 
 // take returns the settlements and archives of a table at which player sat.
 func (l *ledger) take(ctx context.Context, table game.TableID, player game.PlayerID) (map[uint32]audit.Hand, error) {
-	settlements, err := l.store.TableSettlements(ctx, l.cluster, table)
+	settlements, err := l.store.Results.TableSettlements(ctx, l.cluster, table)
 	if err != nil {
 		return nil, err
 	}
 	hands := make(map[uint32]audit.Hand, len(settlements))
 	for _, s := range settlements {
-		archive, err := l.store.Archive(ctx, s.Key, player)
+		archive, err := l.store.Results.Archive(ctx, s.Key, player)
 		if errors.Is(err, errPacked) {
 			archive, err = l.download(ctx, player, table, s.Key.Hand)
 		}

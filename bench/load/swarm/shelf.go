@@ -92,12 +92,12 @@ func (s *shelf) takeJoined() []game.TableID {
 // each record that the shelf lacks.
 func (l *ledger) follow(ctx context.Context) {
 	newest := uint64(sort.Search(1<<31-1, func(id int) bool {
-		later, _ := l.store.Settlements(ctx, l.cluster, uint64(id), 1)
+		later, _ := l.store.Results.Settlements(ctx, l.cluster, uint64(id), 1)
 		return len(later) == 0
 	}))
 	for after := newest; ctx.Err() == nil; retry.Sleep(ctx, shelveEvery) {
 		for _, table := range l.shelf.takeJoined() {
-			earlier, _ := l.store.TableSettlements(ctx, l.cluster, table)
+			earlier, _ := l.store.Results.TableSettlements(ctx, l.cluster, table)
 			l.shelve(ctx, earlier)
 		}
 		// Each settlement is read twice, because MySQL may commit a lower ID after a higher one.
@@ -108,7 +108,7 @@ func (l *ledger) follow(ctx context.Context) {
 // shelveAfter reads the settlements after an ID, and copies the needed hand records to the shelf. It returns the last ID that it has read.
 func (l *ledger) shelveAfter(ctx context.Context, id uint64) uint64 {
 	for {
-		page, _ := l.store.Settlements(ctx, l.cluster, id, shelvePage)
+		page, _ := l.store.Results.Settlements(ctx, l.cluster, id, shelvePage)
 		l.shelve(ctx, page)
 		if len(page) > 0 {
 			id = page[len(page)-1].ID
@@ -124,7 +124,7 @@ func (l *ledger) shelve(ctx context.Context, settlements []gormstore.Settlement)
 		if record, needed := l.shelf.get(s.Key); record != nil || !needed {
 			continue
 		}
-		if record, _, err := l.store.SeatArchive(ctx, s.Key, slices.Max(s.Players)); err == nil {
+		if record, _, err := l.store.Results.SeatArchive(ctx, s.Key, slices.Max(s.Players)); err == nil {
 			l.shelf.put(s.Key, record)
 		}
 	}

@@ -25,11 +25,11 @@ func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 		var following sync.WaitGroup
 		defer following.Wait()
 		defer stop()
-		if err := db.Migrate(ctx); err != nil {
+		if err := db.Schema.Migrate(ctx); err != nil {
 			t.Fatal(err)
 		}
 		settle := func(hand uint32) {
-			err := db.Settle(ctx, store.HandResult{
+			err := db.Results.Settle(ctx, store.HandResult{
 				Key: store.HandKey{Cluster: "c", Table: 1, Hand: hand}, Hash: [32]byte{byte(hand)}, Game: "gomoku",
 				Players: []game.PlayerID{11, 12, 13}, Names: []string{"a", "b", "c"}, Scores: []int64{1, -1, 0}, Archive: []byte{byte(hand)}, Finished: time.Now(),
 			})
@@ -63,7 +63,7 @@ func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 		time.Sleep(2 * shelveEvery)
 		expect(1, nil)
 		all := []store.InPack{{ID: 1, Length: 1}, {ID: 2, Start: 1, Length: 1}, {ID: 3, Start: 2, Length: 1}}
-		if err := db.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 3, Place: "folder", Made: time.Now()}, all); err != nil {
+		if err := db.Packs.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 3, Place: "folder", Made: time.Now()}, all); err != nil {
 			t.Fatal(err)
 		}
 		expect(1, errTableRuns)

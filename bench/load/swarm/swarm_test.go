@@ -136,12 +136,12 @@ func TestLedger(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer db.Close()
-	if err := db.Migrate(ctx); err != nil {
+	if err := db.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	settle := func(table game.TableID, hand uint32, last bool) {
 		t.Helper()
-		err := db.Settle(ctx, store.HandResult{
+		err := db.Results.Settle(ctx, store.HandResult{
 			Key: store.HandKey{Cluster: "c", Table: table, Hand: hand}, Hash: [32]byte{byte(hand)}, Game: "mahjong",
 			Players: []game.PlayerID{11, 12, 13, 14}, Names: []string{"a", "b", "c", "d"}, Scores: []int64{3, -1, -1, -1},
 			Archive: []byte{byte(table), byte(hand)}, Last: last, Finished: time.Unix(1, 0),
@@ -158,7 +158,7 @@ func TestLedger(t *testing.T) {
 	settle(1, 1, false)
 	settle(2, 1, false)
 	// The first record moves to the archive store.
-	if err := db.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 2, Place: "folder", Made: time.Unix(2, 0)}, []store.InPack{{ID: 1, Length: 2}}); err != nil {
+	if err := db.Packs.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 2, Place: "folder", Made: time.Unix(2, 0)}, []store.InPack{{ID: 1, Length: 2}}); err != nil {
 		t.Fatal(err)
 	}
 	settle(1, 2, true)

@@ -47,10 +47,10 @@ func TestValuesAreFilledJudgedByValueOrReported(t *testing.T) {
 		burnTwo := func(before, want string) {
 			w.t.Helper()
 			w.must(ann.ChangeInventory(ctx, "lamplight", struct{}{}, nil))
-			stored, err := store.Inventory(ctx, ann.Player(), "lamplight")
+			stored, err := store.Inventories.Inventory(ctx, ann.Player(), "lamplight")
 			w.must(err)
 			stored.JSON = []byte(before) // as an earlier version has stored it
-			_, err = store.WriteInventory(ctx, stored)
+			_, err = store.Inventories.WriteInventory(ctx, stored)
 			w.must(err)
 			_, err = ann.Join(ctx, &wirepb.JoinRequest{Queue: "lamplight"})
 			w.must(err)

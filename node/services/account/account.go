@@ -28,9 +28,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Results is the part of game.Results that this package reads.
+// Results has settled hands and players' totals; gormstore.ResultStore describes the methods.
 type Results interface {
-	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
+	History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error)
 	Profile(ctx context.Context, player game.PlayerID) (store.Profile, error)
 	Points(ctx context.Context, player game.PlayerID, least int64, now time.Time) (int64, error)
 }
@@ -120,29 +120,10 @@ func (s *Service) Hands(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 		if !ok {
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "before is not a current id from this list; start again with 0")
 		}
-		lines, err := s.history(ctx, game.PlayerID(req.Player), before, int(limit))
+		lines, err := s.cfg.Results.History(ctx, game.PlayerID(req.Player), before, int(limit))
 		for _, l := range lines {
 			l.Id = cursors.seal(l.Id)
 		}
 		return &wirepb.HandsReply{Hands: lines}, err
 	})
-}
-
-// historian is a Results that also knows the game, the opponents, the place and the rating change of each hand.
-type historian interface {
-	History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error)
-}
-
-// history lists a player's hands with the database's ids, which the caller must encrypt for the client.
-func (s *Service) history(ctx context.Context, player game.PlayerID, before uint64, limit int) (lines []*wirepb.HandLine, err error) {
-	if store, ok := s.cfg.Results.(historian); ok {
-		return store.History(ctx, player, before, limit)
-	}
-	hands, err := s.cfg.Results.Hands(ctx, player, before, limit)
-	for _, l := range hands {
-		lines = append(lines, &wirepb.HandLine{
-			Id: l.ID, Table: uint64(l.Table), Hand: l.Hand, Seat: uint32(l.Seat), Score: l.Score, FinishedUnixMs: l.Finished.UnixMilli(), Queue: l.Queue,
-		})
-	}
-	return lines, err
 }

@@ -53,12 +53,12 @@ func (r *results) Points(ctx context.Context, _ game.PlayerID, least int64, _ ti
 	return least + 1, r.err
 }
 
-func (r *results) Hands(_ context.Context, _ game.PlayerID, before uint64, limit int) ([]store.HandLine, error) {
+func (r *results) History(_ context.Context, _ game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
 	if r.panics {
 		panic("secret")
 	}
 	r.before, r.limit = before, limit
-	return []store.HandLine{{ID: 9, Table: 8, Hand: 7, Seat: 3, Score: -2, Queue: "practice", Finished: time.UnixMilli(5)}}, r.err
+	return []*wirepb.HandLine{{Id: 9, Table: 8, Hand: 7, Seat: 3, Score: -2, Queue: "practice", FinishedUnixMs: 5}}, r.err
 }
 
 // pool runs tasks at once, or refuses them all.

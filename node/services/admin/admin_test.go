@@ -24,7 +24,9 @@ import (
 type fake struct {
 	Accounts
 	AuditLog
-	EnforcementStore
+	BanStore
+	ChatStore
+	NewsStore
 	leads   bool
 	closing error
 	ended   int
@@ -46,6 +48,7 @@ func (f *fake) Note(_ context.Context, deeds ...store.Deed) error {
 }
 
 func (f *fake) service(t *testing.T) *Service {
+	m := new(moderated)
 	log := slog.New(slog.DiscardHandler)
 	pools, err := workers.New(nil, log)
 	if err != nil {
@@ -54,11 +57,11 @@ func (f *fake) service(t *testing.T) *Service {
 	t.Cleanup(func() { pools.Close() })
 	return New(Config{
 		Leads: func() bool { return f.leads }, Lookups: pools["lookups"], Writes: pools["tables"], Log: f, Spool: t.TempDir(), Accounts: f, Logger: log,
-		Moderation: Moderation{Store: new(moderated), Names: func(context.Context, ...game.PlayerID) map[game.PlayerID]string {
+		Moderation: Moderation{Accounts: m, MutedUntil: m.MutedUntil, Names: func(context.Context, ...game.PlayerID) map[game.PlayerID]string {
 			return map[game.PlayerID]string{7: "Ann"}
 		}},
 		Enforcement: Enforcement{
-			Store: f, Broadcast: func(*wirepb.Notice) {},
+			Bans: f, Chat: f, News: f, Broadcast: func(*wirepb.Notice) {},
 			Revoke: func(_ game.PlayerID, _ token.Ban, reply func(*linkpb.Response)) { f.ended++; reply(&linkpb.Response{}) },
 		},
 		EndLogins: func(_ *linkpb.Request, reply func(*linkpb.Response)) { f.ended++; reply(&linkpb.Response{}) },

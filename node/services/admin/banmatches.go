@@ -22,11 +22,6 @@ import (
 
 const forfeitsAtOnce = 16
 
-// suspender is an Accounts that can close an account without resigning the matches of its bots.
-type suspender interface {
-	Suspend(context.Context, game.PlayerID) error
-}
-
 // matchSeat is a player's seat in a correspondence match.
 type matchSeat struct {
 	player game.PlayerID
@@ -41,8 +36,8 @@ func (s *Service) keepsMatches(until time.Time) bool {
 
 // closeAccount keeps an account and its bots from logging in.
 func (s *Service) closeAccount(ctx context.Context, player game.PlayerID, until time.Time) error {
-	if accounts, can := s.cfg.Accounts.(suspender); can && s.keepsMatches(until) {
-		return accounts.Suspend(ctx, player)
+	if s.keepsMatches(until) {
+		return s.cfg.Accounts.Suspend(ctx, player)
 	}
 	return s.cfg.Accounts.Close(ctx, player, true)
 }

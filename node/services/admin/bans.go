@@ -17,30 +17,40 @@ import (
 
 // Enforcement holds the dependencies of bans and content takedowns.
 type Enforcement struct {
-	Store      EnforcementStore
+	Bans       BanStore
+	Chat       ChatStore
+	News       NewsStore
 	Revoke     func(game.PlayerID, token.Ban, service.Reply) // revokes all of a player's logins, or lifts a ban
 	AssignName func(ctx context.Context, player game.PlayerID, record func(name string, oldKeys []string) error) (string, error)
 	Online     func(context.Context, game.PlayerID) bool
 	Broadcast  func(*wirepb.Notice) // sends to all clients; a removal also clears the nodes' caches
 }
 
-// EnforcementStore is the part of the database that bans and content takedowns use.
-type EnforcementStore interface {
+// BanStore is the part of the accounts that bans and takedowns use.
+type BanStore interface {
 	Ban(context.Context, store.Ban) error
 	Unban(context.Context, game.PlayerID) error
 	ExpiredBans(ctx context.Context, now time.Time, limit int) ([]game.PlayerID, error)
 	Owned(ctx context.Context, owner game.PlayerID) ([]store.Account, error)
+	WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error
+	Cleanups(ctx context.Context, limit int) ([]game.PlayerID, error)
+	CleanUp(context.Context, game.PlayerID) (deleted int, more bool, err error)
+}
+
+// ChatStore is the part of the chat that takedowns and limits use.
+type ChatStore interface {
 	Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]store.Line, uint64, error)
 	Said(ctx context.Context, player game.PlayerID, from uint64, limit int) ([]store.Line, uint64, error)
 	RemoveMessage(ctx context.Context, number uint64) error
 	WithdrawMessages(context.Context, game.PlayerID) error
-	WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error
-	Cleanups(ctx context.Context, limit int) ([]game.PlayerID, error)
-	CleanUp(context.Context, game.PlayerID) (deleted int, more bool, err error)
-	News(ctx context.Context, now time.Time, limit int) ([]store.Announcement, error)
-	RemoveAnnouncement(ctx context.Context, id uint64) error
 	ChatLimit(context.Context, ...game.PlayerID) (store.ChatLimit, []game.PlayerID, error)
 	SetChatLimit(context.Context, store.ChatLimit) error
+}
+
+// NewsStore has the announcements.
+type NewsStore interface {
+	News(ctx context.Context, now time.Time, limit int) ([]store.Announcement, error)
+	RemoveAnnouncement(ctx context.Context, id uint64) error
 }
 
 // expireEvery is how often the coordinator's leader looks for expired bans.
@@ -50,7 +60,7 @@ const expireEvery = 2 * time.Second
 func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.Time) (*linkpb.BanReply, error) {
 	s.bans.Lock()
 	defer s.bans.Unlock()
-	bots, err := s.cfg.Enforcement.Store.Owned(ctx, player)
+	bots, err := s.cfg.Enforcement.Bans.Owned(ctx, player)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +72,7 @@ func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.T
 	var authors []game.PlayerID
 	for _, author := range banned {
 		defer s.retract(&wirepb.Removed{Player: uint64(author.Player)}) // also after an error, because chat works without the database
-		if err := s.cfg.Enforcement.Store.WithdrawMessages(ctx, author.Player); err != nil {
+		if err := s.cfg.Enforcement.Chat.WithdrawMessages(ctx, author.Player); err != nil {
 			return nil, err
 		}
 		authors = append(authors, author.Player)
@@ -74,7 +84,6 @@ func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.T
 
 // lockOut records a ban and revokes the player's logins. The caller holds s.bans.
 func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.Time) error {
-	db := s.cfg.Enforcement.Store
 	err := s.closeAccount(ctx, player, until)
 	guest := errors.Is(err, store.ErrNotFound)
 	if err != nil && !guest {
@@ -89,7 +98,7 @@ func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.
 	if err != nil {
 		return err
 	}
-	if err := db.Ban(ctx, store.Ban{Player: player, Name: match.Name, Guest: guest, Until: until}); err != nil {
+	if err := s.cfg.Enforcement.Bans.Ban(ctx, store.Ban{Player: player, Name: match.Name, Guest: guest, Until: until}); err != nil {
 		return err
 	}
 	ban := token.Ban{EndsUnixMs: token.Indefinite, Restorable: guest}
@@ -98,7 +107,7 @@ func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.
 	}
 	err = s.revoke(ctx, player, ban)
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_FOUND {
-		return errors.Join(unknownPlayer(player), db.Unban(ctx, player)) // undo the ban: a future player may get this ID
+		return errors.Join(unknownPlayer(player), s.cfg.Enforcement.Bans.Unban(ctx, player)) // undo the ban: a future player may get this ID
 	}
 	return err
 }
@@ -125,7 +134,7 @@ func (s *Service) liftLocked(ctx context.Context, player game.PlayerID) error {
 	if err := s.revoke(ctx, player, token.Ban{Lift: true}); err != nil && game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_NOT_FOUND {
 		return err
 	}
-	return s.cfg.Enforcement.Store.Unban(ctx, player)
+	return s.cfg.Enforcement.Bans.Unban(ctx, player)
 }
 
 func (s *Service) revoke(ctx context.Context, player game.PlayerID, ban token.Ban) error {
@@ -160,7 +169,7 @@ func (s *Service) liftExpired(ctx context.Context, now time.Time) error {
 	defer s.bans.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	players, err := s.cfg.Enforcement.Store.ExpiredBans(ctx, now, pageSize)
+	players, err := s.cfg.Enforcement.Bans.ExpiredBans(ctx, now, pageSize)
 	for _, player := range players {
 		err = errors.Join(err, s.liftLocked(ctx, player))
 	}

@@ -25,7 +25,7 @@ func (s *Service) cleanUpBriefly(ctx context.Context, players ...game.PlayerID) 
 	ctx, cancel := context.WithTimeout(ctx, cleanUpFor)
 	defer cancel()
 	for len(players) > 0 {
-		some, more, err := s.cfg.Enforcement.Store.CleanUp(ctx, players[0])
+		some, more, err := s.cfg.Enforcement.Bans.CleanUp(ctx, players[0])
 		if err != nil {
 			return deleted, true
 		}
@@ -50,7 +50,7 @@ func (s *Service) runCleanups(ctx context.Context) {
 // finishCleanups runs a batch for each player in turn, so that a long or a failing cleanup does not hold up the others.
 func (s *Service) finishCleanups(ctx context.Context) error {
 	for s.cfg.Leads() {
-		players, err := s.cfg.Enforcement.Store.Cleanups(ctx, pageSize)
+		players, err := s.cfg.Enforcement.Bans.Cleanups(ctx, pageSize)
 		for _, player := range slices.Compact(players) {
 			began := time.Now()
 			err = errors.Join(err, s.cleanUpInBackground(ctx, player))
@@ -66,6 +66,6 @@ func (s *Service) finishCleanups(ctx context.Context) error {
 func (s *Service) cleanUpInBackground(ctx context.Context, player game.PlayerID) error {
 	s.renaming.Lock()
 	defer s.renaming.Unlock()
-	_, _, err := s.cfg.Enforcement.Store.CleanUp(ctx, player)
+	_, _, err := s.cfg.Enforcement.Bans.CleanUp(ctx, player)
 	return err
 }

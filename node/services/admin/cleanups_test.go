@@ -20,7 +20,8 @@ import (
 
 // histories is a store whose players each need 20 batches of 300 ms. Those of player 1 fail.
 type histories struct {
-	EnforcementStore
+	BanStore
+	ChatStore
 	mu   sync.Mutex
 	left map[game.PlayerID]int
 }
@@ -68,7 +69,7 @@ func TestLongHistoriesAreFinishedInTheBackground(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		store, s := &histories{left: map[game.PlayerID]int{1: 1}}, (&fake{leads: true}).service(t)
 		e := &s.cfg.Enforcement
-		e.Store, e.Online = store, func(context.Context, game.PlayerID) bool { return true }
+		e.Bans, e.Chat, e.Online = store, store, func(context.Context, game.PlayerID) bool { return true }
 		e.AssignName = func(_ context.Context, _ game.PlayerID, record func(string, []string) error) (string, error) {
 			return "player-7", record("player-7", nil)
 		}

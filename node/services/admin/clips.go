@@ -22,7 +22,7 @@ const clipTitle = "X-Amz-Meta-Title"
 
 // clipsBucket returns the id of the bucket that holds clips, or game.ErrNotFound until the first clip is uploaded.
 func (s *Service) clipsBucket(ctx context.Context) (uint64, error) {
-	all, err := s.cfg.Moderation.Store.Buckets(ctx)
+	all, err := s.cfg.Moderation.Clips.Buckets(ctx)
 	if err != nil {
 		return 0, err
 	}
@@ -47,7 +47,7 @@ func (s *Service) listClips(c service.Call[linkpb.ListClips]) {
 		if c.Body.Player != 0 {
 			prefix = store.ClipsOf(game.PlayerID(c.Body.Player))
 		}
-		objects, err := s.cfg.Moderation.Store.Objects(ctx, bucket, prefix, c.Body.From, pageSize+1)
+		objects, err := s.cfg.Moderation.Clips.Objects(ctx, bucket, prefix, c.Body.From, pageSize+1)
 		if err != nil {
 			return nil, err
 		}
@@ -80,10 +80,10 @@ func (s *Service) removeClip(c service.Call[linkpb.RemoveClip]) {
 		var clip store.Object
 		bucket, err := s.clipsBucket(ctx)
 		if err == nil {
-			clip, err = s.cfg.Moderation.Store.Object(ctx, bucket, c.Body.Id)
+			clip, err = s.cfg.Moderation.Clips.Object(ctx, bucket, c.Body.Id)
 		}
 		if err == nil {
-			err = s.cfg.Moderation.Store.Remove(ctx, clip, time.Now())
+			err = s.cfg.Moderation.Clips.Remove(ctx, clip, time.Now())
 		}
 		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no clip has this ID")

@@ -22,7 +22,7 @@ const establishedHands = 5 // default number of hands that make a player "establ
 
 func (s *Service) listMessages(c service.Call[linkpb.ListMessages]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		lines, _, err := s.cfg.Enforcement.Store.Lines(ctx, 0, 0, 0, cmp.Or(c.Body.Before, math.MaxUint64), pageSize+1)
+		lines, _, err := s.cfg.Enforcement.Chat.Lines(ctx, 0, 0, 0, cmp.Or(c.Body.Before, math.MaxUint64), pageSize+1)
 		out := new(linkpb.ListMessagesReply)
 		if len(lines) > pageSize {
 			lines, out.Next = lines[1:], lines[1].Number
@@ -43,7 +43,7 @@ func (s *Service) removeMessages(c service.Call[linkpb.RemoveMessages]) {
 		if player != 0 {
 			return s.clearMessages(ctx, player)
 		}
-		err := s.cfg.Enforcement.Store.RemoveMessage(ctx, number)
+		err := s.cfg.Enforcement.Chat.RemoveMessage(ctx, number)
 		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "the lobby has no message %d; it may have been removed already", number)
 		}
@@ -60,7 +60,7 @@ func (s *Service) clearMessages(ctx context.Context, player game.PlayerID) (*lin
 		return nil, err
 	}
 	defer s.retract(&wirepb.Removed{Player: uint64(player)}) // also after an error, because chat works without the database
-	if err := s.cfg.Enforcement.Store.WithdrawMessages(ctx, player); err != nil {
+	if err := s.cfg.Enforcement.Chat.WithdrawMessages(ctx, player); err != nil {
 		return nil, err
 	}
 	removed, more := s.cleanUpBriefly(ctx, player)
@@ -84,7 +84,7 @@ func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
 		}
 		s.renaming.RLock()
 		name, err := e.AssignName(ctx, player, func(name string, oldKeys []string) error {
-			return e.Store.WithdrawName(ctx, player, cmp.Or(match.Name, withdrawn), name, oldKeys)
+			return e.Bans.WithdrawName(ctx, player, cmp.Or(match.Name, withdrawn), name, oldKeys)
 		})
 		s.renaming.RUnlock()
 		if err != nil {
@@ -103,7 +103,7 @@ func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
 
 func (s *Service) listAnnouncements(c service.Call[linkpb.ListAnnouncements]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		all, err := s.cfg.Enforcement.Store.News(ctx, time.Now(), math.MaxInt32) // all, because removing one needs its ID
+		all, err := s.cfg.Enforcement.News.News(ctx, time.Now(), math.MaxInt32) // all, because removing one needs its ID
 		out := new(linkpb.ListAnnouncementsReply)
 		for _, a := range all {
 			out.Announcements = append(out.Announcements, &linkpb.StoredAnnouncement{
@@ -116,7 +116,7 @@ func (s *Service) listAnnouncements(c service.Call[linkpb.ListAnnouncements]) {
 
 func (s *Service) removeAnnouncement(c service.Call[linkpb.RemoveAnnouncement]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		err := s.cfg.Enforcement.Store.RemoveAnnouncement(ctx, c.Body.Id)
+		err := s.cfg.Enforcement.News.RemoveAnnouncement(ctx, c.Body.Id)
 		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no announcement has the ID %d", c.Body.Id)
 		}
@@ -129,7 +129,7 @@ func (s *Service) removeAnnouncement(c service.Call[linkpb.RemoveAnnouncement]) 
 
 func (s *Service) publicChat(c service.Call[linkpb.PublicChat]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		db, allow := s.cfg.Enforcement.Store, c.Body.Allow
+		db, allow := s.cfg.Enforcement.Chat, c.Body.Allow
 		limit, known := map[string]store.ChatLimit{
 			"everyone": store.ChatForEveryone, "accounts": store.ChatForAccounts, "established": store.ChatLimit(cmp.Or(c.Body.Hands, establishedHands)),
 		}[allow]

@@ -32,7 +32,7 @@ func (s *Service) nameOf(ctx context.Context, player game.PlayerID) (string, err
 	if match.Name != "" || match.Banned {
 		return match.Name, nil
 	}
-	lines, _, err := s.cfg.Enforcement.Store.Said(ctx, player, 0, 1) // only messages may be left of a forgotten guest
+	lines, _, err := s.cfg.Enforcement.Chat.Said(ctx, player, 0, 1) // only messages may be left of a forgotten guest
 	if err != nil {
 		return "", err
 	}
@@ -61,7 +61,7 @@ func (s *Service) kick(c service.Call[linkpb.Ban]) {
 func (s *Service) checkSanctionable(ctx context.Context, m *linkpb.Ban) error {
 	player := game.PlayerID(m.Player)
 	if m.What == linkpb.Ban_UNMUTE {
-		until, err := s.cfg.Moderation.Store.MutedUntil(ctx, player, time.Now())
+		until, err := s.cfg.Moderation.MutedUntil(ctx, player, time.Now())
 		if err != nil || !until.IsZero() {
 			return err
 		}

@@ -70,7 +70,7 @@ func (c *matchCluster) call(_ context.Context, group game.GroupID, _ *linkpb.Req
 func newMatchCluster(t *testing.T, level uint32) (*matchCluster, *Service) {
 	c := &matchCluster{fake: &fake{leads: true}, level: level}
 	s := c.service(t)
-	s.cfg.Shards, s.cfg.Clocks, s.cfg.Accounts, s.cfg.Enforcement.Store = Shards{View: c.View, Call: c.call}, c, c, c
+	s.cfg.Shards, s.cfg.Clocks, s.cfg.Accounts, s.cfg.Enforcement.Bans = Shards{View: c.View, Call: c.call}, c, c, c
 	return c, s
 }
 

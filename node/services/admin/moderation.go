@@ -21,7 +21,13 @@ import (
 
 // Moderation holds the data sources of the search, the player page, the reports inbox and the list of clips.
 type Moderation struct {
-	Store   ModerationStore
+	Cases         CaseStore
+	Accounts      AccountReader
+	Results       ResultReader
+	Clips         ClipStore
+	InventoriesOf func(context.Context, game.PlayerID) (map[string]string, error)
+	MutedUntil    func(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
+
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
 	NameKey func(prefix string) string         // converts a name prefix to the prefix of its stored key (login.SearchKey)
 	Seated  func(game.TableID) []game.PlayerID // lists the players at a running table
@@ -29,19 +35,29 @@ type Moderation struct {
 	Named   func(name string) []game.PlayerID  // finds recently active players by name, including guests who are not in the database
 }
 
-// ModerationStore is the part of the database that the moderation handlers use.
-type ModerationStore interface {
+// CaseStore has players' reports, and answers moderators' searches.
+type CaseStore interface {
 	SearchPlayers(ctx context.Context, key, prefix string, limit int) ([]store.Listing, error)
 	TableResults(ctx context.Context, cluster string, table game.TableID) ([]store.SeatResult, error)
-	Account(context.Context, game.PlayerID) (store.Account, error)
-	Profile(context.Context, game.PlayerID) (store.Profile, error)
-	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
-	InventoriesOf(context.Context, game.PlayerID) (map[string]string, error)
-	BanOf(context.Context, game.PlayerID) (store.Ban, error)
-	MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
 	Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) ([]store.Deed, error)
 	Cases(context.Context, store.CaseQuery) ([]store.Case, time.Time, error)
 	Resolve(ctx context.Context, id, note string, at time.Time) error
+}
+
+// AccountReader reads players' accounts and bans.
+type AccountReader interface {
+	Account(context.Context, game.PlayerID) (store.Account, error)
+	BanOf(context.Context, game.PlayerID) (store.Ban, error)
+}
+
+// ResultReader reads players' totals and hands.
+type ResultReader interface {
+	Profile(context.Context, game.PlayerID) (store.Profile, error)
+	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
+}
+
+// ClipStore has the names of clips.
+type ClipStore interface {
 	Buckets(context.Context) ([]store.Bucket, error)
 	Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]store.Object, error)
 	Object(ctx context.Context, bucket uint64, name string) (store.Object, error)
@@ -71,7 +87,7 @@ func (s *Service) search(c service.Call[linkpb.Search]) {
 				out.Players = append(out.Players, match)
 			}
 		}
-		named, err := m.Store.SearchPlayers(ctx, m.NameKey(query), query, pageSize+1)
+		named, err := m.Cases.SearchPlayers(ctx, m.NameKey(query), query, pageSize+1)
 		if err != nil {
 			return nil, err
 		}
@@ -111,7 +127,7 @@ func (s *Service) table(ctx context.Context, id game.TableID) (*linkpb.TableMatc
 	if m.MatchOf != nil {
 		id = m.MatchOf(id)
 	}
-	results, err := m.Store.TableResults(ctx, s.cfg.Cluster, id)
+	results, err := m.Cases.TableResults(ctx, s.cfg.Cluster, id)
 	if err != nil || len(seated)+len(results) == 0 {
 		return nil, err
 	}
@@ -129,9 +145,9 @@ func (s *Service) table(ctx context.Context, id game.TableID) (*linkpb.TableMatc
 
 // identify looks a player up. The name is empty if the player is unknown.
 func (s *Service) identify(ctx context.Context, id game.PlayerID) (match *linkpb.PlayerMatch, registered time.Time, err error) {
-	a, err := s.cfg.Moderation.Store.Account(ctx, id)
+	a, err := s.cfg.Moderation.Accounts.Account(ctx, id)
 	if errors.Is(err, store.ErrNotFound) {
-		ban, err := s.cfg.Moderation.Store.BanOf(ctx, id)
+		ban, err := s.cfg.Moderation.Accounts.BanOf(ctx, id)
 		return &linkpb.PlayerMatch{Player: uint64(id), Name: cmp.Or(s.cfg.Moderation.Names(ctx, id)[id], ban.Name), Banned: ban.Guest}, registered, err
 	}
 	return &linkpb.PlayerMatch{Player: uint64(id), Name: a.Name, Account: true, Banned: a.Banned}, a.Created, err
@@ -139,7 +155,7 @@ func (s *Service) identify(ctx context.Context, id game.PlayerID) (match *linkpb
 
 func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
-		id, db, now := game.PlayerID(c.Body.Player), s.cfg.Moderation.Store, time.Now()
+		id, m, now := game.PlayerID(c.Body.Player), s.cfg.Moderation, time.Now()
 		if id == 0 { // 0 is not a player: the scores of all bots are stored under it
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want a player ID")
 		}
@@ -147,15 +163,15 @@ func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 		if err != nil {
 			return nil, err
 		}
-		profile, err := db.Profile(ctx, id)
+		profile, err := m.Results.Profile(ctx, id)
 		if errors.Is(err, store.ErrNotFound) {
 			err = nil
 		}
-		ban, banErr := db.BanOf(ctx, id)
-		muted, muteErr := db.MutedUntil(ctx, id, now)
-		hands, handsErr := db.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
-		sanctions, sanctionsErr := db.Sanctions(ctx, s.cfg.Cluster, id, maxSanctions)
-		inventories, inventoriesErr := db.InventoriesOf(ctx, id)
+		ban, banErr := m.Accounts.BanOf(ctx, id)
+		muted, muteErr := m.MutedUntil(ctx, id, now)
+		hands, handsErr := m.Results.Hands(ctx, id, c.Body.HandsBefore, pageSize+1)
+		sanctions, sanctionsErr := m.Cases.Sanctions(ctx, s.cfg.Cluster, id, maxSanctions)
+		inventories, inventoriesErr := m.InventoriesOf(ctx, id)
 		if err := cmp.Or(err, banErr, muteErr, handsErr, sanctionsErr, inventoriesErr); err != nil {
 			return nil, err
 		}

@@ -18,7 +18,10 @@ import (
 
 // moderated has the guest 7, who sits at table 2-99, and 21 clips.
 type moderated struct {
-	ModerationStore
+	CaseStore
+	AccountReader
+	ResultReader
+	ClipStore
 	removed []string
 }
 
@@ -64,8 +67,9 @@ func (m *moderated) Remove(_ context.Context, o store.Object, _ time.Time) error
 func (m *moderated) caller(t *testing.T) func(method string, req, reply proto.Message) game.Code {
 	s := (&fake{leads: true}).service(t)
 	s.cfg.Moderation = Moderation{
-		Store: m, NameKey: strings.ToLower,
-		Named: func(name string) []game.PlayerID { return map[string][]game.PlayerID{"Ann": {7}}[name] },
+		Cases: m, Accounts: m, Results: m, Clips: m, MutedUntil: m.MutedUntil,
+		NameKey: strings.ToLower,
+		Named:   func(name string) []game.PlayerID { return map[string][]game.PlayerID{"Ann": {7}}[name] },
 		Names: func(context.Context, ...game.PlayerID) map[game.PlayerID]string {
 			return map[game.PlayerID]string{7: "Ann"}
 		},

@@ -18,6 +18,8 @@ import (
 type Accounts interface {
 	Reset(ctx context.Context, player game.PlayerID) (code string, err error)
 	Close(ctx context.Context, player game.PlayerID, closed bool) error
+	// Suspend closes an account without resigning the matches of its bots.
+	Suspend(context.Context, game.PlayerID) error
 }
 
 // ban applies a sanction or lifts it.

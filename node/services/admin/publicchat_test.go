@@ -11,7 +11,7 @@ import (
 )
 
 type chatLimit struct {
-	EnforcementStore
+	ChatStore
 	limit store.ChatLimit
 }
 
@@ -28,7 +28,7 @@ func TestPublicChatKeepsItsHands(t *testing.T) {
 	s := (&fake{leads: true}).service(t)
 	for before, want := range map[store.ChatLimit]store.ChatLimit{store.ChatForEveryone: establishedHands, store.ChatForAccounts: establishedHands, 20: 20} {
 		store, answered := &chatLimit{limit: before}, make(chan *linkpb.Response, 1)
-		s.cfg.Enforcement.Store = store
+		s.cfg.Enforcement.Chat = store
 		s.publicChat(service.Call[linkpb.PublicChat]{Body: &linkpb.PublicChat{Allow: "established"}, Reply: func(r *linkpb.Response) { answered <- r }})
 		if r := <-answered; store.limit != want {
 			t.Errorf("after %d: %d, %v", before, store.limit, r)

@@ -27,7 +27,7 @@ func (s *Service) listReports(c service.Call[linkpb.ListReports]) {
 		if c.Body.BeforeUnixMs != 0 {
 			q.Before = time.UnixMilli(c.Body.BeforeUnixMs)
 		}
-		cases, next, err := s.cfg.Moderation.Store.Cases(ctx, q)
+		cases, next, err := s.cfg.Moderation.Cases.Cases(ctx, q)
 		if err != nil {
 			return nil, err
 		}
@@ -77,7 +77,7 @@ func lineOf(l store.Line) *linkpb.ReportedLine {
 func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
 	s.work(queryTimeout, c.Reply, func(ctx context.Context, reply service.Reply) {
 		m, table := s.cfg.Moderation, game.TableID(c.Body.Table)
-		seats, err := m.Store.TableResults(ctx, s.cfg.Cluster, table)
+		seats, err := m.Cases.TableResults(ctx, s.cfg.Cluster, table)
 		i := slices.IndexFunc(seats, func(r store.SeatResult) bool { return r.Hand == c.Body.Hand && r.Player != 0 })
 		switch {
 		case err != nil:
@@ -111,7 +111,7 @@ func (s *Service) resolveReport(c service.Call[linkpb.ResolveReport]) {
 		if !c.Body.Reopen {
 			at = time.Now()
 		}
-		err := s.cfg.Moderation.Store.Resolve(ctx, c.Body.Id, c.Body.Note, at)
+		err := s.cfg.Moderation.Cases.Resolve(ctx, c.Body.Id, c.Body.Note, at)
 		if errors.Is(err, store.ErrNotFound) {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no report has this ID")
 		}

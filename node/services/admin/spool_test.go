@@ -58,24 +58,24 @@ func TestMissedEntriesAreStoredOnceAfterARestart(t *testing.T) {
 	db, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
 	must(t, err)
 	defer db.Close()
-	must(t, db.Migrate(ctx))
+	must(t, db.Schema.Migrate(ctx))
 	s := (&fake{leads: true}).service(t)
 	began := time.Now()
-	s.cfg.Log = brokenLog{db, true}
+	s.cfg.Log = brokenLog{db.Audit, true}
 	act(s, link.MethodBan, &linkpb.Ban{Player: 7})
-	s.cfg.Log = brokenLog{db, false}
+	s.cfg.Log = brokenLog{db.Audit, false}
 	act(s, link.MethodOpen, &linkpb.OpenTable{Key: "first"})
 	act(s, link.MethodAudit, &linkpb.Audit{Done: "gateway restart a"})
 	ended := time.Now()
 
-	s.cfg.Log = db
+	s.cfg.Log = db.Audit
 	s = New(s.cfg)
-	for _, log := range []AuditLog{brokenLog{db, false}, brokenLog{db, true}} {
+	for _, log := range []AuditLog{brokenLog{db.Audit, false}, brokenLog{db.Audit, true}} {
 		if err := s.spool.drain(ctx, log); err == nil {
 			t.Error("a failed write is not reported")
 		}
 	}
-	must(t, s.spool.drain(ctx, db))
+	must(t, s.spool.drain(ctx, db.Audit))
 	var got linkpb.AuditReply
 	must(t, proto.Unmarshal(act(s, link.MethodAudit, &linkpb.Audit{}), &got))
 	var entries []string

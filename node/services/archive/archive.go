@@ -1,7 +1,7 @@
 // Package archive returns finished hands to their players: the records (archive.hand), and the events for a replay viewer
 // (archive.events).
 //
-//	s, err := archive.New(archive.Config{Cluster: id, Results: store, Links: store, Games: games, Pool: pool, Logger: log})
+//	s, err := archive.New(archive.Config{Cluster: id, Results: db.Results, Links: db.Links, Games: games, Pool: pool, Logger: log})
 //	dispatch.Handle("archive.events", s.Events)
 //
 // A record holds all hidden state of its hand. So only players of that hand read it, and only once the last hand of the round is
@@ -42,9 +42,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Results is the part of game.Results that this package reads.
+// Results has the records of settled hands; gormstore.ResultStore describes the methods.
 type Results interface {
 	Archive(ctx context.Context, key store.HandKey, player game.PlayerID) ([]byte, error)
+	SeatArchive(ctx context.Context, key store.HandKey, player game.PlayerID) (data []byte, seat int, err error)
 	store.Uploads
 }
 
@@ -54,28 +55,30 @@ type Daily interface {
 }
 
 type Config struct {
-	Cluster  string               // cluster id; required
-	Results  Results              // required
-	Links    store.Links          // required
-	Daily    Daily                // nil = there are no daily hands
-	Games    map[string]game.Game // by name; required
-	Pool     home.Pool            // required
-	Thinkers *home.Thinkers       // default: a limit that is not shared with other services
-	Timeout  time.Duration        // limit for one call; default 3 s
-	Logger   *slog.Logger         // default none
+	Cluster  string                // cluster id; required
+	Results  Results               // required
+	Links    store.Links           // required
+	Restores func() store.Restores // explains missing hands; default none
+	Daily    Daily                 // nil = there are no daily hands
+	Games    map[string]game.Game  // by name; required
+	Pool     home.Pool             // required
+	Thinkers *home.Thinkers        // default: a limit that is not shared with other services
+	Timeout  time.Duration         // limit for one call; default 3 s
+	Logger   *slog.Logger          // default none
 }
 
 // Service is safe for concurrent use.
 type Service struct {
-	cluster string
-	results Results
-	links   store.Links
-	daily   Daily
-	games   func(string) (game.Game, bool)
-	names   []string // the games' names, sorted
-	calls   *home.Calls
-	retold  *memo.Cache[variant, replayed]
-	long    *memo.Cache[variant, replayed]
+	cluster  string
+	results  Results
+	links    store.Links
+	restores func() store.Restores
+	daily    Daily
+	games    func(string) (game.Game, bool)
+	names    []string // the games' names, sorted
+	calls    *home.Calls
+	retold   *memo.Cache[variant, replayed]
+	long     *memo.Cache[variant, replayed]
 
 	downloads *memo.Cache[reading, *download]
 
@@ -90,6 +93,9 @@ type Service struct {
 func New(cfg Config) (*Service, error) {
 	if cfg.Cluster == "" || cfg.Results == nil || cfg.Links == nil || len(cfg.Games) == 0 {
 		return nil, errors.New("archive: cluster id, results, links and games are required")
+	}
+	if cfg.Restores == nil {
+		cfg.Restores = func() store.Restores { return nil }
 	}
 	if cfg.Thinkers == nil {
 		cfg.Thinkers = home.NewThinkers()
@@ -106,7 +112,7 @@ func New(cfg Config) (*Service, error) {
 		return g, ok
 	}
 	return &Service{
-		cluster: cfg.Cluster, results: cfg.Results, links: cfg.Links, daily: cfg.Daily, games: games, names: slices.Sorted(maps.Keys(cfg.Games)), calls: calls, retold: retellings(retoldBytes),
+		cluster: cfg.Cluster, results: cfg.Results, links: cfg.Links, restores: cfg.Restores, daily: cfg.Daily, games: games, names: slices.Sorted(maps.Keys(cfg.Games)), calls: calls, retold: retellings(retoldBytes),
 		long: retellings(longBytes), downloads: downloads(), analysed: analyses(), stands: continuedHands(), thinkers: cfg.Thinkers,
 	}, nil
 }

@@ -25,6 +25,7 @@ var uploaded, _ = proto.Marshal(&wirepb.HandArchive{Version: 2})
 
 // results is a fake store that has only hand 2 of table 5, for player 7.
 type results struct {
+	archive.Results
 	err  error
 	hang bool
 

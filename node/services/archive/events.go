@@ -177,8 +177,8 @@ func (s *Service) record(ctx context.Context, key store.HandKey, player game.Pla
 		return data, refused(err)
 	}
 	data, err := s.results.Archive(ctx, key, player)
-	if history, ok := s.results.(interface{ Restores() store.Restores }); ok && errors.Is(err, store.ErrNotFound) {
-		if r, older := history.Restores().After(key.Table); older {
+	if errors.Is(err, store.ErrNotFound) {
+		if r, older := s.restores().After(key.Table); older {
 			return nil, game.Errorf(wirepb.Code_NOT_FOUND, "You have no such hand. %v Later hands are lost.", r)
 		}
 	}

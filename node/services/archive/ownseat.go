@@ -10,11 +10,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// seatArchives is a Results that returns a record and its reader's seat while the round runs.
-type seatArchives interface {
-	SeatArchive(ctx context.Context, key store.HandKey, player game.PlayerID) (data []byte, seat int, err error)
-}
-
 // scope says which seats a reader asks for.
 type scope uint8
 
@@ -26,10 +21,9 @@ const (
 
 // scopeOf returns the scope of a player's request. A daily hand has no round, and is shown whole or not at all.
 func (s *Service) scopeOf(want *wirepb.EventsRequest) scope {
-	_, can := s.results.(seatArchives)
 	_, daily := store.DailyOf(game.TableID(want.GetTable()))
 	daily = daily && s.daily != nil
-	if want.GetOwnSeat() && can && !daily {
+	if want.GetOwnSeat() && !daily {
 		return ownSeat
 	}
 	return permitted
@@ -38,7 +32,7 @@ func (s *Service) scopeOf(want *wirepb.EventsRequest) scope {
 // source returns the record of a variant, and the filter of its events; nil = the reader gets all seats.
 func (s *Service) source(ctx context.Context, of variant) ([]byte, *seatFilter, error) {
 	if of.scope == ownSeat {
-		data, seat, err := s.results.(seatArchives).SeatArchive(ctx, of.key, of.reader)
+		data, seat, err := s.results.SeatArchive(ctx, of.key, of.reader)
 		return data, &seatFilter{seat: uint32(seat)}, refused(err)
 	}
 	data, err := s.record(ctx, of.key, of.reader)

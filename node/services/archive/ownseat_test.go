@@ -18,10 +18,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// seatShelf also returns its record while the round runs.
-type seatShelf struct{ shelf }
-
-func (s *seatShelf) SeatArchive(_ context.Context, _ store.HandKey, p game.PlayerID) ([]byte, int, error) {
+// SeatArchive also returns the record while the round runs.
+func (s *shelf) SeatArchive(_ context.Context, _ store.HandKey, p game.PlayerID) ([]byte, int, error) {
 	if p != 7 && p != 8 {
 		return nil, 0, store.ErrNotFound
 	}
@@ -62,7 +60,7 @@ func secretly(t *testing.T) (game.Game, []byte) {
 
 func TestOwnSeatWhileTheRoundRuns(t *testing.T) {
 	g, record := secretly(t)
-	store := &seatShelf{shelf{record: record, err: store.ErrNotOver}}
+	store := &shelf{record: record, err: store.ErrNotOver}
 	s, err := archive.New(archive.Config{Cluster: "c", Results: store, Links: &links{}, Games: map[string]game.Game{g.Name(): g}, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)

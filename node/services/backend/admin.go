@@ -101,7 +101,7 @@ func (s *Service) webhooks(ctx context.Context, m *linkpb.Webhooks) (*linkpb.Web
 	if !ok || m.Limit > maxEvents {
 		return nil, badRequest("the state must be pending, delivered or dropped, and the limit at most %d", maxEvents)
 	}
-	b, err := s.node.Store.WebhookBacklog(ctx)
+	b, err := s.node.Outbox.WebhookBacklog(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func (s *Service) webhooks(ctx context.Context, m *linkpb.Webhooks) (*linkpb.Web
 	if !b.Oldest.IsZero() {
 		out.OldestUnixMs = b.Oldest.UnixMilli()
 	}
-	events, err := s.node.Store.ListWebhooks(ctx, state, m.Before, int(cmp.Or(m.Limit, usualEvents)))
+	events, err := s.node.Outbox.ListWebhooks(ctx, state, m.Before, int(cmp.Or(m.Limit, usualEvents)))
 	for _, e := range events {
 		out.Events = append(out.Events, &linkpb.WebhooksReply_Event{
 			Number: e.Number, Id: e.ID, Type: e.Type, Table: uint64(e.Table), CreatedUnixMs: e.Created.UnixMilli(),
@@ -144,7 +144,7 @@ func (s *Service) redeliver(ctx context.Context, m *linkpb.Redeliver) (*linkpb.R
 	}
 	out := &linkpb.RedeliverReply{Next: m.After}
 	for began := time.Now(); ; {
-		queued, next, err := s.node.Store.RedeliverWebhooks(ctx, time.Now(), filter, out.Next)
+		queued, next, err := s.node.Outbox.RedeliverWebhooks(ctx, time.Now(), filter, out.Next)
 		if err != nil {
 			return nil, err
 		}

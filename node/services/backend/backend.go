@@ -29,16 +29,12 @@ import (
 // fails and cannot be retried safely, so the node closes first. Common servers wait only 2 to 5 seconds.
 const maxIdle = time.Second
 
-// Store is the database.
-type Store interface {
-	store.ExternalLogins
-	store.Webhooks
-}
-
 // Node is what the service needs from its node. RPCs is optional, and so are Owns and CallShard, without which no table can be read.
 type Node struct {
-	Store Store
-	RPCs  app.Handlers
+	Users   store.ExternalLogins
+	Outbox  store.Webhooks
+	History store.History
+	RPCs    app.Handlers
 	// Inventories serves a backend's calls about inventories. Optional.
 	Inventories *inventory.Service
 	// Leads reports whether this node leads the coordinator.
@@ -100,9 +96,9 @@ func New(cfg Config, node Node) (s *Service, err error) {
 		return nil, err
 	}
 	if cfg.WebhookURL != "" {
-		node.Store.EnableWebhooks()
+		node.Outbox.EnableWebhooks()
 		s.sender = webhook.NewSender(webhook.Config{
-			Outbox: node.Store, Endpoint: s.endpoint(cfg.WebhookURL), Subjects: s.subjects, Leads: node.Leads, Backlog: node.Backlog, Logger: node.Logger,
+			Outbox: node.Outbox, Endpoint: s.endpoint(cfg.WebhookURL), Subjects: s.subjects, Leads: node.Leads, Backlog: node.Backlog, Logger: node.Logger,
 		})
 	}
 	return s, nil

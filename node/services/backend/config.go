@@ -1,7 +1,7 @@
 // Package backend connects a cluster to the operator's own systems: OIDC providers, a backend that creates tables and
 // receives results, and custom RPCs. deploy/docs/en/guides/backend.md is the guide.
 //
-//	service, err := backend.New(cfg, backend.Node{Store: store, Leads: leads, OpenTable: coord.OpenTable, Logger: log})
+//	service, err := backend.New(cfg, backend.Node{Users: db.Accounts, Outbox: db.Webhooks, History: db.History, Leads: leads, OpenTable: coord.OpenTable, Logger: log})
 //	handlers := service.Handlers()
 //	go service.Run(ctx)
 //

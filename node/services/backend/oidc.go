@@ -102,7 +102,7 @@ func theOnly(list []string, placeholder string) string {
 
 // Ways returns the login settings for node/services/login.
 func (s *Service) Ways() login.Ways {
-	w := login.Ways{NoGuests: s.cfg.NoGuests, NoPasswords: s.cfg.NoPasswords, Users: s.node.Store}
+	w := login.Ways{NoGuests: s.cfg.NoGuests, NoPasswords: s.cfg.NoPasswords, Users: s.node.Users}
 	if len(s.providers) > 0 {
 		w.Verify, w.Label, w.LoginURL = s.verify, s.providers[0].label, s.providers[0].loginURL
 		w.Times = func(idToken string) store.TokenTimes { return s.providerOf(idToken).Times(idToken) }
@@ -161,7 +161,7 @@ func flowCall[Q any, P interface {
 func (s *Service) subjects(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]webhook.User, error) {
 	users := make(map[game.PlayerID]webhook.User)
 	for _, p := range slices.Backward(s.providers) {
-		subjects, err := s.node.Store.Subjects(ctx, p.stored, players)
+		subjects, err := s.node.Users.Subjects(ctx, p.stored, players)
 		if err != nil {
 			return nil, err
 		}
@@ -172,7 +172,7 @@ func (s *Service) subjects(ctx context.Context, players []game.PlayerID) (map[ga
 	if len(users) == 0 {
 		return users, nil
 	}
-	aliases, err := s.node.Store.Subjects(ctx, idp.AliasIssuer, players)
+	aliases, err := s.node.Users.Subjects(ctx, idp.AliasIssuer, players)
 	if err != nil {
 		return nil, err
 	}
@@ -185,12 +185,12 @@ func (s *Service) subjects(ctx context.Context, players []game.PlayerID) (map[ga
 
 // playerOfUser returns the player for an OIDC subject. It tries accounts by subject, then accounts by Microsoft Entra oid, then guests.
 func (s *Service) playerOfUser(ctx context.Context, user store.ExternalLogin) (game.PlayerID, error) {
-	a, err := s.node.Store.External(ctx, user)
+	a, err := s.node.Users.External(ctx, user)
 	if errors.Is(err, store.ErrNotFound) {
-		a, err = s.node.Store.External(ctx, idp.Alias(user.Issuer, user.Subject))
+		a, err = s.node.Users.External(ctx, idp.Alias(user.Issuer, user.Subject))
 	}
-	if guests, ok := s.node.Store.(idp.Guests); ok && errors.Is(err, store.ErrNotFound) {
-		a, err = guests.ExternalGuest(ctx, user)
+	if errors.Is(err, store.ErrNotFound) {
+		a, err = s.node.Users.ExternalGuest(ctx, user)
 	}
 	return a.Player, err
 }

@@ -90,8 +90,7 @@ func TestSubjectsOfSeveralIssuers(t *testing.T) {
 
 // logins is a database of external users.
 type logins struct {
-	Store
-	idp.Guests
+	store.ExternalLogins
 	accounts, guests map[store.ExternalLogin]game.PlayerID
 }
 
@@ -123,7 +122,7 @@ func (l logins) Subjects(_ context.Context, issuer string, _ []game.PlayerID) (m
 func TestUsersAndTheirPlayers(t *testing.T) {
 	a, b := urls.Replace("$A"), urls.Replace("$B")
 	s := newService(t, configOf(t, "issuer=$A issuer=$B audience=x"), nil)
-	s.node.Store = logins{
+	s.node.Users = logins{
 		accounts: map[store.ExternalLogin]game.PlayerID{
 			{Issuer: a, Subject: "ann"}: 1, {Issuer: b, Subject: "anna"}: 1, idp.Alias(a, "oid"): 1,
 			{Issuer: b, Subject: "bo"}: 2, idp.Alias(a, "ann"): 2,

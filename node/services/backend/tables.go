@@ -10,7 +10,6 @@ import (
 
 	"teahouse/node/runtime/duty"
 	"teahouse/node/services/webhook"
-	"teahouse/node/storage/restore"
 	"teahouse/pkg/base/utf8json"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -43,21 +42,18 @@ type runningSeat struct {
 // readTable answers with a running table's summary from its shard, or with the last event of its round from the outbox.
 func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.ReadTableReply, error) {
 	id := game.TableID(m.Table)
-	rounds, stored := s.node.Store.(store.Rounds)
-	if stored && m.Event != "" {
-		return s.readEvent(ctx, rounds, id, m.Event)
+	if m.Event != "" {
+		return s.readEvent(ctx, id, m.Event)
 	}
 	var owns, running bool
-	if stored && s.node.Owns != nil {
+	if s.node.Owns != nil {
 		owns, running = s.node.Owns(m.Owner, id)
 	}
 	if !owns && s.node.Searching != nil && s.node.Searching() {
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "the cluster is still restoring its correspondence matches; retry shortly")
 	}
-	if h, ok := s.node.Store.(restore.History); ok && stored && !owns && !running {
-		if r, older := h.Restores().After(id); older {
-			return s.readForgotten(ctx, m, r)
-		}
+	if r, older := s.node.History.Restores().After(id); older && !owns && !running {
+		return s.readForgotten(ctx, m, r)
 	}
 	if !owns {
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "this backend has no table %d, or it ended more than a day ago", m.Table)
@@ -70,7 +66,7 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 			return replyWith(live, err)
 		}
 	}
-	e, err := rounds.RoundEvent(ctx, id)
+	e, err := s.node.Outbox.RoundEvent(ctx, id)
 	switch {
 	case errors.Is(err, store.ErrNotFound) && live != nil:
 		return replyWith(live, nil)
@@ -84,8 +80,8 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 
 // readEvent answers with the last webhook event of a table's round, for a table of any owner. The caller must name the event's id,
 // which it knows from the webhook.
-func (s *Service) readEvent(ctx context.Context, rounds store.Rounds, table game.TableID, id string) (*linkpb.ReadTableReply, error) {
-	e, err := rounds.RoundEvent(ctx, table)
+func (s *Service) readEvent(ctx context.Context, table game.TableID, id string) (*linkpb.ReadTableReply, error) {
+	e, err := s.node.Outbox.RoundEvent(ctx, table)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return nil, err
 	}
@@ -98,13 +94,13 @@ func (s *Service) readEvent(ctx context.Context, rounds store.Rounds, table game
 // readForgotten answers for a table that has not continued after a restore. The cluster no longer knows which backend has created it.
 func (s *Service) readForgotten(ctx context.Context, m *linkpb.OwnTable, r store.Restore) (*linkpb.ReadTableReply, error) {
 	id := game.TableID(m.Table)
-	e, err := s.node.Store.(store.Rounds).RoundEvent(ctx, id)
+	e, err := s.node.Outbox.RoundEvent(ctx, id)
 	if err == nil && m.Owner == "" && e.Result.BackendKey != "" {
 		return s.ended(ctx, e)
 	}
 	unreadable := err == nil && e.Result.Reason != r.Loss()
 	if errors.Is(err, store.ErrNotFound) {
-		_, err = s.node.Store.(restore.History).Lost(ctx, id)
+		_, err = s.node.History.Lost(ctx, id)
 		unreadable = errors.Is(err, store.ErrNotFound)
 	}
 	if unreadable {
@@ -190,7 +186,7 @@ func (s *Service) expireResults(ctx context.Context) {
 			if err != nil {
 				return err
 			}
-			return webhook.Expire(ctx, s.node.Store, limit)
+			return webhook.Expire(ctx, s.node.Outbox, limit)
 		},
 		Failed: func(err error) { s.node.Logger.Warn("cannot trim the webhook outbox", "error", err) },
 	}.Run(ctx)

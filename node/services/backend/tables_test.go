@@ -19,8 +19,8 @@ import (
 
 // restoredStore is a database that has been restored once, and has the last event of at most one table.
 type restoredStore struct {
-	logins
-	store.Rounds
+	store.Webhooks
+	store.History
 	event   *store.Webhook
 	lost    bool // the table began after the dump
 	failure error
@@ -77,7 +77,7 @@ func TestReadingATableThatTheCoordinatorHasForgotten(t *testing.T) {
 		"by its number, in an outage": {before, "shop", "", restoredStore{failure: errors.New("database down")}, "database down"},
 	} {
 		s := newService(t, Config{}, nil)
-		s.node.Store = c.store
+		s.node.Outbox, s.node.History = c.store, c.store
 		if got := s.read(t, &linkpb.OwnTable{Table: uint64(game.MakeTableID(1, c.number)), Owner: c.owner, Event: c.event}); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}
@@ -92,7 +92,7 @@ func TestReadingAMatchThatATransferHasJustTaken(t *testing.T) {
 		Seating:  &wirepb.Seating{Bystanders: []*wirepb.Bystander{{Info: &wirepb.SeatInfo{Player: 3}}}},
 	})
 	s, now := newService(t, Config{}, nil), match
-	s.node.Store = restoredStore{}
+	s.node.Outbox, s.node.History = restoredStore{}, restoredStore{}
 	s.node.Owns = func(string, game.TableID) (owns, running bool) { return true, true }
 	s.node.MatchTable = func(game.TableID) (game.TableID, bool) { return now, true }
 	s.node.CallShard = func(_ context.Context, _ game.GroupID, req *linkpb.Request) (*linkpb.Response, error) {

@@ -334,17 +334,8 @@ func (s *Service) own(ctx context.Context, player game.PlayerID, want *wirepb.Sa
 	return &wirepb.SaidReply{Lines: allShown(lines), Next: next}, err
 }
 
-// matchTalks is a game.Talks that also has the chat of correspondence matches.
-type matchTalks interface {
-	SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.MatchLine, next uint64, err error)
-}
-
 func (s *Service) ownInMatches(ctx context.Context, player game.PlayerID, from uint64) (*wirepb.SaidReply, error) {
-	store, ok := s.cfg.Talks.(matchTalks)
-	if !ok {
-		return new(wirepb.SaidReply), nil
-	}
-	lines, next, err := store.SaidInMatches(ctx, player, from, maxLines)
+	lines, next, err := s.cfg.Talks.SaidInMatches(ctx, player, from, maxLines)
 	page := &wirepb.SaidReply{Next: next}
 	for _, l := range lines {
 		page.Lines, page.Matches = append(page.Lines, shown(l.Line)), append(page.Matches, uint64(l.Match))

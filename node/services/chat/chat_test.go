@@ -40,6 +40,7 @@ type rig struct {
 	*Service
 	t     *testing.T
 	store *paused
+	db    *gormstore.Store
 
 	mu     sync.Mutex
 	pushed []*wirepb.Said
@@ -48,7 +49,7 @@ type rig struct {
 
 // paused is a store that can be made to hang: while held is set, calls block until their context ends.
 type paused struct {
-	*gormstore.Store
+	*gormstore.ChatStore
 	mu    sync.Mutex
 	held  bool
 	reads int // number of message history reads
@@ -75,14 +76,14 @@ func (p *paused) Say(ctx context.Context, lines []store.Line) ([]store.Line, err
 	if err := p.wait(ctx); err != nil {
 		return nil, err
 	}
-	return p.Store.Say(ctx, lines)
+	return p.ChatStore.Say(ctx, lines)
 }
 
 func (p *paused) Whisper(ctx context.Context, l store.Line) (store.Line, bool, error) {
 	if err := p.wait(ctx); err != nil {
 		return l, false, err
 	}
-	return p.Store.Whisper(ctx, l)
+	return p.ChatStore.Whisper(ctx, l)
 }
 
 func (p *paused) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) ([]store.Line, uint64, error) {
@@ -92,14 +93,14 @@ func (p *paused) Lines(ctx context.Context, player, with game.PlayerID, after, b
 	p.mu.Lock()
 	p.reads++
 	p.mu.Unlock()
-	return p.Store.Lines(ctx, player, with, after, before, limit)
+	return p.ChatStore.Lines(ctx, player, with, after, before, limit)
 }
 
 func (p *paused) MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) ([]game.PlayerID, game.PlayerID, error) {
 	if err := p.wait(ctx); err != nil {
 		return nil, 0, err
 	}
-	return p.Store.MutedAfter(ctx, now, after, limit)
+	return p.ChatStore.MutedAfter(ctx, now, after, limit)
 }
 
 func newRig(t *testing.T, now func() time.Time) *rig {
@@ -108,17 +109,17 @@ func newRig(t *testing.T, now func() time.Time) *rig {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { store.Close() })
-	if err := store.Migrate(t.Context()); err != nil {
+	if err := store.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	words, err := chat.Parse(strings.NewReader("darn"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &rig{t: t, store: &paused{Store: store}, told: make(map[game.PlayerID][]*wirepb.Said)}
+	r := &rig{t: t, store: &paused{ChatStore: store.Chat}, db: store, told: make(map[game.PlayerID][]*wirepb.Said)}
 	r.Service, err = New(Config{
-		Talks: r.store, Restrictions: store, Blocks: store, Pool: pool{}, Now: now,
-		Names: home.Names{Stored: store.Names, Remembered: home.Each(func(p game.PlayerID) string {
+		Talks: r.store, Restrictions: store.Chat, Blocks: store.People, Pool: pool{}, Now: now,
+		Names: home.Names{Stored: store.Standings.Names, Remembered: home.Each(func(p game.PlayerID) string {
 			if p == nobody {
 				return ""
 			}
@@ -324,7 +325,7 @@ func TestWhispers(t *testing.T) {
 	if code := r.call(8, "chat.report", &wirepb.ReportLineRequest{With: 7, Number: 3, Text: "rude"}, nil); code != wirepb.Code_OK {
 		t.Errorf("report: %v", code)
 	}
-	if all, err := r.store.Complaints(t.Context(), 7, 9); err != nil || len(all) != 1 || len(all[0].Lines) != 2 {
+	if all, _, err := r.db.Moderation.Cases(t.Context(), store.CaseQuery{About: 7, Limit: 9}); err != nil || len(all) != 1 || len(all[0].Lines) != 2 {
 		t.Errorf("%v, %v", all, err)
 	}
 	if code := r.call(8, "chat.report", &wirepb.ReportLineRequest{With: 7, Number: 2}, nil); code != wirepb.Code_NOT_FOUND {
@@ -450,16 +451,16 @@ func (refusing) Lines(context.Context, game.PlayerID, game.PlayerID, uint64, uin
 	return nil, 0, errors.New("gone")
 }
 
-func (refusing) Muted(context.Context, time.Time, int) ([]game.PlayerID, error) {
-	return nil, errors.New("gone")
+func (refusing) MutedAfter(context.Context, time.Time, game.PlayerID, int) ([]game.PlayerID, game.PlayerID, error) {
+	return nil, 0, errors.New("gone")
 }
 
 // Lobby messages are not delayed by a database that is down.
 func TestAwayCostsNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, err := New(Config{
-			Talks: refusing{}, Blocks: &gormstore.Store{}, Pool: pool{},
-			Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "x" }), Stored: (*gormstore.Store)(nil).Names},
+			Talks: refusing{}, Blocks: &gormstore.PeopleStore{}, Pool: pool{},
+			Names: home.Names{Remembered: home.Each(func(game.PlayerID) string { return "x" }), Stored: new(gormstore.StandingStore).Names},
 		})
 		if err != nil {
 			t.Fatal(err)
@@ -496,7 +497,7 @@ func testRefusalsOfModeration(t *testing.T) {
 		}
 	}
 	end, account := time.Now().Add(time.Hour).UTC(), &linkpb.Family{EndsUnix: 1}
-	if err := errors.Join(r.store.SetChatLimit(t.Context(), store.ChatForAccounts), r.Mute(t.Context(), 3, end)); err != nil {
+	if err := errors.Join(r.db.Chat.SetChatLimit(t.Context(), store.ChatForAccounts), r.Mute(t.Context(), 3, end)); err != nil {
 		t.Fatal(err)
 	}
 	post(1, nil, 0, "public chat is limited to accounts")

@@ -237,21 +237,11 @@ func (l *lobby) mutes(ctx context.Context) (map[game.PlayerID]bool, error) {
 	}
 }
 
-// mutesAfter reads a page of muted players. A store that has no pages returns all of them.
+// mutesAfter reads a page of muted players.
 func (l *lobby) mutesAfter(ctx context.Context, after game.PlayerID) (players []game.PlayerID, next game.PlayerID, err error) {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
-	if paged, ok := l.s.cfg.Talks.(interface {
-		MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) ([]game.PlayerID, game.PlayerID, error)
-	}); ok {
-		return paged.MutedAfter(ctx, l.s.cfg.Now(), after, mutesPage)
-	}
-	for limit := mutesPage; ; limit *= 10 {
-		players, err = l.s.cfg.Talks.Muted(ctx, l.s.cfg.Now(), limit)
-		if err != nil || len(players) < limit {
-			return players, 0, err
-		}
-	}
+	return l.s.cfg.Talks.MutedAfter(ctx, l.s.cfg.Now(), after, mutesPage)
 }
 
 // Line returns a text or an emote as the others at a table or in a room will see it. The list of muted players may be a few seconds

@@ -21,12 +21,18 @@ const saveWithin = 10 * time.Second
 
 // Challenges implements coordinator.Config.Challenges. It is safe for concurrent use. All fields are required.
 type Challenges struct {
-	Store interface {
+	Accounts interface {
 		Account(context.Context, game.PlayerID) (store.Account, error)
 		Identities(context.Context, []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error)
+	}
+	People interface {
 		Blocked(context.Context, game.PlayerID) ([]game.PlayerID, error)
 		FriendsOf(context.Context, []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
+	}
+	Matches interface {
 		FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (store.MatchResult, error)
+	}
+	Outbox interface {
 		SaveChallengeEvents(ctx context.Context, cluster string, events []store.ChallengeEvent) error
 	}
 	Known      *KnownBlocks
@@ -74,21 +80,21 @@ func (d Challenges) lastKnown(caller game.PlayerID, others []game.PlayerID) (par
 
 // describe looks up players, and their relations to the first one.
 func (d Challenges) describe(ctx context.Context, players []game.PlayerID) (parties []*coordpb.ChallengeParty, err error) {
-	stored, banned, err := d.Store.Identities(ctx, players)
+	stored, banned, err := d.Accounts.Identities(ctx, players)
 	if err != nil {
 		return nil, err
 	}
 	caller := players[0]
-	friends, err := d.Store.FriendsOf(ctx, players[:1])
+	friends, err := d.People.FriendsOf(ctx, players[:1])
 	if err != nil {
 		return nil, err
 	}
 	blocked := make(map[game.PlayerID][]game.PlayerID) // each player's block list
 	for _, id := range players {
-		if blocked[id], err = d.Store.Blocked(ctx, id); err != nil {
+		if blocked[id], err = d.People.Blocked(ctx, id); err != nil {
 			return nil, err
 		}
-		_, err := d.Store.Account(ctx, id)
+		_, err := d.Accounts.Account(ctx, id)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return nil, err
 		}
@@ -104,13 +110,13 @@ func (d Challenges) describe(ctx context.Context, players []game.PlayerID) (part
 // Finished returns a finished match of a player with its settings, or game.ErrNotFound.
 func (d Challenges) Finished(player game.PlayerID, match game.TableID, done func(store.MatchResult, error)) {
 	workers.Within(d.Pool, identifyWithin, func(ctx context.Context) (store.MatchResult, error) {
-		return d.Store.FinishedMatch(ctx, d.Cluster, player, match)
+		return d.Matches.FinishedMatch(ctx, d.Cluster, player, match)
 	}, done)
 }
 
 // SaveEvents puts webhooks into the database's outbox.
 func (d Challenges) SaveEvents(events []store.ChallengeEvent, done func(error)) {
 	workers.Within(d.Pool, saveWithin, func(ctx context.Context) (struct{}, error) {
-		return struct{}{}, d.Store.SaveChallengeEvents(ctx, d.Cluster, events)
+		return struct{}{}, d.Outbox.SaveChallengeEvents(ctx, d.Cluster, events)
 	}, func(_ struct{}, err error) { done(err) })
 }

@@ -20,12 +20,12 @@ const identifyWithin = 1500 * time.Millisecond
 
 // Players looks up players' names and accounts. It is safe for concurrent use. All fields are required.
 type Players struct {
-	Store interface {
+	Accounts interface {
 		Account(context.Context, game.PlayerID) (store.Account, error)
 		Identities(context.Context, []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error)
-		Credited(context.Context, game.PlayerID) (bool, error)
 		Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
 	}
+	Credited   func(context.Context, game.PlayerID) (bool, error) // whether a backend has written one of the player's inventories
 	Pool       home.Pool
 	Remembered func(game.PlayerID) string // the name that the coordinator has; "" = none
 }
@@ -34,7 +34,7 @@ type Players struct {
 func (p Players) Identify(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, identifyWithin)
 	defer cancel()
-	stored, banned, err := p.Store.Identities(ctx, players)
+	stored, banned, err := p.Accounts.Identities(ctx, players)
 	names := make(map[game.PlayerID]string, len(players))
 	for _, id := range players {
 		names[id] = cmp.Or(p.Remembered(id), stored[id])
@@ -58,7 +58,7 @@ func (p Players) IsGuest(player game.PlayerID, done func(bool, error)) {
 // IsCreditedGuest implements coordinator.Config.IsCreditedGuest.
 func (p Players) IsCreditedGuest(player game.PlayerID, done func(bool, error)) {
 	p.check(func(ctx context.Context) (bool, error) {
-		credited, err := p.Store.Credited(ctx, player)
+		credited, err := p.Credited(ctx, player)
 		if err != nil || !credited {
 			return false, err
 		}
@@ -67,10 +67,10 @@ func (p Players) IsCreditedGuest(player game.PlayerID, done func(bool, error)) {
 }
 
 func (p Players) isGuest(ctx context.Context, player game.PlayerID) (bool, error) {
-	if _, err := p.Store.Account(ctx, player); !errors.Is(err, store.ErrNotFound) {
+	if _, err := p.Accounts.Account(ctx, player); !errors.Is(err, store.ErrNotFound) {
 		return false, err
 	}
-	gone, err := p.Store.Departed(ctx, []game.PlayerID{player})
+	gone, err := p.Accounts.Departed(ctx, []game.PlayerID{player})
 	return err == nil && len(gone) == 0, err
 }
 

@@ -27,16 +27,16 @@ func TestIsGuest(t *testing.T) {
 	}
 	defer pools.Close()
 	register := func(player game.PlayerID, name string) error {
-		return db.Register(ctx, store.Account{Player: player, Name: name, Key: name, Created: time.Now()})
+		return db.Accounts.Register(ctx, store.Account{Player: player, Name: name, Key: name, Created: time.Now()})
 	}
 	err = errors.Join(
-		db.Migrate(ctx), register(registered, "Ann"), register(deleted, "Bob"), db.Delete(ctx, deleted, "deleted"),
-		db.Ban(ctx, store.Ban{Player: banned, Name: "Cy", Guest: true}),
+		db.Schema.Migrate(ctx), register(registered, "Ann"), register(deleted, "Bob"), db.Accounts.Delete(ctx, deleted, "deleted"),
+		db.Accounts.Ban(ctx, store.Ban{Player: banned, Name: "Cy", Guest: true}),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	players := Players{Store: db, Pool: pools["lookups"]}
+	players := Players{Accounts: db.Accounts, Credited: db.Inventories.Credited, Pool: pools["lookups"]}
 	ask := func(player game.PlayerID) (is bool, err error) {
 		done := make(chan struct{})
 		players.IsGuest(player, func(answer bool, failed error) { is, err = answer, failed; close(done) })
@@ -49,9 +49,9 @@ func TestIsGuest(t *testing.T) {
 		}
 	}
 	for _, player := range []game.PlayerID{guest, registered, banned} {
-		credit, _ := db.Inventory(ctx, player, "duel")
+		credit, _ := db.Inventories.Inventory(ctx, player, "duel")
 		credit.JSON, credit.Credit = []byte("{}"), true
-		if _, err := db.WriteInventory(ctx, credit); err != nil {
+		if _, err := db.Inventories.WriteInventory(ctx, credit); err != nil {
 			t.Fatal(err)
 		}
 	}

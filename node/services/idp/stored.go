@@ -1,11 +1,8 @@
 package idp
 
 import (
-	"context"
 	"strings"
-	"time"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 )
 
@@ -24,11 +21,4 @@ func ObjectID(issuer, alias string) string {
 		return id
 	}
 	return ""
-}
-
-// Guests is a game.ExternalLogins that also maps anonymous users to guests; gormstore.Store describes the methods.
-type Guests interface {
-	ExternalGuest(context.Context, store.ExternalLogin) (store.Account, error)
-	LinkGuest(context.Context, game.PlayerID, store.ExternalLogin) error
-	SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error
 }

@@ -59,7 +59,7 @@ const (
 
 var errTooMany = game.Errorf(wirepb.Code_BUSY, "too many inventory requests in progress; retry shortly")
 
-// Store is the database; gormstore.Store describes the methods.
+// Store is the database; gormstore.InventoryStore describes the methods.
 type Store interface {
 	Inventory(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error)
 	WriteInventory(context.Context, store.StoredInventory) (version string, err error)

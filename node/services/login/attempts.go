@@ -24,18 +24,12 @@ const (
 	triesWithin = 100 * time.Millisecond
 )
 
-// Tries counts attempts across all nodes. It may lose its counts, or be unreachable.
+// Tries has the token buckets that all nodes share, which refill exactly like each node's own. It may lose them, or be unreachable.
 type Tries interface {
-	// Try counts an attempt under key, and returns the number of attempts in the window that the first one started.
-	Try(ctx context.Context, key string, within time.Duration) (n int64, err error)
-	// Forget resets the count.
-	Forget(ctx context.Context, key string) error
-}
-
-// Buckets is an optional interface of Tries: a token bucket that all nodes share, and that refills exactly like each node's own.
-type Buckets interface {
-	// Take takes a token from the bucket key, which holds burst tokens and gains one each interval. Tries.Forget refills it.
+	// Take takes a token from the bucket key, which holds burst tokens and gains one each interval.
 	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
+	// Forget refills a bucket.
+	Forget(ctx context.Context, key string) error
 }
 
 // limitKey is the key of a rate limit. An account has separate limits for each address that it knows, for its logged-in player, and for
@@ -85,12 +79,8 @@ func (a attempts) take(ctx context.Context, w limitKey, now time.Time) (ok bool)
 	}
 	ctx, cancel := context.WithTimeout(ctx, triesWithin)
 	defer cancel()
-	if shared, ok := a.all.(Buckets); ok {
-		ok, err := shared.Take(ctx, w.name(), free, every)
-		return err != nil || ok
-	}
-	n, err := a.all.Try(ctx, w.name(), every) // count per refill interval: a longer window would outlast the wait that a refused client is told
-	return err != nil || n <= int64(free)
+	ok, err := a.all.Take(ctx, w.name(), free, every)
+	return err != nil || ok
 }
 
 // succeeded forgets the failures.

@@ -36,6 +36,10 @@ func (u *users) LinkExternal(_ context.Context, player game.PlayerID, l store.Ex
 	return nil
 }
 
+func (*users) ExternalGuest(context.Context, store.ExternalLogin) (store.Account, error) {
+	return store.Account{}, store.ErrNotFound
+}
+
 // withProvider accepts tokens of the form SUBJECT/NAME.
 func withProvider(t *testing.T) *world {
 	w := newWorld(t)

@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/pkg/wire/wiretest"
 )
@@ -52,6 +53,22 @@ func (m *memory) Named(_ context.Context, key string) (store.Account, error) {
 
 func (m *memory) Account(_ context.Context, player game.PlayerID) (store.Account, error) {
 	return m.find(func(a store.Account) bool { return a.Player == player })
+}
+
+func (m *memory) NameHeld(_ context.Context, keys []string, _ time.Time) (bool, error) {
+	_, err := m.find(func(a store.Account) bool { return slices.Contains(keys, a.Key) || slices.Contains(keys, a.Look) })
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+func (*memory) BanOf(context.Context, game.PlayerID) (store.Ban, error) { return store.Ban{}, nil }
+
+func (*memory) Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error) { return nil, nil }
+
+func (*memory) RevokedFamilies(context.Context, game.PlayerID, []uint64) ([]uint64, error) {
+	return nil, nil
 }
 
 func (m *memory) write(a store.Account) error {
@@ -136,7 +153,7 @@ func newWorld(t testing.TB) *world {
 		now: time.Date(2026, 5, 4, 3, 2, 1, 0, time.UTC), last: 100,
 	}
 	var err error
-	if w.s, err = New(Config{Accounts: w.db, Coordinator: w.ask, Pool: pool{}, Timeout: time.Minute, Now: func() time.Time { return w.now }, Ended: w.ended}); err != nil {
+	if w.s, err = New(Config{Accounts: w.db, History: storetest.NoRestores{}, Coordinator: w.ask, Pool: pool{}, Timeout: time.Minute, Now: func() time.Time { return w.now }, Ended: w.ended}); err != nil {
 		t.Fatal(err)
 	}
 	w.s.hasher = newHasher(cheap())

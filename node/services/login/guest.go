@@ -72,16 +72,9 @@ func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 
 // registered returns nil if an account holds the name or a lookalike, and game.ErrNotFound if none does.
 func (s *Service) registered(ctx context.Context, name string) error {
-	keys := []string{keyOf(name), lookOf(name)}
-	if all, ok := s.cfg.Accounts.(interface {
-		NameHeld(ctx context.Context, keys []string, now time.Time) (bool, error)
-	}); ok { // NameHeld also knows the accounts' second keys and former names
-		held, err := all.NameHeld(ctx, keys, s.cfg.Now())
-		if err == nil && !held {
-			return store.ErrNotFound
-		}
-		return err
+	held, err := s.cfg.Accounts.NameHeld(ctx, []string{keyOf(name), lookOf(name)}, s.cfg.Now())
+	if err == nil && !held {
+		return store.ErrNotFound
 	}
-	_, err := s.named(ctx, name)
 	return err
 }

@@ -32,6 +32,7 @@ const maxOrigins = 4
 
 type Config struct {
 	Accounts store.Accounts // required
+	History  store.History  // required
 	Pool     home.Pool      // required
 	// Coordinator asks the coordinator's leader, and waits for its answer. Required.
 	Coordinator func(context.Context, *linkpb.Request) (*linkpb.Response, error)
@@ -63,8 +64,8 @@ type Service struct {
 
 // New validates cfg and returns a Service.
 func New(cfg Config) (*Service, error) {
-	if cfg.Accounts == nil || cfg.Coordinator == nil {
-		return nil, errors.New("login: accounts and coordinator are required")
+	if cfg.Accounts == nil || cfg.History == nil || cfg.Coordinator == nil {
+		return nil, errors.New("login: accounts, history and coordinator are required")
 	}
 	if cfg.Timeout == 0 {
 		cfg.Timeout = 5 * time.Second

@@ -20,30 +20,22 @@ import (
 // dump.
 const registeredWithin = time.Minute
 
-// history is a game.Accounts that knows its restores; see gormstore.Store.
-type history interface {
-	Restores() store.Restores
-	LossAccepted(context.Context) (time.Time, error)
-	Departed(context.Context, []game.PlayerID) ([]game.PlayerID, error)
-}
-
 // asGuest returns the request as a guest's if a restore has lost the account of its token, and otherwise unchanged. The player had
 // registered after the dump, so the token is the only way back to what the dump holds of the guest.
 func (s *Service) asGuest(ctx context.Context, req *linkpb.Request) (*linkpb.Request, error) {
-	db, known := s.cfg.Accounts.(history)
 	family, player := req.GetFamily(), game.PlayerID(req.Player)
-	if !known || s.cfg.Ways.NoGuests || family.GetEndsUnix() == 0 || strings.HasPrefix(family.GetName(), store.BotName) {
+	if s.cfg.Ways.NoGuests || family.GetEndsUnix() == 0 || strings.HasPrefix(family.GetName(), store.BotName) {
 		return req, nil
 	}
 	began := time.Unix(family.EndsUnix, 0).Add(-token.AccountLifetime)
 	undid := func(r store.Restore) bool { return began.After(r.To.Add(-registeredWithin)) && began.Before(r.At) }
-	if !slices.ContainsFunc(db.Restores(), undid) || s.cfg.Ended(req.Player, family.Number) {
+	if !slices.ContainsFunc(s.cfg.History.Restores(), undid) || s.cfg.Ended(req.Player, family.Number) {
 		return req, nil
 	}
 	if _, err := s.cfg.Accounts.Account(ctx, player); !errors.Is(err, store.ErrNotFound) {
 		return req, err
 	}
-	if gone, err := db.Departed(ctx, []game.PlayerID{player}); err != nil || len(gone) > 0 {
+	if gone, err := s.cfg.Accounts.Departed(ctx, []game.PlayerID{player}); err != nil || len(gone) > 0 {
 		return req, err
 	}
 	guest := proto.CloneOf(req)
@@ -53,15 +45,14 @@ func (s *Service) asGuest(ctx context.Context, req *linkpb.Request) (*linkpb.Req
 
 // explainWrong adds a recent restore to the refusal of a password, whether or not the account exists.
 func (s *Service) explainWrong(ctx context.Context, err error) error {
-	store, known := s.cfg.Accounts.(history)
-	if !known || game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_LOGIN_WRONG {
+	if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_LOGIN_WRONG {
 		return err
 	}
-	r, recent := store.Restores().Recent(s.cfg.Now())
+	r, recent := s.cfg.History.Restores().Recent(s.cfg.Now())
 	if !recent {
 		return err
 	}
-	accepted, unknown := store.LossAccepted(ctx)
+	accepted, unknown := s.cfg.History.LossAccepted(ctx)
 	if unknown != nil || accepted.After(r.At) { // the database has since gone back to another time, which nobody knows
 		return err
 	}

@@ -15,6 +15,7 @@ import (
 // restored is a database that has come from a dump.
 type restored struct {
 	*memory
+	store.History
 	restore  store.Restore
 	departed []game.PlayerID
 	accepted time.Time
@@ -48,7 +49,7 @@ func TestAnAccountThatARestoreHasLost(t *testing.T) {
 			if c.deleted {
 				db.departed = []game.PlayerID{game.PlayerID(in.Player)}
 			}
-			w.s.cfg.Accounts, w.s.cfg.Ways.NoGuests = db, c.noGuests
+			w.s.cfg.Accounts, w.s.cfg.History, w.s.cfg.Ways.NoGuests = db, db, c.noGuests
 
 			var signed *linkpb.Family
 			var code wirepb.Code
@@ -71,7 +72,7 @@ func TestAWrongLoginNamesOnlyTheLatestLoss(t *testing.T) {
 	w := newWorld(t)
 	restore := store.Restore{To: w.now.Add(-2 * time.Hour), At: w.now.Add(-time.Hour)}
 	for accepted, named := range map[time.Duration]bool{-time.Minute: true, time.Minute: false} {
-		w.s.cfg.Accounts = restored{memory: w.db, restore: restore, accepted: restore.At.Add(accepted)}
+		w.s.cfg.History = restored{restore: restore, accepted: restore.At.Add(accepted)}
 		err := w.s.explainWrong(t.Context(), game.Errorf(wirepb.Code_LOGIN_WRONG, "Wrong name or password."))
 		if strings.Contains(err.Error(), restore.String()) != named {
 			t.Errorf("with a loss accepted %v after the restore: %v", accepted, err)

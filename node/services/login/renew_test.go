@@ -143,12 +143,12 @@ type tries struct {
 	away bool
 }
 
-func (s *tries) Try(_ context.Context, key string, _ time.Duration) (int64, error) {
+func (s *tries) Take(_ context.Context, key string, burst int, _ time.Duration) (bool, error) {
 	if s.away {
-		return 0, errAway
+		return false, errAway
 	}
 	s.n[key]++
-	return s.n[key], nil
+	return s.n[key] <= int64(burst), nil
 }
 
 func (s *tries) Forget(_ context.Context, key string) error {

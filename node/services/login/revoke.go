@@ -54,17 +54,11 @@ func (s *Service) expel(ctx context.Context, player game.PlayerID, logins ...sto
 // revokedLogins returns the families of an account's listed logins that the database knows to be revoked. A logout does not change
 // the list, and Config.Ended knows only recent revocations.
 func (s *Service) revokedLogins(ctx context.Context, a store.Account) ([]uint64, error) {
-	store, ok := s.cfg.Accounts.(interface {
-		RevokedFamilies(context.Context, game.PlayerID, []uint64) ([]uint64, error)
-	})
-	if !ok {
-		return nil, nil
-	}
 	var families []uint64
 	for _, l := range a.Logins {
 		families = append(families, l.Family)
 	}
-	return store.RevokedFamilies(ctx, a.Player, families)
+	return s.cfg.Accounts.RevokedFamilies(ctx, a.Player, families)
 }
 
 // without returns the logins that have none of the families.

@@ -11,22 +11,18 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// banned returns the refusal for a banned account, with the ban's end if the store records one.
+// banned returns the refusal for a banned account, with the ban's end if it has one.
 func (s *Service) banned(ctx context.Context, a store.Account) error {
+	ban, err := s.cfg.Accounts.BanOf(ctx, a.Player)
+	if err == nil && ban.Player == 0 && a.Owner != 0 {
+		ban, err = s.cfg.Accounts.BanOf(ctx, a.Owner)
+	}
+	if err != nil {
+		return err
+	}
 	ends := int64(token.Indefinite)
-	if bans, ok := s.cfg.Accounts.(interface {
-		BanOf(context.Context, game.PlayerID) (store.Ban, error)
-	}); ok {
-		ban, err := bans.BanOf(ctx, a.Player)
-		if err == nil && ban.Player == 0 && a.Owner != 0 {
-			ban, err = bans.BanOf(ctx, a.Owner)
-		}
-		if err != nil {
-			return err
-		}
-		if !ban.Until.IsZero() {
-			ends = ban.Until.UnixMilli()
-		}
+	if !ban.Until.IsZero() {
+		ends = ban.Until.UnixMilli()
 	}
 	return game.Errorf(wirepb.Code_BANNED, "%s", token.BanDetail(ends))
 }

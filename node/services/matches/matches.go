@@ -1,7 +1,7 @@
 // Package matches is the players' side of correspondence matches: it answers match.list, match.result, match.seen and match.talk
 // on a player's home node, stores the chat of matches, and delivers the shards' notices.
 //
-//	s, err := matches.New(matches.Config{Results: store, Pool: pool, Call: call, …})
+//	s, err := matches.New(matches.Config{Results: db.Matches, History: db.History, Pool: pool, Call: call, …})
 //	dispatch.Handle("match.list", s.List)
 //
 // It keeps only rate limits, and its store cannot read a checkpoint. node/host wires it.
@@ -26,7 +26,6 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/runtime/home"
 	"teahouse/node/runtime/memo"
-	"teahouse/node/storage/restore"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -41,7 +40,7 @@ const (
 	stepWithin = time.Second
 )
 
-// Store has the chat of matches, the players that have left them, and all their results; see gormstore.Store.
+// Store has the chat of matches, the players that have left them, and all their results; see gormstore.MatchStore.
 type Store interface {
 	PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]store.MatchResult, error)
 	PastMatch(context.Context, game.PlayerID, game.TableID) (store.MatchResult, error)
@@ -56,6 +55,7 @@ type Store interface {
 type Config struct {
 	Results store.MatchResults
 	Store   Store
+	History store.History
 	Chat    Chat
 	Pool    home.Pool
 	// Call asks the leader of a group, and retries until ctx ends.
@@ -119,10 +119,8 @@ func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 // restoredTo returns the Unix time, in ms, to which a recent restore has rolled the cluster's data back. It returns 0 if there was no
 // such restore, or if the player was created after it.
 func (s *Service) restoredTo(player game.PlayerID) int64 {
-	if history, ok := s.cfg.Results.(restore.History); ok {
-		if r, recent := history.Restores().Recent(time.Now()); recent && state.CreatedBefore(player, r.Generation) {
-			return r.To.UnixMilli()
-		}
+	if r, recent := s.cfg.History.Restores().Recent(time.Now()); recent && state.CreatedBefore(player, r.Generation) {
+		return r.To.UnixMilli()
 	}
 	return 0
 }

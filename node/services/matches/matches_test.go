@@ -56,7 +56,7 @@ func TestListDegrades(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			s, err := New(Config{
-				Results: c.results, Pool: pool{},
+				Results: c.results, History: storetest.NoRestores{}, Pool: pool{},
 				Call: func(ctx context.Context, group game.GroupID, _ string, _, reply proto.Message) error {
 					if group == c.silent {
 						<-ctx.Done()
@@ -98,7 +98,7 @@ func TestNoticeReachesAPlayerWhoHasJustLoggedIn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		began, told := time.Now(), make(chan game.PlayerID, 9)
 		s, err := New(Config{
-			Pool: pool{},
+			History: storetest.NoRestores{}, Pool: pool{},
 			Online: func(context.Context, []game.PlayerID) map[game.PlayerID]linkpb.Doing {
 				online := map[game.PlayerID]linkpb.Doing{1: linkpb.Doing_PLAYING}
 				for player, after := range map[game.PlayerID]time.Duration{2: 250 * time.Millisecond, 3: time.Second} {

@@ -7,7 +7,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/storage/restore"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
@@ -71,14 +70,12 @@ func (s *Service) Result(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 
 // explainMissing returns the refusal for a match of which the player has no result.
 func (s *Service) explainMissing(ctx context.Context, match game.TableID) error {
-	if history, ok := s.cfg.Results.(restore.History); ok {
-		r, err := history.Lost(ctx, match)
-		if err == nil {
-			return game.Errorf(wirepb.Code_TABLE_GONE, "%s", r.Loss())
-		}
-		if !errors.Is(err, store.ErrNotFound) {
-			return err
-		}
+	r, err := s.cfg.History.Lost(ctx, match)
+	if err == nil {
+		return game.Errorf(wirepb.Code_TABLE_GONE, "%s", r.Loss())
+	}
+	if !errors.Is(err, store.ErrNotFound) {
+		return err
 	}
 	return game.Errorf(wirepb.Code_NOT_FOUND, "you have no result of match %d", uint64(match))
 }

@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -47,7 +48,7 @@ func TestFinishedMatchStaysReadable(t *testing.T) {
 	}
 	summary := encode(&wirepb.Match{Id: 5, Game: "gomoku", Places: []uint32{1, 2}, RatingChange: proto.Int64(-9)})
 	store := &pastStore{result: store.MatchResult{Match: 5, Players: []game.PlayerID{8, 7}, Summary: summary}}
-	s, err := New(Config{Store: store, Pool: pool{}})
+	s, err := New(Config{Store: store, History: storetest.NoRestores{}, Pool: pool{}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/pkg/store/storetest"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -43,7 +44,7 @@ func inChatRoom(t *testing.T, r *chatRoom, test func()) {
 		r.T, r.sent = t, make(chan string, 100)
 		var err error
 		r.service, err = New(Config{
-			Store: r, Pool: pool{}, Call: r.call,
+			Store: r, History: storetest.NoRestores{}, Pool: pool{}, Call: r.call,
 			Online: func(_ context.Context, players []game.PlayerID) map[game.PlayerID]linkpb.Doing {
 				return map[game.PlayerID]linkpb.Doing{players[0]: linkpb.Doing_IDLE}
 			},

@@ -1,7 +1,7 @@
 // Package people implements friends with their presence, invitations, public profiles and operators' announcements: the methods
 // friend.*, player.profile and news.list.
 //
-//	s, err := people.New(people.Config{People: store, News: store, Results: store, Find: find, Names: names, Pool: pool, Tell: tell})
+//	s, err := people.New(people.Config{People: db.People, News: db.People, Results: db.Results, Pool: pool, Tell: tell, …})
 //	handler := s.Handlers()["friend.list"]
 //	s.Moved(player, wirepb.Friend_PLAYING) // notifies the player's friends
 //
@@ -46,11 +46,10 @@ const (
 	withinPush = 3 * time.Second
 )
 
-// Results is the part of game.Results that a profile shows.
+// Results has the totals and hands that a profile shows.
 type Results interface {
 	Hands(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]store.HandLine, error)
 	Profile(ctx context.Context, player game.PlayerID) (store.Profile, error)
-	Standings(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error)
 }
 
 type Config struct {
@@ -59,6 +58,8 @@ type Config struct {
 	Results Results      // required
 	Pool    home.Pool    // required
 	Names   home.Names   // required
+	// Standings is store.Standings.Standings. Required.
+	Standings func(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error)
 	// Find returns the player whose account has a name, else game.ErrNotFound. Required.
 	Find func(ctx context.Context, name string) (game.PlayerID, error)
 	// FriendsOf returns the friends of several players, without open requests. Default: one call of People.Friends for each player.
@@ -96,7 +97,7 @@ type Service struct {
 
 // New validates cfg and returns a Service.
 func New(cfg Config) (*Service, error) {
-	if cfg.People == nil || cfg.News == nil || cfg.Results == nil || cfg.Names.Remembered == nil || cfg.Names.Stored == nil || cfg.Find == nil {
+	if cfg.People == nil || cfg.News == nil || cfg.Results == nil || cfg.Standings == nil || cfg.Names.Remembered == nil || cfg.Names.Stored == nil || cfg.Find == nil {
 		return nil, errors.New("people: people, news, results, names and find are required")
 	}
 	if cfg.Public == nil {
@@ -361,7 +362,7 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no player has this ID")
 	}
 	answer := &wirepb.PersonReply{Player: want.Player, Name: name, Rating: p.Rating, Score: p.Score, Hands: p.Hands}
-	standings, err := s.cfg.Results.Standings(ctx, []game.PlayerID{other}, 1<<30) // a first day far in the future: no daily gains are needed
+	standings, err := s.cfg.Standings(ctx, []game.PlayerID{other}, 1<<30) // a first day far in the future: no daily gains are needed
 	if err != nil {
 		return nil, err
 	}

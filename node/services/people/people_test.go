@@ -46,11 +46,11 @@ func (r *rig) News(ctx context.Context, now time.Time, limit int) ([]store.Annou
 	if r.away {
 		return nil, errors.New("away")
 	}
-	return r.store.News(ctx, now, limit)
+	return r.store.People.News(ctx, now, limit)
 }
 
 func (r *rig) Announce(ctx context.Context, a store.Announcement) (store.Announcement, error) {
-	return r.store.Announce(ctx, a)
+	return r.store.People.Announce(ctx, a)
 }
 
 func newRig(t *testing.T) *rig {
@@ -59,13 +59,13 @@ func newRig(t *testing.T) *rig {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { db.Close() })
-	if err := db.Migrate(t.Context()); err != nil {
+	if err := db.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	r := &rig{t: t, store: db, here: make(map[game.PlayerID]wirepb.Friend_Presence), now: time.Date(2026, 5, 4, 3, 2, 1, 0, time.UTC)}
 	r.Service, err = New(Config{
-		People: db, News: r, Results: db, Pool: pool{}, Now: func() time.Time { return r.now },
-		Names: home.Names{Stored: db.Names, Remembered: home.Each(func(p game.PlayerID) string {
+		People: db.People, News: r, Results: db.Results, Standings: db.Standings.Standings, Pool: pool{}, Now: func() time.Time { return r.now },
+		Names: home.Names{Stored: db.Standings.Names, Remembered: home.Each(func(p game.PlayerID) string {
 			if p > 100 {
 				return ""
 			}
@@ -231,7 +231,7 @@ func TestFriends(t *testing.T) {
 // Replies reveal neither which names exist nor which players have blocked the caller, and a rate limit prevents trying all names.
 func TestNobodyIsEnumerated(t *testing.T) {
 	r := newRig(t)
-	if err := r.store.Block(t.Context(), 9, 7, true, 9, r.now); err != nil {
+	if err := r.store.People.Block(t.Context(), 9, 7, true, 9, r.now); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []*wirepb.AskFriendRequest{{Name: "zhou"}, {Name: "nobody"}, {Player: 9}, {Player: 1 << 60}} {
@@ -253,7 +253,7 @@ func TestNobodyIsEnumerated(t *testing.T) {
 
 func TestNothingReachesABlockedPlayer(t *testing.T) {
 	r := newRig(t)
-	if err := r.store.Block(t.Context(), 7, 8, true, 9, r.now); err != nil {
+	if err := r.store.People.Block(t.Context(), 7, 8, true, 9, r.now); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []*wirepb.AskFriendRequest{{Name: "zhou"}, {Player: 8}} {
@@ -279,7 +279,7 @@ func TestAFriendRequestFailsWhileTheDatabaseIsDown(t *testing.T) {
 func TestPerson(t *testing.T) {
 	r := newRig(t)
 	for i, queue := range []string{"standard", "practice", "standard"} {
-		err := r.store.Settle(t.Context(), store.HandResult{
+		err := r.store.Results.Settle(t.Context(), store.HandResult{
 			Key: store.HandKey{Cluster: "c", Table: game.MakeTableID(1, uint64(i+1)), Hand: 1}, Game: "mahjong", Queue: queue, Mode: "xuezhan", Practice: queue == "practice",
 			Players: []game.PlayerID{8, 0}, Names: []string{"zhou", "bot"}, Scores: []int64{int64(i + 1), -int64(i + 1)}, Totals: []int64{int64(i + 1), -int64(i + 1)},
 			Last: true, Finished: r.now,

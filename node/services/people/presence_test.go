@@ -11,7 +11,6 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
-	"teahouse/pkg/store/gormstore"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -20,7 +19,7 @@ type fullPool struct{}
 func (fullPool) Submit(func()) error { return errors.New("full") }
 
 // oneFriend is a slow store in which every player has one friend.
-type oneFriend struct{ *gormstore.Store }
+type oneFriend struct{ store.People }
 
 func (oneFriend) Friends(context.Context, game.PlayerID) ([]store.Friendship, error) {
 	time.Sleep(time.Millisecond)

@@ -22,14 +22,6 @@ const (
 	memberBatch = 500
 )
 
-// Inspector lets the keeper compare leaderboards with the database. Boards that implement it are audited continuously.
-type Inspector interface {
-	// Entries returns the board, player and value of every entry that the players have.
-	Entries(ctx context.Context, players []game.PlayerID) ([]store.BoardUpdate, error)
-	// Members scans all boards for players, about limit at a time. A scan begins and ends with the cursor "".
-	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
-}
-
 // audit is the progress of the comparison. In the zero value neither side is verified, which is how a new leader must start.
 type audit struct {
 	looks            int
@@ -58,21 +50,17 @@ func (a *audit) remember(players []game.PlayerID) {
 // verify does this look's share of the audit. Both scans advance every few looks. A scan that is not clean also advances for
 // auditFor, without the other one: the boards have many entries per player, so their scan is much the longer.
 func (k *Keeper) verify(ctx context.Context, term uint64) error {
-	boards, ok := k.boards.(Inspector)
-	if !ok {
-		return nil
-	}
 	a := &k.audit
 	a.looks++
 	routine := a.looks%auditEvery == 0
 	for until := time.Now().Add(auditFor); routine || !a.clean(); routine = false {
 		if routine || !a.database.clean {
-			if err := k.scanDatabase(ctx, term, boards); err != nil {
+			if err := k.scanDatabase(ctx, term); err != nil {
 				return err
 			}
 		}
 		if routine || !a.boards.clean {
-			if err := k.scanBoards(ctx, term, boards); err != nil {
+			if err := k.scanBoards(ctx, term); err != nil {
 				return err
 			}
 		}
@@ -84,7 +72,7 @@ func (k *Keeper) verify(ctx context.Context, term uint64) error {
 }
 
 // scanDatabase compares a batch from the database and a batch of recent players with their entries, and repairs what differs.
-func (k *Keeper) scanDatabase(ctx context.Context, term uint64, boards Inspector) error {
+func (k *Keeper) scanDatabase(ctx context.Context, term uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*batchTimeout)
 	defer cancel()
 	a, kept := &k.audit, k.kept().periods(k.now(), maxSeasons)
@@ -96,7 +84,7 @@ func (k *Keeper) scanDatabase(ctx context.Context, term uint64, boards Inspector
 		a.revisited = 0
 	}
 	recent := a.recent[a.revisited:min(a.revisited+fillBatch, len(a.recent))]
-	wrong, err := k.differing(ctx, boards, slices.Compact(slices.Sorted(slices.Values(slices.Concat(ranked, recent)))), kept)
+	wrong, err := k.differing(ctx, slices.Compact(slices.Sorted(slices.Values(slices.Concat(ranked, recent)))), kept)
 	if err != nil {
 		return err
 	}
@@ -114,10 +102,10 @@ func (k *Keeper) scanDatabase(ctx context.Context, term uint64, boards Inspector
 }
 
 // scanBoards takes a batch of players from the boards, and removes those that have no standing in the database.
-func (k *Keeper) scanBoards(ctx context.Context, term uint64, boards Inspector) error {
+func (k *Keeper) scanBoards(ctx context.Context, term uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*batchTimeout)
 	defer cancel()
-	members, cursor, err := boards.Members(ctx, k.audit.cursor, memberBatch)
+	members, cursor, err := k.boards.Members(ctx, k.audit.cursor, memberBatch)
 	if err != nil {
 		return err
 	}
@@ -143,7 +131,7 @@ func (k *Keeper) scanBoards(ctx context.Context, term uint64, boards Inspector) 
 }
 
 // differing returns the players whose entries are not what the database says.
-func (k *Keeper) differing(ctx context.Context, boards Inspector, players []game.PlayerID, kept []season) ([]game.PlayerID, error) {
+func (k *Keeper) differing(ctx context.Context, players []game.PlayerID, kept []season) ([]game.PlayerID, error) {
 	if len(players) == 0 {
 		return nil, nil
 	}
@@ -151,7 +139,7 @@ func (k *Keeper) differing(ctx context.Context, boards Inspector, players []game
 	if err != nil {
 		return nil, err
 	}
-	found, err := boards.Entries(ctx, players)
+	found, err := k.boards.Entries(ctx, players)
 	if err != nil {
 		return nil, err
 	}

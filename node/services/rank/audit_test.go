@@ -12,10 +12,7 @@ import (
 	"teahouse/pkg/store"
 )
 
-// inspected is a memory that can be audited.
-type inspected struct{ *memory }
-
-func (m inspected) Entries(_ context.Context, players []game.PlayerID) (all []store.BoardUpdate, _ error) {
+func (m *memory) Entries(_ context.Context, players []game.PlayerID) (all []store.BoardUpdate, _ error) {
 	for _, p := range players {
 		if value, ok := m.points[p]; ok {
 			all = append(all, store.BoardUpdate{Board: "points/", Player: p, Value: value})
@@ -24,19 +21,13 @@ func (m inspected) Entries(_ context.Context, players []game.PlayerID) (all []st
 	return all, nil
 }
 
-func (m inspected) Members(_ context.Context, cursor string, limit int) ([]game.PlayerID, string, error) {
+func (m *memory) Members(_ context.Context, cursor string, limit int) ([]game.PlayerID, string, error) {
 	after, _ := strconv.ParseUint(cursor, 10, 64)
 	all := slices.DeleteFunc(slices.Sorted(maps.Keys(m.points)), func(p game.PlayerID) bool { return uint64(p) <= after })
 	if len(all) <= limit {
 		return all, "", nil
 	}
 	return all[:limit], strconv.FormatUint(uint64(all[limit-1]), 10), nil
-}
-
-func (r *rig) auditor() *Keeper {
-	k := r.keeper()
-	k.boards = inspected{r.boards}
-	return k
 }
 
 func TestConvergesWhateverTheMarkSays(t *testing.T) {
@@ -61,11 +52,11 @@ func TestConvergesWhateverTheMarkSays(t *testing.T) {
 					r.db.change(p + 1)
 				}
 				clear(r.db.changed)
-				k := r.auditor()
+				k := r.keeper()
 				r.db.change(900, players+1)
 				r.looks(k, "before", 1)
 				if c.lose(r); c.newLeader {
-					k = r.auditor()
+					k = r.keeper()
 				}
 				for range c.looks {
 					if err := k.look(t.Context()); err != nil {
@@ -83,31 +74,31 @@ func TestConvergesWhateverTheMarkSays(t *testing.T) {
 func TestAuditLeavesCorrectBoardsAlone(t *testing.T) {
 	r := newRig(t)
 	r.db.change(1, 2, 3)
-	k := r.auditor()
+	k := r.keeper()
 	r.looks(k, "before", 1)
 	writes := r.boards.writes
 	for range 3 * auditEvery {
 		r.looks(k, "idle", 1)
 	}
 	r.db.change(2) // settled between a look's write and its audit
-	if err := k.scanDatabase(t.Context(), r.term, inspected{r.boards}); err != nil || r.boards.writes != writes || k.repaired.Load() != 0 {
+	if err := k.scanDatabase(t.Context(), r.term); err != nil || r.boards.writes != writes || k.repaired.Load() != 0 {
 		t.Errorf("%d writes, %d repairs, %v", r.boards.writes-writes, k.repaired.Load(), err)
 	}
 }
 
 // manyBoards has each player on several boards, and counts the players that are looked up.
 type manyBoards struct {
-	inspected
+	*memory
 	boards, lookups int
 }
 
 func (m *manyBoards) Entries(ctx context.Context, players []game.PlayerID) ([]store.BoardUpdate, error) {
 	m.lookups += len(players)
-	return m.inspected.Entries(ctx, players)
+	return m.memory.Entries(ctx, players)
 }
 
 func (m *manyBoards) Members(ctx context.Context, cursor string, limit int) ([]game.PlayerID, string, error) {
-	players, next, err := m.inspected.Members(ctx, cursor, limit)
+	players, next, err := m.memory.Members(ctx, cursor, limit)
 	if next == "" && m.boards > 1 {
 		m.boards--
 		next = "0"
@@ -122,8 +113,8 @@ func TestNewLeaderLooksUpEachPlayerOnce(t *testing.T) {
 		for p := range game.PlayerID(players) {
 			r.db.change(p + 1)
 		}
-		r.looks(r.auditor(), "before", 1)
-		boards := &manyBoards{inspected: inspected{r.boards}, boards: 20}
+		r.looks(r.keeper(), "before", 1)
+		boards := &manyBoards{memory: r.boards, boards: 20}
 		k := r.keeper()
 		k.boards = boards
 		if err := k.look(t.Context()); err != nil || !k.audit.clean() || boards.boards != 1 || boards.lookups != players {

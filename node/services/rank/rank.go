@@ -9,7 +9,7 @@
 // UNAVAILABLE. When Redis returns, the changes are written, or everything if it has lost data. Without the database, leaderboards are
 // served as they are, without names.
 //
-// The keeper also compares both sides continuously (see Inspector), so the boards converge after either side loses data or goes
+// The keeper also compares both sides continuously (see audit.go), so the boards converge after either side loses data or goes
 // back in time.
 //
 // The package reaches Redis and the database only through interfaces. node/host wires it.

@@ -203,13 +203,12 @@ func (s *Sender) deliver(ctx context.Context, e store.Webhook, users subjects) a
 
 // withView loads an event's final view. The outbox lists events without it, because a batch of views would take too much memory.
 func (s *Sender) withView(ctx context.Context, e store.Webhook) (store.Webhook, error) {
-	rounds, ok := s.cfg.Outbox.(store.Rounds)
-	if !ok || e.Result.ViewFormat == "" {
+	if e.Result.ViewFormat == "" {
 		return e, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, deliverWithin)
 	defer cancel()
-	return rounds.RoundEvent(ctx, e.Table)
+	return s.cfg.Outbox.RoundEvent(ctx, e.Table)
 }
 
 var errTooLarge = errors.New("HTTP 413")

@@ -17,7 +17,6 @@ import (
 // oneRound is an outbox with one event.
 type oneRound struct {
 	store.Webhooks
-	store.Rounds
 	event store.Webhook
 }
 

@@ -133,7 +133,7 @@ func (t *taking) round(ctx context.Context) (o outcome, err error) {
 		return o, err
 	}
 	t.at = time.Now()
-	if err := t.db.Snapshot(ctx, t.file, t.Out); err != nil {
+	if err := t.db.Schema.Snapshot(ctx, t.file, t.Out); err != nil {
 		return o, err
 	}
 	t.saved, err = gormstore.ReadSaved(ctx, t.file)

@@ -60,22 +60,12 @@ type Config struct {
 	Logger *slog.Logger     // default none
 }
 
-// extendedNames is what conditional writes, CORS and multipart checksums need beyond game.Buckets; gormstore.Store documents the methods.
-// With a Config.Names that lacks them, those requests get NotImplemented.
-type extendedNames interface {
-	PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error
-	RemoveCurrent(ctx context.Context, object uint64, gone time.Time) error
-	PartPieces(ctx context.Context, part uint64) ([]store.Piece, error)
-	SetBucketCORS(ctx context.Context, bucket uint64, document string) error
-}
-
 // Server is safe for concurrent use.
 type Server struct {
-	cfg      Config
-	extended extendedNames                       // cfg.Names if it has these methods, otherwise nil
-	places   *memo.Cache[version, []store.Piece] // piece lists of objects, which never change
-	book     bucketCache
-	memory   memory
+	cfg    Config
+	places *memo.Cache[version, []store.Piece] // piece lists of objects, which never change
+	book   bucketCache
+	memory memory
 
 	sweeping sync.Mutex
 	spared   map[uint64]time.Time // the expiry of each upload that the last Sweep has spared
@@ -115,8 +105,7 @@ func New(cfg Config) (*Server, error) {
 	places := memo.New(memo.Options[version, []store.Piece]{
 		MaximumWeight: known, Weigher: func(v version, all []store.Piece) uint32 { return uint32(48*len(all)+len(v.tag)) + 100 },
 	})
-	extended, _ := cfg.Names.(extendedNames)
-	return &Server{cfg: cfg, extended: extended, places: places, book: bucketCache{fresh: fresh}, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
+	return &Server{cfg: cfg, places: places, book: bucketCache{fresh: fresh}, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
 }
 
 // Stats returns the current counters.

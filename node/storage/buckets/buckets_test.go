@@ -47,7 +47,7 @@ func newStores(t *testing.T, quota int64) *world {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { w.names.Close() })
-	if err := w.names.Migrate(t.Context()); err != nil {
+	if err := w.names.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return w
@@ -58,7 +58,7 @@ func newWorld(t *testing.T, quota int64) *world {
 	w := newStores(t, quota)
 	var err error
 	w.server, err = buckets.New(buckets.Config{
-		Names: w.names, Objects: w.objects, Leads: func() (uint64, bool) { return 1, true },
+		Names: w.names.Buckets, Objects: w.objects, Leads: func() (uint64, bool) { return 1, true },
 		Now: func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load()) * time.Second) },
 	})
 	if err != nil {

@@ -31,9 +31,6 @@ func (s *Server) verifyParts(a *request, wanted []wantedPart, there map[int]stor
 	if len(whole) == 0 && !slices.ContainsFunc(wanted, func(w wantedPart) bool { return len(w.Checksums) > 0 }) {
 		return nil
 	}
-	if s.extended == nil {
-		return unsupported("a checksum in CompleteMultipartUpload on this store")
-	}
 	encode := func(h hash.Hash) string { return base64.StdEncoding.EncodeToString(h.Sum(nil)) }
 	full, composite := make(map[string]hash.Hash), make(map[string]hash.Hash) // by algorithm: full hashes the bytes, composite the parts' checksums
 	for algorithm := range whole {
@@ -77,7 +74,7 @@ func (s *Server) verifyParts(a *request, wanted []wantedPart, there map[int]stor
 }
 
 func (s *Server) readPart(a *request, p store.Part, to io.Writer) error {
-	pieces, err := s.extended.PartPieces(a.r.Context(), p.ID)
+	pieces, err := s.cfg.Names.PartPieces(a.r.Context(), p.ID)
 	if err != nil {
 		return err
 	}

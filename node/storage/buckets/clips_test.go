@@ -99,7 +99,7 @@ func TestClips(t *testing.T) {
 	w.sweepAfter(7*24*3600 + 1)
 	w.clips(404, "8", "GET", other.ID, "")
 	w.sweepAfter(601)
-	if all, err := w.names.Buckets(t.Context()); err != nil || all[0].Used != 0 {
+	if all, err := w.names.Buckets.Buckets(t.Context()); err != nil || all[0].Used != 0 {
 		t.Errorf("after a week: %+v, %v", all, err)
 	}
 }

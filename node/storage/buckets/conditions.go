@@ -71,9 +71,6 @@ func (s *Server) checkWrite(a *request) (*store.Object, error) {
 	if match == nil && noneMatch == nil {
 		return nil, nil
 	}
-	if s.extended == nil {
-		return nil, unsupported("a conditional write on this store")
-	}
 	o, err := s.find(a)
 	switch {
 	case err == errNoKey && match == nil:
@@ -95,7 +92,7 @@ func (s *Server) commit(a *request, o store.Object, parts []uint64) error {
 	if previous == nil {
 		return s.cfg.Names.Publish(a.r.Context(), o, parts, o.At.Add(grace))
 	}
-	err = s.extended.PublishOver(a.r.Context(), o, parts, o.At.Add(grace), previous.ID)
+	err = s.cfg.Names.PublishOver(a.r.Context(), o, parts, o.At.Add(grace), previous.ID)
 	if errors.Is(err, store.ErrReplaced) {
 		if _, err := s.checkWrite(a); err != nil {
 			return err

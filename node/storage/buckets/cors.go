@@ -106,10 +106,7 @@ func (s *Server) deleteCORS(a *request) error {
 }
 
 func (s *Server) setCORS(a *request, document string) error {
-	if s.extended == nil {
-		return unsupported("CORS on this store")
-	}
-	err := s.extended.SetBucketCORS(a.r.Context(), a.in.ID, document)
+	err := s.cfg.Names.SetBucketCORS(a.r.Context(), a.in.ID, document)
 	if err == nil {
 		s.awaitCaches(a.r.Context())
 	}

@@ -88,7 +88,7 @@ func TestInterruptedUploadsReturnTheirQuota(t *testing.T) {
 
 // cutOff is a node's database, which the node can lose.
 type cutOff struct {
-	*gormstore.Store
+	*gormstore.BucketStore
 	lost atomic.Bool
 }
 
@@ -96,7 +96,7 @@ func (c *cutOff) RenewUpload(ctx context.Context, id uint64, ends time.Time) err
 	if c.lost.Load() {
 		return errors.New("no database")
 	}
-	return c.Store.RenewUpload(ctx, id, ends)
+	return c.BucketStore.RenewUpload(ctx, id, ends)
 }
 
 // undeletable is an object store with a node down.
@@ -107,10 +107,10 @@ func (undeletable) Delete(context.Context, blobstore.ID) error { return errors.N
 func TestUploadOfAFailedProcessReturnsItsQuota(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newStores(t, 0)
-		names, leads := &cutOff{Store: w.names}, func() (uint64, bool) { return 1, true }
+		names, leads := &cutOff{BucketStore: w.names.Buckets}, func() (uint64, bool) { return 1, true }
 		behind := func() time.Time { return time.Now().Add(-2 * time.Minute) }
 		receiver, _ := buckets.New(buckets.Config{Names: names, Objects: w.objects, Leads: leads, Now: behind})
-		leader, _ := buckets.New(buckets.Config{Names: w.names, Objects: undeletable{w.objects}, Leads: leads})
+		leader, _ := buckets.New(buckets.Config{Names: w.names.Buckets, Objects: undeletable{w.objects}, Leads: leads})
 		go leader.Run(t.Context())
 
 		frozenGateway := newStalledConn()

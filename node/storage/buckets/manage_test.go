@@ -14,7 +14,7 @@ import (
 // onlyBucket returns the world's one bucket.
 func (w *world) onlyBucket() store.Bucket {
 	w.Helper()
-	all, err := w.names.Buckets(w.Context())
+	all, err := w.names.Buckets.Buckets(w.Context())
 	if err != nil || len(all) != 1 {
 		w.Fatalf("%+v, %v", all, err)
 	}
@@ -32,7 +32,7 @@ func (w *world) operatorOfEarlierNode() operator.Buckets {
 			if err := json.NewDecoder(r.Body).Decode(&b); err != nil {
 				return nil, err
 			}
-			return httptest.NewRecorder().Result(), w.names.ChangeBucket(r.Context(), b, store.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
+			return httptest.NewRecorder().Result(), w.names.Buckets.ChangeBucket(r.Context(), b, store.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
 		}
 		return w.operator().Ask(r)
 	}}

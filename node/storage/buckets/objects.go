@@ -202,10 +202,8 @@ func (s *Server) remove(a *request, name string, tags []string) error {
 		return s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(grace))
 	case !matches(tags, o):
 		return errPrecondition
-	case s.extended == nil:
-		return unsupported("a conditional delete on this store")
 	}
-	return conflict(s.extended.RemoveCurrent(a.r.Context(), o.ID, s.cfg.Now().Add(grace)))
+	return conflict(s.cfg.Names.RemoveCurrent(a.r.Context(), o.ID, s.cfg.Now().Add(grace)))
 }
 
 // tagging answers that an object has no tags, which holds for all. The AWS CLI asks before a multipart copy.

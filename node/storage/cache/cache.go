@@ -1,6 +1,6 @@
 // Package cache keeps players' profiles and names in memory, because nodes read them repeatedly.
 //
-//	c, err := cache.New(cache.Config{Source: store, Tell: tellOtherNodes})
+//	c, err := cache.New(cache.Config{Profile: db.Results.Profile, Names: db.Standings.Names, Tell: tellOtherNodes})
 //	defer c.Close()
 //	p, err := c.Profile(ctx, player)
 //	c.Changed(players...) // after a hand is settled, or a name has changed
@@ -25,14 +25,10 @@ import (
 	"teahouse/pkg/store"
 )
 
-// Source is the store behind the cache.
-type Source interface {
-	Profile(context.Context, game.PlayerID) (store.Profile, error)
-	Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
-}
-
 type Config struct {
-	Source Source // required
+	// Profile and Names read the database. Required.
+	Profile func(context.Context, game.PlayerID) (store.Profile, error)
+	Names   func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 	// Tell invalidates players on the other nodes. It must not block. Required.
 	Tell     func([]game.PlayerID)
 	Size     int           // limit on cached players; default 50,000
@@ -62,7 +58,7 @@ type Stats struct {
 
 // New validates cfg and returns an empty cache.
 func New(cfg Config) (*Cache, error) {
-	if cfg.Source == nil || cfg.Tell == nil {
+	if cfg.Profile == nil || cfg.Names == nil || cfg.Tell == nil {
 		return nil, errors.New("cache: source and tell are required")
 	}
 	if cfg.Size < 0 || cfg.Lifetime < 0 {
@@ -95,7 +91,7 @@ func (c *Cache) Close() error {
 func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
 	// An entry that is invalidated while it loads is loaded again.
 	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (cachedProfile, error) {
-		p, err := c.cfg.Source.Profile(ctx, player)
+		p, err := c.cfg.Profile(ctx, player)
 		if errors.Is(err, store.ErrNotFound) { // cached too, because new players ask most often
 			return cachedProfile{}, nil
 		}
@@ -109,7 +105,7 @@ func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (store.Profil
 
 // Names returns the names of players. Unknown players are omitted.
 func (c *Cache) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
-	return c.names.BulkGet(ctx, players, c.cfg.Source.Names)
+	return c.names.BulkGet(ctx, players, c.cfg.Names)
 }
 
 // Changed invalidates players on all nodes.

@@ -60,7 +60,7 @@ func TestCache(t *testing.T) {
 	ctx := t.Context()
 	s := &source{score: map[game.PlayerID]int64{1: 1, 2: 2}}
 	var told []game.PlayerID
-	c, err := New(Config{Source: s, Tell: func(p []game.PlayerID) { told = append(told, p...) }})
+	c, err := New(Config{Profile: s.Profile, Names: s.Names, Tell: func(p []game.PlayerID) { told = append(told, p...) }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -129,7 +129,7 @@ func BenchmarkProfiles(b *testing.B) {
 		})
 	}
 	b.Run("otter", func(b *testing.B) {
-		c, err := New(Config{Source: s, Tell: func([]game.PlayerID) {}, Size: players / 10, Lifetime: time.Hour})
+		c, err := New(Config{Profile: s.Profile, Names: s.Names, Tell: func([]game.PlayerID) {}, Size: players / 10, Lifetime: time.Hour})
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -38,7 +38,7 @@ func newStore(t *testing.T) *gormstore.Store {
 	store, err := gormstore.Open(t.Context(), gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "t.db")})
 	must(t, err)
 	t.Cleanup(func() { store.Close() })
-	must(t, store.Migrate(t.Context()))
+	must(t, store.Schema.Migrate(t.Context()))
 	return store
 }
 
@@ -70,7 +70,7 @@ func (c *cluster) Carry(_ context.Context, m *coordpb.Carry) error {
 func start(t *testing.T, store *gormstore.Store, level uint32, logMs uint64, nodes ...*linkpb.Member) *cluster {
 	c := &cluster{t: t, store: store, state: state.New(), searching: logMs > 0, carries: -1}
 	c.saver = c.newSaver()
-	saved, err := Load(t.Context(), store, discard)
+	saved, err := Load(t.Context(), store.Carryover, discard)
 	must(t, err)
 	b := saved.Apply(coordinator.Birth{Members: nodes, Level: level, Log: logMs}, time.UnixMilli(today))
 	settings := state.Settings{Queues: state.WithCorrespondence(state.DefaultQueues())}.WithDefaults().Message(level)
@@ -86,7 +86,7 @@ func node(name, zone string) *linkpb.Member {
 }
 
 func (c *cluster) newSaver() *Saver {
-	return &Saver{Store: c.store, Coordinator: c, Leads: func() bool { return true }}
+	return &Saver{Store: c.store.Carryover, Coordinator: c, Leads: func() bool { return true }}
 }
 
 // do applies commands that must succeed, and returns the result of the last.
@@ -117,7 +117,7 @@ func (c *cluster) failOver() {
 }
 
 func (c *cluster) restorer() Restorer {
-	return Restorer{Store: c.store, Coordinator: c, Logger: discard}
+	return Restorer{Store: c.store.Carryover, Accounts: c.store.Accounts, Outbox: c.store.Webhooks, Coordinator: c, Logger: discard}
 }
 
 // restored starts the cluster again from its database.
@@ -236,7 +236,7 @@ func TestChallengesAndTicketsReturn(t *testing.T) {
 	ticket := old.state.PlayerMatches(quitter.Player, today).Tickets[0].Ticket
 	old.do(&coordpb.Command{Body: &coordpb.Command_MatchCancel{MatchCancel: &coordpb.MatchCancel{Player: uint64(quitter.Player), Epoch: quitter.Epoch, Ticket: ticket}}})
 	old.save()
-	must(t, old.store.Ban(t.Context(), store.Ban{Player: banned.Player, Guest: true})) // the backup has the ban, but not its effects
+	must(t, old.store.Accounts.Ban(t.Context(), store.Ban{Player: banned.Player, Guest: true})) // the backup has the ban, but not its effects
 
 	c := old.restored()
 	if got, want := c.state.PlayerMatches(waiter.Player, today+5), old.state.PlayerMatches(waiter.Player, today+5); !proto.Equal(got, want) {
@@ -287,7 +287,7 @@ func TestAnInterruptedRestoreRepeatsNothing(t *testing.T) {
 func TestTheDatabaseCatchesUp(t *testing.T) {
 	c := start(t, newStore(t), versions.Levels().Max, 0, node("a", ""))
 	revision := func() int64 {
-		r, err := c.store.CarryoverRevision(t.Context())
+		r, err := c.store.Carryover.CarryoverRevision(t.Context())
 		must(t, err)
 		return r
 	}
@@ -303,22 +303,22 @@ func TestTheDatabaseCatchesUp(t *testing.T) {
 	}
 
 	// The database loses a write, or gets one from a former leader.
-	rows, err := c.store.Carried(t.Context(), gormstore.CarriedKey{Kind: state.CarriedChallenge}, 1)
+	rows, err := c.store.Carryover.Carried(t.Context(), gormstore.CarriedKey{Kind: state.CarriedChallenge}, 1)
 	must(t, err)
 	stale := gormstore.Carried{CarriedKey: gormstore.CarriedKey{Kind: state.CarriedTicket, ID: 1}, Data: []byte{0xff}}
-	_, err = c.store.ChangeCarried(t.Context(), saved, []gormstore.Carried{{CarriedKey: rows[0].CarriedKey}, stale})
+	_, err = c.store.Carryover.ChangeCarried(t.Context(), saved, []gormstore.Carried{{CarriedKey: rows[0].CarriedKey}, stale})
 	must(t, err)
-	must(t, c.store.SaveCarryover(t.Context(), gormstore.Carryover{Level: 3}))
+	must(t, c.store.Carryover.SaveCarryover(t.Context(), gormstore.Carryover{Level: 3}))
 	if n := c.restored().state.Counts(); n.MatchTickets != 1 {
 		t.Errorf("beside a damaged row, a restore gives %+v", n)
 	}
 	for range checkEvery {
 		c.save()
 	}
-	safeguards, err := c.store.Carryover(t.Context())
+	safeguards, err := c.store.Carryover.Carryover(t.Context())
 	must(t, err)
 	var kinds []int
-	must(t, eachPage(t.Context(), c.store, gormstore.CarriedKey{}, func(rows []gormstore.Carried) error {
+	must(t, eachPage(t.Context(), c.store.Carryover, gormstore.CarriedKey{}, func(rows []gormstore.Carried) error {
 		for _, row := range rows {
 			kinds = append(kinds, row.Kind)
 		}
@@ -340,21 +340,21 @@ func TestOnlyLostChallengesFail(t *testing.T) {
 	ctx, now := t.Context(), time.Now()
 	old := start(t, newStore(t), versions.Levels().Max, 0, node("a", ""))
 	bear := func() {
-		_, err := old.store.Bear(ctx, store.Birth{Cluster: "c", Created: now, Voters: []store.Server{{Name: "a", Level: versions.Levels().Max}}})
+		_, err := old.store.History.Bear(ctx, store.Birth{Cluster: "c", Created: now, Voters: []store.Server{{Name: "a", Level: versions.Levels().Max}}})
 		must(t, err)
 	}
 	bear()
-	old.store.EnableWebhooks()
+	old.store.Webhooks.EnableWebhooks()
 	p := old.guest()
 	old.challenge(p, "open", false)
 	old.save()
 	carried := old.state.PlayerMatches(p.Player, today).Challenges[0].Id
-	must(t, old.store.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: carried}, {ID: carried + 1}}))
-	_, err := old.store.Renew(ctx, now)
+	must(t, old.store.Webhooks.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: carried}, {ID: carried + 1}}))
+	_, err := old.store.History.Renew(ctx, now)
 	must(t, err)
 	bear()
 	must(t, old.restored().restorer().EndInterrupted(ctx, "c"))
-	events, err := old.store.DueWebhooks(ctx, time.Now(), 10)
+	events, err := old.store.Webhooks.DueWebhooks(ctx, time.Now(), 10)
 	must(t, err)
 	events = slices.DeleteFunc(events, func(e store.Webhook) bool { return e.Type != store.ChallengeEnded })
 	if len(events) != 1 || events[0].Result.Challenge.ID != carried+1 {

@@ -28,7 +28,7 @@ type Saved struct {
 }
 
 // Load reads the settings.
-func Load(ctx context.Context, store *gormstore.Store, log *slog.Logger) (s Saved, err error) {
+func Load(ctx context.Context, store *gormstore.CarryoverStore, log *slog.Logger) (s Saved, err error) {
 	s.safeguards, err = store.Carryover(ctx)
 	if err != nil {
 		return s, err
@@ -67,7 +67,9 @@ func decode(row gormstore.Carried, log *slog.Logger) *coordpb.Carried {
 
 // Restorer gives a restored cluster the records other than the settings. Only the coordinator's leader uses it.
 type Restorer struct {
-	Store       *gormstore.Store
+	Store       *gormstore.CarryoverStore
+	Accounts    *gormstore.AccountStore
+	Outbox      *gormstore.WebhookStore
 	Coordinator interface {
 		View() coordinator.View
 		Carry(context.Context, *coordpb.Carry) error
@@ -106,7 +108,7 @@ func (r Restorer) EndInterrupted(ctx context.Context, cluster string) error {
 	if err != nil {
 		return err
 	}
-	return r.Store.EndInterrupted(ctx, cluster, continuing)
+	return r.Outbox.EndInterrupted(ctx, cluster, continuing)
 }
 
 // each calls f with batches of the records from a kind on, unless the cluster's level allows none.
@@ -139,11 +141,11 @@ func (r Restorer) players(ctx context.Context, records []*coordpb.Carried) (part
 	}
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
-	names, _, err := r.Store.Identities(ctx, ids)
+	names, _, err := r.Accounts.Identities(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
-	gone, err := r.Store.Departed(ctx, ids)
+	gone, err := r.Accounts.Departed(ctx, ids)
 	for _, id := range ids {
 		parties = append(parties, &coordpb.ChallengeParty{Player: uint64(id), Name: names[id], Gone: slices.Contains(gone, id)})
 	}

@@ -36,7 +36,7 @@ type Coordinator interface {
 
 // Saver writes the records that differ from the database's. One goroutine uses it.
 type Saver struct {
-	Store       *gormstore.Store
+	Store       *gormstore.CarryoverStore
 	Coordinator Coordinator
 	Leads       func() bool // whether this node serves the coordinator as its leader
 
@@ -192,7 +192,7 @@ func batches(rows []gormstore.Carried) iter.Seq[[]gormstore.Carried] {
 }
 
 // eachPage calls f with the rows after a key, in order.
-func eachPage(ctx context.Context, store *gormstore.Store, after gormstore.CarriedKey, f func([]gormstore.Carried) error) error {
+func eachPage(ctx context.Context, store *gormstore.CarryoverStore, after gormstore.CarriedKey, f func([]gormstore.Carried) error) error {
 	for {
 		rows, err := store.Carried(ctx, after, batchRows)
 		if err != nil || len(rows) == 0 {

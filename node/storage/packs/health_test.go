@@ -17,7 +17,7 @@ import (
 
 // endless is a database that always has an old record to pack.
 type endless struct {
-	*gormstore.Store
+	*gormstore.PackStore
 	fails *atomic.Bool
 }
 
@@ -46,7 +46,7 @@ func TestPackingReportsItsTroubles(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var jobs duty.Ledger
 		var fails, follows atomic.Bool
-		k, err := New(Config{Packs: endless{r.db, &fails}, Objects: sink{r.folder}, Leads: func() (uint64, bool) { return 1, !follows.Load() }})
+		k, err := New(Config{Packs: endless{r.db.Packs, &fails}, Objects: sink{r.folder}, Leads: func() (uint64, bool) { return 1, !follows.Load() }})
 		if err != nil {
 			t.Fatal(err)
 		}

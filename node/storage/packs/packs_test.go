@@ -41,16 +41,16 @@ func (f *faults) call(do func() error) error {
 
 // database and objects are the real ones, with faults.
 type database struct {
-	*gormstore.Store
+	*gormstore.PackStore
 	*faults
 }
 
 func (d database) Packed(ctx context.Context, term uint64, p store.Pack, at []store.InPack) error {
-	return d.call(func() error { return d.Store.Packed(ctx, term, p, at) })
+	return d.call(func() error { return d.PackStore.Packed(ctx, term, p, at) })
 }
 
 func (d database) Forget(ctx context.Context, term uint64, object [32]byte) error {
-	return d.call(func() error { return d.Store.Forget(ctx, term, object) })
+	return d.call(func() error { return d.PackStore.Forget(ctx, term, object) })
 }
 
 type objects struct {
@@ -87,10 +87,10 @@ func newRig(t *testing.T) *rig {
 	})
 	if err == nil {
 		t.Cleanup(func() { r.db.Close() })
-		err = r.db.Migrate(t.Context())
+		err = r.db.Schema.Migrate(t.Context())
 	}
 	if err == nil {
-		_, err = r.db.Bear(t.Context(), store.Birth{Cluster: "c", Created: time.Now().Add(-time.Hour)})
+		_, err = r.db.History.Bear(t.Context(), store.Birth{Cluster: "c", Created: time.Now().Add(-time.Hour)})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -106,7 +106,7 @@ func newRig(t *testing.T) *rig {
 func (r *rig) begin() {
 	var err error
 	r.Keeper, err = New(Config{
-		Packs: database{r.db, &r.faults}, Objects: objects{r.folder, &r.faults}, Place: "folder", Hands: 5,
+		Packs: database{r.db.Packs, &r.faults}, Objects: objects{r.folder, &r.faults}, Place: "folder", Hands: 5,
 		Leads: func() (uint64, bool) { return r.term, true }, Now: func() time.Time { return time.Now().Add(r.ahead) },
 	})
 	if err != nil {
@@ -124,7 +124,7 @@ func (r *rig) play(n int) {
 			Archive: fmt.Appendf(nil, "%d %s", i, strings.Repeat("tile ", 100)), Last: true, Practice: true, Finished: time.Now().Add(r.ahead),
 		}
 		h.Hash = sha256.Sum256(h.Archive)
-		if err := r.db.Settle(r.t.Context(), h); err != nil {
+		if err := r.db.Results.Settle(r.t.Context(), h); err != nil {
 			r.t.Fatal(err)
 		}
 		r.hands = append(r.hands, h)
@@ -135,11 +135,11 @@ func (r *rig) play(n int) {
 func (r *rig) audit() (waiting int) {
 	r.t.Helper()
 	for _, h := range r.hands {
-		if got, err := r.db.Archive(r.t.Context(), h.Key, 2); err != nil || !bytes.Equal(got, h.Archive) {
+		if got, err := r.db.Results.Archive(r.t.Context(), h.Key, 2); err != nil || !bytes.Equal(got, h.Archive) {
 			r.t.Errorf("archive of %v: %q, %v", h.Key, got, err)
 		}
 	}
-	left, err := r.db.Unpacked(r.t.Context(), 1000)
+	left, err := r.db.Packs.Unpacked(r.t.Context(), 1000)
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -240,7 +240,7 @@ func TestCompare(t *testing.T) {
 	storedAt(time.Now())
 	check("after the grace", 2, 1, 0)
 
-	packs, err := r.db.Packs(t.Context(), [32]byte{}, 9)
+	packs, err := r.db.Packs.Packs(t.Context(), [32]byte{}, 9)
 	if err != nil || len(packs) != 2 {
 		t.Fatal(packs, err)
 	}
@@ -257,7 +257,7 @@ func TestCompare(t *testing.T) {
 
 	// Expired archives are deleted from the database, then from the store. After a failure in between, the next reconciliation finishes.
 	r.ahead = 100 * 24 * time.Hour
-	if _, err := r.db.Expire(t.Context(), store.Expiry{What: store.OldArchives, Before: time.Now().Add(r.ahead), Limit: 100, Term: r.term}); err != nil {
+	if _, err := r.db.Retention.Expire(t.Context(), store.Expiry{What: store.OldArchives, Before: time.Now().Add(r.ahead), Limit: 100, Term: r.term}); err != nil {
 		t.Fatal(err)
 	}
 	r.faults = faults{at: 2}
@@ -266,7 +266,7 @@ func TestCompare(t *testing.T) {
 	}
 	r.begin()
 	check("after retention", 0, 2, 0)
-	if packs, err := r.db.Packs(t.Context(), [32]byte{}, 9); err != nil || len(packs) != 0 {
+	if packs, err := r.db.Packs.Packs(t.Context(), [32]byte{}, 9); err != nil || len(packs) != 0 {
 		t.Errorf("packs %+v, %v", packs, err)
 	}
 }
@@ -337,7 +337,7 @@ func TestReplaced(t *testing.T) {
 	r := newRig(t)
 	r.play(5)
 	r.ahead = 2 * time.Hour
-	if err := r.db.Reign(t.Context(), 2); err != nil {
+	if err := r.db.Retention.Reign(t.Context(), 2); err != nil {
 		t.Fatal(err)
 	}
 	if err := r.moveAll(); !errors.Is(err, store.ErrReplaced) || r.audit() != 5 {

@@ -9,7 +9,7 @@ import (
 
 // sized is a database whose archives have one size, and that fails to return more than most of them at once.
 type sized struct {
-	*gormstore.Store
+	*gormstore.PackStore
 	record      []byte
 	most, calls int
 }

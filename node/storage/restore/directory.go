@@ -20,16 +20,10 @@ import (
 // checkpointWithin is a margin: a match that started up to this long before a database dump may have no checkpoint in it.
 const checkpointWithin = time.Hour
 
-// History is what the database knows about its restores; see gormstore.Store.
-type History interface {
-	Restores() store.Restores
-	Lost(context.Context, game.TableID) (store.Restore, error)
-}
-
 // Directory answers the gateways' calls about matches that have moved, or that a restore has lost. All fields but Successor are required.
 type Directory struct {
 	Restorer   *Restorer
-	History    History
+	History    store.History
 	MatchTable func(game.TableID) (table game.TableID, open bool) // the table of an open match; 0 = it waits for a restore
 	Successor  func(game.TableID) game.TableID                    // the current table of a transferred match, or 0
 	Notify     func(game.PlayerID, *wirepb.MatchChanged)

@@ -21,6 +21,8 @@ type history struct{ to time.Time }
 
 func (h history) Restores() store.Restores { return store.Restores{{Generation: 100, To: h.to}} }
 
+func (history) LossAccepted(context.Context) (time.Time, error) { return time.Time{}, nil }
+
 func (h history) Lost(_ context.Context, match game.TableID) (store.Restore, error) {
 	if match == 3 {
 		return store.Restore{}, store.ErrNotFound

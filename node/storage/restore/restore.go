@@ -1,7 +1,7 @@
 // Package restore brings correspondence matches back from their checkpoints: all of them after `database renew`, and those of a
 // shard after `admin lost`.
 //
-//	r := restore.New(restore.Config{Cluster: id, Store: store, Coordinator: coord, Leads: leads, Logger: log})
+//	r := restore.New(restore.Config{Cluster: id, Matches: db.Matches, Accounts: db.Accounts, Coordinator: coord, …})
 //	err := r.Run(ctx) // on every node; the coordinator's leader works
 //
 // The coordinator's log says what is left to do, so the next leader continues. Only the reasons of failures and the pauses
@@ -50,13 +50,17 @@ const (
 // Lost is the reason that players get for a match that was lost before its first checkpoint.
 const Lost = "The match was lost in a server failure."
 
-// Store is the database.
-type Store interface {
+// Matches has the checkpoints and results of correspondence matches; see store.Checkpoints.
+type Matches interface {
 	OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) ([]store.Checkpoint, error)
 	FinishMatch(ctx context.Context, cluster string, result store.MatchResult) error
-	VoidRound(ctx context.Context, r store.VoidedRound) error
-	// Departed returns the deleted and the banned players among these.
+}
+
+// Accounts knows which players cannot continue their matches.
+type Accounts interface {
+	// Departed returns the deleted and the banned players among these, and Suspended those whose ban has an end.
 	Departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
+	Suspended(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
 }
 
 // Coordinator is this node's replica of the coordinator. coordinator.Coordinator documents the methods.
@@ -73,7 +77,9 @@ type Coordinator interface {
 // Config describes a Restorer. All fields but Carry are required.
 type Config struct {
 	Cluster     string
-	Store       Store
+	Matches     Matches
+	Accounts    Accounts
+	VoidRound   func(context.Context, store.VoidedRound) error
 	Coordinator Coordinator
 	Leads       func() bool // whether this node serves the coordinator as its leader
 	Logger      *slog.Logger
@@ -152,7 +158,7 @@ func (r *Restorer) search(ctx context.Context) error {
 func (r *Restorer) list(ctx context.Context, f func(context.Context, []store.Checkpoint) error) error {
 	for after := game.TableID(0); ; {
 		ctx, cancel := context.WithTimeout(ctx, stepWithin)
-		found, err := r.cfg.Store.OpenMatches(ctx, r.cfg.Cluster, after, page)
+		found, err := r.cfg.Matches.OpenMatches(ctx, r.cfg.Cluster, after, page)
 		if err == nil && len(found) > 0 {
 			err = f(ctx, found)
 		}
@@ -189,19 +195,13 @@ func (r *Restorer) steps(ctx context.Context, found []store.Checkpoint) (steps [
 	return steps, err
 }
 
-// suspensions is a Store that knows which bans have an end.
-type suspensions interface {
-	Suspended(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
-}
-
 // departed returns the players that resign at a restore. Those with a timed ban may return before their deadlines.
 func (r *Restorer) departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error) {
-	gone, err := r.cfg.Store.Departed(ctx, players)
-	store, ok := r.cfg.Store.(suspensions)
-	if err != nil || !ok {
+	gone, err := r.cfg.Accounts.Departed(ctx, players)
+	if err != nil {
 		return gone, err
 	}
-	suspended, err := store.Suspended(ctx, gone)
+	suspended, err := r.cfg.Accounts.Suspended(ctx, gone)
 	return slices.DeleteFunc(gone, func(p game.PlayerID) bool { return slices.Contains(suspended, p) }), err
 }
 
@@ -212,7 +212,7 @@ func (r *Restorer) attempt(ctx context.Context, matches []game.TableID) (done in
 	defer r.giving.RUnlock()
 	reading, cancel := context.WithTimeout(ctx, stepWithin)
 	defer cancel()
-	found, err := r.cfg.Store.OpenMatches(reading, r.cfg.Cluster, matches[0]-1, len(matches))
+	found, err := r.cfg.Matches.OpenMatches(reading, r.cfg.Cluster, matches[0]-1, len(matches))
 	if err != nil {
 		return 0, err
 	}
@@ -298,10 +298,10 @@ func (r *Restorer) storeVoid(ctx context.Context, match game.TableID, m state.St
 	if err := errors.Join(summary, view); err != nil {
 		return fmt.Errorf("restore: the result of match %d: %w", uint64(match), err)
 	}
-	if err := r.cfg.Store.VoidRound(ctx, store.VoidedRound{Cluster: r.cfg.Cluster, Table: match, BackendKey: m.Key, Reason: reason}); err != nil {
+	if err := r.cfg.VoidRound(ctx, store.VoidedRound{Cluster: r.cfg.Cluster, Table: match, BackendKey: m.Key, Reason: reason}); err != nil {
 		return err
 	}
-	if err := r.cfg.Store.FinishMatch(ctx, r.cfg.Cluster, result); err != nil {
+	if err := r.cfg.Matches.FinishMatch(ctx, r.cfg.Cluster, result); err != nil {
 		return err
 	}
 	r.cfg.Logger.Warn("correspondence match voided instead of restored", "match", uint64(match), "reason", reason)

@@ -52,7 +52,7 @@ func run(t *testing.T, test func(*testing.T, *world)) {
 			defer w.lock()()
 			return !w.follower
 		}
-		w.restorer = New(Config{Cluster: "c", Store: w, Coordinator: w, Leads: leads, Logger: slog.New(slog.DiscardHandler)})
+		w.restorer = New(Config{Cluster: "c", Matches: w, Accounts: w, VoidRound: w.VoidRound, Coordinator: w, Leads: leads, Logger: slog.New(slog.DiscardHandler)})
 		go w.restorer.Run(t.Context())
 		synctest.Wait()
 		test(t, w)
@@ -160,6 +160,8 @@ func (w *world) Departed(context.Context, []game.PlayerID) ([]game.PlayerID, err
 	defer w.lock()()
 	return w.departed, w.fail["Departed"]
 }
+
+func (*world) Suspended(context.Context, []game.PlayerID) ([]game.PlayerID, error) { return nil, nil }
 
 func (w *world) Searching() bool {
 	defer w.lock()()

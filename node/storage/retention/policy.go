@@ -14,7 +14,7 @@ import (
 	"teahouse/node/runtime/duty"
 )
 
-// Marks is the database; gormstore.Store describes the methods.
+// Marks is the database; gormstore.MarkStore describes the methods.
 type Marks interface {
 	Marks(ctx context.Context, prefix string) (map[string]int64, error)
 	SaveMarks(ctx context.Context, replace, raise map[string]int64) error

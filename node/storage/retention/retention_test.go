@@ -189,14 +189,14 @@ func TestYears(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer db.Close()
-	if err := db.Migrate(ctx); err != nil {
+	if err := db.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	k := keeper(t, db, func() (uint64, bool) { return 1, true })
+	k := keeper(t, db.Retention, func() (uint64, bool) { return 1, true })
 	k.cfg.Now = func() time.Time { return now }
 	for n := range uint64(batch + 5) {
-		err := db.Settle(ctx, store.HandResult{
+		err := db.Results.Settle(ctx, store.HandResult{
 			Key:     store.HandKey{Cluster: "c", Table: game.MakeTableID(1, n+1), Hand: 1},
 			Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"}, Scores: []int64{2, -2}, Archive: []byte{1}, Last: true, Finished: now,
 		})
@@ -204,10 +204,10 @@ func TestYears(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := db.Register(ctx, store.Account{Player: 1, Name: "a", Key: "a", Created: now}); err != nil {
+	if err := db.Accounts.Register(ctx, store.Account{Player: 1, Name: "a", Key: "a", Created: now}); err != nil {
 		t.Fatal(err)
 	}
-	before, err := db.Profile(ctx, 1)
+	before, err := db.Results.Profile(ctx, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -230,11 +230,11 @@ func TestYears(t *testing.T) {
 		if !maps.Equal(gone, step.want) {
 			t.Errorf("after %d days %v is gone, want %v", step.days, gone, step.want)
 		}
-		if p, err := db.Profile(ctx, 1); err != nil || p != before {
+		if p, err := db.Results.Profile(ctx, 1); err != nil || p != before {
 			t.Errorf("after %d days he has %+v, %v; had %+v", step.days, p, err, before)
 		}
 	}
-	if _, err := db.Profile(ctx, 2); !errors.Is(err, store.ErrNotFound) {
+	if _, err := db.Results.Profile(ctx, 2); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a guest is there: %v", err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -23,9 +24,10 @@ const nearlyFull = token.MaxRevocations * 8 / 10
 
 // GateConfig describes a Gate. All fields but Renewed are required.
 type GateConfig struct {
-	Store Store
-	Pool  home.Pool
-	Copy  *Copy
+	Accounts Accounts
+	Marks    store.Marks
+	Pool     home.Pool
+	Copy     *Copy
 	// Replica returns why a login is revoked, or "", according to this node's replica of the coordinator. That replica is either ahead of
 	// Copy or empty.
 	Replica func(player, family uint64) string
@@ -106,7 +108,7 @@ func (g *Gate) lookUp(req *linkpb.Request, player game.PlayerID, m memory, optio
 		timeout = g.confirmWithin
 	}
 	workers.Within(g.cfg.Pool, timeout, func(ctx context.Context) (string, error) {
-		return login{g.cfg.Store, player, req.Family, m.reason, registers(req)}.refusal(ctx)
+		return login{g.cfg.Accounts, g.cfg.Marks, player, req.Family, m.reason, registers(req)}.refusal(ctx)
 	}, done)
 }
 

@@ -24,7 +24,7 @@ func (inline) Submit(job func()) error { job(); return nil }
 
 // flaky is a database that can fail.
 type flaky struct {
-	*gormstore.Store
+	*gormstore.AccountStore
 	down bool
 }
 
@@ -32,25 +32,27 @@ func (f *flaky) Account(ctx context.Context, player game.PlayerID) (store.Accoun
 	if f.down {
 		return store.Account{}, errors.New("down")
 	}
-	return f.Store.Account(ctx, player)
+	return f.AccountStore.Account(ctx, player)
 }
 
 // node is a Gate and a Keeper with a real database. listed stands for the coordinator's memory.
 type node struct {
 	*testing.T
-	store  *flaky
-	listed []*linkpb.Revocation
-	copy   *Copy
-	gate   *Gate
-	keeper *Keeper
+	store    *gormstore.Store
+	accounts *flaky
+	listed   []*linkpb.Revocation
+	copy     *Copy
+	gate     *Gate
+	keeper   *Keeper
 }
 
 func newNode(t *testing.T) *node {
 	store, err := gormstore.Open(t.Context(), gormstore.Config{DSN: "sqlite:" + filepath.Join(t.TempDir(), "db")})
-	n := &node{T: t, store: &flaky{Store: store}}
+	n := &node{T: t, store: store}
 	n.must(err)
+	n.accounts = &flaky{AccountStore: store.Accounts}
 	t.Cleanup(func() { store.Close() })
-	n.must(store.Migrate(t.Context()))
+	n.must(store.Schema.Migrate(t.Context()))
 	n.start(0)
 	return n
 }
@@ -65,9 +67,9 @@ func (n *node) must(err error) {
 // start begins a cluster without revocations.
 func (n *node) start(renewed uint64) {
 	n.listed, n.copy = nil, new(Copy)
-	n.gate = NewGate(GateConfig{Store: n.store, Pool: inline{}, Copy: n.copy, Renewed: renewed, Replica: func(_, _ uint64) string { return "" }})
+	n.gate = NewGate(GateConfig{Accounts: n.accounts, Marks: n.store.Marks, Pool: inline{}, Copy: n.copy, Renewed: renewed, Replica: func(_, _ uint64) string { return "" }})
 	n.gate.lookupWithin, n.gate.confirmWithin = time.Hour, time.Hour
-	n.keeper = NewKeeper(KeeperConfig{Store: n.store, Leads: func() bool { return true }, Logger: slog.New(slog.DiscardHandler),
+	n.keeper = NewKeeper(KeeperConfig{Marks: n.store.Marks, Save: n.store.Accounts.SaveRevocations, Leads: func() bool { return true }, Logger: slog.New(slog.DiscardHandler),
 		List: func(after uint64) *linkpb.RevokedReply {
 			return &linkpb.RevokedReply{Revocations: n.listed[min(after, uint64(len(n.listed))):]}
 		},
@@ -93,7 +95,7 @@ func (n *node) register(player game.PlayerID, a store.Account, families ...uint6
 	for _, f := range families {
 		a.Logins = append(a.Logins, store.Login{Family: f, Since: time.Now()})
 	}
-	n.must(n.store.Register(n.Context(), a))
+	n.must(n.store.Accounts.Register(n.Context(), a))
 }
 
 // expect presents a token. want is "" for admission, or else part of the refusal. It returns the family of the next token.
@@ -124,8 +126,8 @@ func TestRevocationsOutliveMemory(t *testing.T) {
 	n.register(3, store.Account{Banned: true}, 30)
 	n.register(4, store.Account{})
 	n.register(5, store.Account{}, 50)
-	n.must(n.store.Delete(t.Context(), 5, "deleted"))
-	n.must(n.store.Ban(t.Context(), store.Ban{Player: 7, Guest: true, Until: time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)}))
+	n.must(n.store.Accounts.Delete(t.Context(), 5, "deleted"))
+	n.must(n.store.Accounts.Ban(t.Context(), store.Ban{Player: 7, Guest: true, Until: time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)}))
 	n.revoke(&linkpb.Revocation{Player: 1, Family: 10})
 	n.revoke(&linkpb.Revocation{Player: 2, Family: 21, All: true})
 	n.revoke(&linkpb.Revocation{Player: 6, Family: 60})
@@ -155,20 +157,20 @@ func TestRevocationsOutliveMemory(t *testing.T) {
 
 func TestOnlyOldTokensNeedTheDatabase(t *testing.T) {
 	n := newNode(t)
-	n.store.down = true
+	n.accounts.down = true
 	if next := n.expect("of release 0.4.0", "auth.resume", 1, &linkpb.Family{Number: 10}, ""); next.GetChecked() != 0 {
 		t.Errorf("a token that was not checked says %d", next.GetChecked())
 	}
-	n.store.down = false
+	n.accounts.down = false
 	n.revoke(&linkpb.Revocation{Player: 2, Family: 20})
 	n.forget()
 	checked := n.expect("old", "auth.resume", 1, guest(10), "")
-	n.store.down = true
+	n.accounts.down = true
 	n.expect("old, without the database", "auth.resume", 1, guest(10), unavailable)
 	n.expect("checked, without the database", "auth.resume", 1, checked, "")
 	n.revoke(&linkpb.Revocation{Player: 1, Family: 10})
 	n.expect("checked, then revoked", "auth.resume", 1, checked, out)
-	n.store.down = false
+	n.accounts.down = false
 	n.forget()
 	n.expect("checked, revoked and forgotten", "auth.resume", 1, checked, out)
 	if s := n.gate.Stats(n.keeper); s != (Stats{Lookups: 4, Unknown: 1}) {
@@ -184,7 +186,7 @@ func TestUnlistedLogins(t *testing.T) {
 	n.expect("revoked by release 0.4.0", "auth.resume", 1, account(10, later.Add(-time.Hour)), out)
 	n.expect("begun after the backup", "auth.resume", 1, account(11, later), "")
 	n.expect("begun after the backup, then a new password", "auth.resume", 2, account(20, later), out)
-	if a, err := n.store.Account(t.Context(), 1); len(a.Logins) != 1 || a.Logins[0].Family != 11 {
+	if a, err := n.accounts.Account(t.Context(), 1); len(a.Logins) != 1 || a.Logins[0].Family != 11 {
 		t.Errorf("the owner sees %+v, %v", a.Logins, err)
 	}
 }
@@ -195,20 +197,20 @@ func TestAFullListAdmitsNoLogin(t *testing.T) {
 	n.register(1, store.Account{}, 10)
 	old := account(10, now)
 	old.Checked = 0 // as in a token from below that level
-	n.store.down = true
+	n.accounts.down = true
 	n.expect("with room", "auth.resume", 1, old, "")
-	n.store.down = false
+	n.accounts.down = false
 	for i := range uint64(nearlyFull) {
 		n.revoke(&linkpb.Revocation{Player: 100 + i, Family: 1})
 	}
-	n.store.down = true
+	n.accounts.down = true
 	n.expect("full", "auth.resume", 1, old, unavailable)
 }
 
 // A node that has just started knows only some revocations, so it cannot stand in for the database.
 func TestAnUnfilledCopyAdmitsNoLogin(t *testing.T) {
 	n := newNode(t)
-	n.store.down = true
+	n.accounts.down = true
 	*n.copy = Copy{}
 	n.copy.Update(&linkpb.RevokedReply{More: true})
 	var got *linkpb.Response

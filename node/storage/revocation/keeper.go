@@ -10,6 +10,7 @@ import (
 	"teahouse/node/runtime/duty"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
+	"teahouse/pkg/store"
 )
 
 // The keys under which this package stores numbers (marks) in the database.
@@ -30,18 +31,12 @@ const (
 
 var errNotSaved = errors.New("revocation: the database is too slow")
 
-// Ledger is the database, as a Keeper uses it.
-type Ledger interface {
-	Mark(ctx context.Context, name string) (int64, error)
-	RaiseMark(ctx context.Context, name string, value int64) error
-	SaveRevocations(ctx context.Context, mark string, list []token.Revocation) error
-}
-
 // KeeperConfig describes a Keeper. All fields are required.
 type KeeperConfig struct {
-	Store  Ledger
-	List   func(after uint64) *linkpb.RevokedReply // the next revocations in this node's replica of the coordinator
-	Leads  func() bool                             // whether this node serves as the coordinator's leader
+	Marks  store.Marks
+	Save   func(ctx context.Context, mark string, list []token.Revocation) error // stores revocations, and raises the mark
+	List   func(after uint64) *linkpb.RevokedReply                               // the next revocations in this node's replica of the coordinator
+	Leads  func() bool                                                           // whether this node serves as the coordinator's leader
 	Logger *slog.Logger
 }
 
@@ -114,9 +109,9 @@ func (k *Keeper) save(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, saveWithin)
 	defer cancel()
-	since, err := k.cfg.Store.Mark(ctx, sinceMark)
+	since, err := k.cfg.Marks.Mark(ctx, sinceMark)
 	if err == nil && since == 0 {
-		err = k.cfg.Store.RaiseMark(ctx, sinceMark, time.Now().UnixMilli())
+		err = k.cfg.Marks.RaiseMark(ctx, sinceMark, time.Now().UnixMilli())
 	}
 	k.sealed = err == nil
 	return err
@@ -126,7 +121,7 @@ func (k *Keeper) save(ctx context.Context) error {
 func (k *Keeper) saveBatch(ctx context.Context) (more bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, saveWithin)
 	defer cancel()
-	mark, err := k.cfg.Store.Mark(ctx, savedMark)
+	mark, err := k.cfg.Marks.Mark(ctx, savedMark)
 	if err != nil {
 		return false, err
 	}
@@ -136,7 +131,7 @@ func (k *Keeper) saveBatch(ctx context.Context) (more bool, err error) {
 	for _, m := range next.Revocations {
 		list, saved = append(list, decode(m, uint64(time.Now().UnixMilli()))), m.Number
 	}
-	if err := k.cfg.Store.SaveRevocations(ctx, savedMark, list); err != nil {
+	if err := k.cfg.Save(ctx, savedMark, list); err != nil {
 		return false, err
 	}
 	k.saved.Store(saved)

@@ -15,9 +15,8 @@ import (
 
 const revoked = "this login was revoked: log in again"
 
-// Store is the database, as a Gate uses it.
-type Store interface {
-	Mark(ctx context.Context, name string) (int64, error)
+// Accounts is the part of store.Accounts that a Gate uses.
+type Accounts interface {
 	RevokedFamilies(ctx context.Context, player game.PlayerID, families []uint64) ([]uint64, error)
 	Account(context.Context, game.PlayerID) (store.Account, error)
 	Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (store.Account, error)
@@ -28,7 +27,8 @@ type Store interface {
 
 // login is a token family that the database has to judge.
 type login struct {
-	store     Store
+	accounts  Accounts
+	marks     store.Marks
 	player    game.PlayerID
 	family    *linkpb.Family
 	known     string // the revocation's reason, if the node's memory has one
@@ -37,7 +37,7 @@ type login struct {
 
 // refusal returns the reason to refuse the login, or "".
 func (l login) refusal(ctx context.Context) (string, error) {
-	a, err := l.store.Account(ctx, l.player)
+	a, err := l.accounts.Account(ctx, l.player)
 	guest := l.family.EndsUnix == 0
 	switch {
 	case errors.Is(err, store.ErrNotFound):
@@ -47,7 +47,7 @@ func (l login) refusal(ctx context.Context) (string, error) {
 	case l.registers: // a retry after a lost reply, which must still present the account's credentials
 		return "", nil
 	case a.Banned:
-		ban, err := l.store.BanOf(ctx, cmp.Or(a.Owner, a.Player))
+		ban, err := l.accounts.BanOf(ctx, cmp.Or(a.Owner, a.Player))
 		return banDetail(ban), err
 	case guest:
 		return revoked, nil
@@ -59,14 +59,14 @@ func (l login) refusal(ctx context.Context) (string, error) {
 }
 
 func (l login) withoutAccount(ctx context.Context) (string, error) {
-	gone, err := l.store.Departed(ctx, []game.PlayerID{l.player})
+	gone, err := l.accounts.Departed(ctx, []game.PlayerID{l.player})
 	if err != nil {
 		return "", err
 	}
 	if len(gone) == 0 {
 		return l.saved(ctx)
 	}
-	ban, err := l.store.BanOf(ctx, l.player)
+	ban, err := l.accounts.BanOf(ctx, l.player)
 	if ban.Guest {
 		return banDetail(ban), err
 	}
@@ -74,7 +74,7 @@ func (l login) withoutAccount(ctx context.Context) (string, error) {
 }
 
 func (l login) saved(ctx context.Context) (string, error) {
-	found, err := l.store.RevokedFamilies(ctx, l.player, []uint64{l.family.Number})
+	found, err := l.accounts.RevokedFamilies(ctx, l.player, []uint64{l.family.Number})
 	if len(found) > 0 {
 		return revoked, err
 	}
@@ -88,12 +88,12 @@ func (l login) listedIn(a store.Account) bool {
 // unlisted judges a login that its account does not list. Either it was revoked without a saved revocation, or it began after the
 // backup that the database comes from. In that case it is listed again, so that the owner sees it and can revoke it.
 func (l login) unlisted(ctx context.Context) (reason string, err error) {
-	since, err := l.store.Mark(ctx, sinceMark)
+	since, err := l.marks.Mark(ctx, sinceMark)
 	began := time.Unix(l.family.EndsUnix, 0).Add(-token.AccountLifetime)
 	if err != nil || since == 0 || began.Unix() < since/1000 {
 		return revoked, err
 	}
-	_, err = l.store.Change(ctx, l.player, time.Now(), func(a *store.Account) error {
+	_, err = l.accounts.Change(ctx, l.player, time.Now(), func(a *store.Account) error {
 		reason = ""
 		switch {
 		case l.listedIn(*a):

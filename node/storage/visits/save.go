@@ -87,7 +87,7 @@ func (b *Book) save(ctx context.Context, names map[game.PlayerID]string) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, saveWithin)
 	defer cancel()
-	return b.cfg.Store.SaveVisits(ctx, names, time.Now())
+	return b.cfg.Accounts.SaveVisits(ctx, names, time.Now())
 }
 
 // listEverybody saves the guests that nodes of earlier releases have admitted. It does so once per cluster.
@@ -95,7 +95,7 @@ func (b *Book) listEverybody(ctx context.Context) error {
 	if b.listed || !b.cfg.Leads() {
 		return nil
 	}
-	done, err := b.cfg.Store.Mark(ctx, listedMark)
+	done, err := b.cfg.Marks.Mark(ctx, listedMark)
 	if err != nil || done != 0 {
 		b.listed = err == nil
 		return err
@@ -114,5 +114,5 @@ func (b *Book) listEverybody(ctx context.Context) error {
 	if err := b.save(ctx, names); err != nil {
 		return err
 	}
-	return b.cfg.Store.RaiseMark(ctx, listedMark, 1)
+	return b.cfg.Marks.RaiseMark(ctx, listedMark, 1)
 }

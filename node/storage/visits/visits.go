@@ -31,18 +31,17 @@ const (
 	neededWithin = 2 * time.Second
 )
 
-// Store is the database.
-type Store interface {
+// Accounts has the accounts, and the guests' visits.
+type Accounts interface {
 	Account(context.Context, game.PlayerID) (store.Account, error)
-	Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 	SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error
-	Mark(ctx context.Context, name string) (int64, error)
-	RaiseMark(ctx context.Context, name string, value int64) error
 }
 
 // Config describes a Book. All fields are required.
 type Config struct {
-	Store      Store
+	Accounts   Accounts
+	Marks      store.Marks
+	Names      func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error) // the stored names
 	Pool       home.Pool
 	Remembered func(game.PlayerID) (name string, known bool) // must not block
 	// Everybody lists the players in this node's replica of the coordinator.
@@ -105,10 +104,10 @@ func (b *Book) Guard(next service.Handler) service.Handler {
 // stored returns a player's name in the database, or "".
 func (b *Book) stored(ctx context.Context, player game.PlayerID, guest bool) (string, error) {
 	if guest {
-		names, err := b.cfg.Store.Names(ctx, []game.PlayerID{player})
+		names, err := b.cfg.Names(ctx, []game.PlayerID{player})
 		return names[player], err
 	}
-	a, err := b.cfg.Store.Account(ctx, player)
+	a, err := b.cfg.Accounts.Account(ctx, player)
 	if errors.Is(err, store.ErrNotFound) {
 		return "", nil
 	}

@@ -46,7 +46,7 @@ func (m *memory) SaveVisits(_ context.Context, names map[game.PlayerID]string, _
 
 func forgetful(db *memory) *Book {
 	return New(Config{
-		Store: db, Pool: inline{}, Remembered: func(game.PlayerID) (string, bool) { return "", false },
+		Accounts: db, Marks: db, Names: db.Names, Pool: inline{}, Remembered: func(game.PlayerID) (string, bool) { return "", false },
 		Leads: func() bool { return true },
 		Everybody: func(yield func(game.PlayerID, string) bool) {
 			for id := game.PlayerID(1); id <= batch+1 && yield(id, "Old"); id++ {

@@ -54,12 +54,12 @@ func abandon(t *testing.T, settled, migrated string) func(*testing.T) {
 		}
 	}
 	survivor, hand := open(t, settled), handOf(1)
-	must(t, survivor.Migrate(t.Context()))
-	settle := func(s *gormstore.Store) error { return s.Settle(t.Context(), hand) }
-	void := func(s *gormstore.Store) error { return s.Void(t.Context(), hand.Key.Cluster, hand.Key.Table+1) }
+	must(t, survivor.Schema.Migrate(t.Context()))
+	settle := func(s *gormstore.Store) error { return s.Results.Settle(t.Context(), hand) }
+	void := func(s *gormstore.Store) error { return s.Results.Void(t.Context(), hand.Key.Cluster, hand.Key.Table+1) }
 	lose(settled, "\x03COMMIT", 6, void)
 	lose(settled, "\x03COMMIT", 0, settle)
-	lose(migrated, "CREATE TABLE IF NOT EXISTS", 1<<20, func(s *gormstore.Store) error { return s.Migrate(t.Context()) })
+	lose(migrated, "CREATE TABLE IF NOT EXISTS", 1<<20, func(s *gormstore.Store) error { return s.Schema.Migrate(t.Context()) })
 	return func(t *testing.T) {
 		defer survivor.Close()
 		eventually(t, "the hand is settled", func() bool { return settle(survivor) == nil })
@@ -69,7 +69,7 @@ func abandon(t *testing.T, settled, migrated string) func(*testing.T) {
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 		defer cancel()
-		must(t, open(t, migrated).MigrateTo(ctx, 2))
+		must(t, open(t, migrated).Schema.MigrateTo(ctx, 2))
 	}
 }
 
@@ -78,7 +78,7 @@ func testStatementLock(t *testing.T, dsn string) {
 	const name = "CONCAT('teahouse-', SHA1(DATABASE()), '-statements')"
 	orphan, db, s, done := look(t, dsn), look(t, dsn), open(t, dsn), make(chan error, 1)
 	orphan.strings(t, "SELECT GET_LOCK("+name+", 60)")
-	go func() { done <- s.MigrateTo(t.Context(), 1) }()
+	go func() { done <- s.Schema.MigrateTo(t.Context(), 1) }()
 	eventually(t, "the migration waits", func() bool {
 		return len(db.strings(t, "SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND state = 'User lock'")) > 0
 	})

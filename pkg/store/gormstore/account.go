@@ -14,6 +14,9 @@ import (
 	"teahouse/pkg/store"
 )
 
+// AccountStore has accounts, guests, external logins, bans and revoked logins, and cleans up after deletions and takedowns.
+type AccountStore struct{ *connection }
+
 // account is a registered player.
 type account struct {
 	Player    int64 `gorm:"primaryKey;autoIncrement:false"`
@@ -69,12 +72,12 @@ func accountOf(v store.Account) account {
 	return a
 }
 
-// Register implements game.Accounts.
-func (s *Store) Register(ctx context.Context, a store.Account) error {
+// Register implements store.Accounts.
+func (s *AccountStore) Register(ctx context.Context, a store.Account) error {
 	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error { return s.register(tx, a) }))
 }
 
-func (s *Store) register(tx *gorm.DB, a store.Account) error {
+func (s *AccountStore) register(tx *gorm.DB, a store.Account) error {
 	if a.Owner != 0 {
 		if err := s.roomForBot(tx, a.Owner); err != nil {
 			return err
@@ -96,7 +99,7 @@ func (s *Store) register(tx *gorm.DB, a store.Account) error {
 }
 
 // roomForBot checks the owner's bot limit. It locks the owner's row to serialize the creation of bots.
-func (s *Store) roomForBot(tx *gorm.DB, owner game.PlayerID) error {
+func (s *AccountStore) roomForBot(tx *gorm.DB, owner game.PlayerID) error {
 	if err := s.lockAccount(tx, owner, new(account)); err != nil {
 		return err
 	}
@@ -108,7 +111,7 @@ func (s *Store) roomForBot(tx *gorm.DB, owner game.PlayerID) error {
 	return err
 }
 
-func (s *Store) takeKeys(tx *gorm.DB, a store.Account, now int64) error {
+func (s *AccountStore) takeKeys(tx *gorm.DB, a store.Account, now int64) error {
 	if err := s.take(tx, a.Key, int64(a.Player), now); err != nil || a.Look == "" || a.Look == a.Key {
 		return err
 	}
@@ -116,7 +119,7 @@ func (s *Store) takeKeys(tx *gorm.DB, a store.Account, now int64) error {
 }
 
 // take gives a name to a player, unless another player holds it or a moderator has withdrawn it.
-func (s *Store) take(tx *gorm.DB, key string, player, now int64) error {
+func (s *AccountStore) take(tx *gorm.DB, key string, player, now int64) error {
 	// The insert waits for any concurrent transaction that takes the same name.
 	row := name{key, player, forGood}
 	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
@@ -131,8 +134,8 @@ func (s *Store) take(tx *gorm.DB, key string, player, now int64) error {
 	return taken.Error
 }
 
-// Named implements game.Accounts.
-func (s *Store) Named(ctx context.Context, key string) (store.Account, error) {
+// Named implements store.Accounts.
+func (s *AccountStore) Named(ctx context.Context, key string) (store.Account, error) {
 	var a account
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Joins("JOIN names ON names.player = accounts.player AND (names.name_key = accounts.name_key OR names.until_ms = ?)", int64(withdrawnName)).
@@ -142,7 +145,7 @@ func (s *Store) Named(ctx context.Context, key string) (store.Account, error) {
 }
 
 // NameHeld reports whether an account holds one of the name keys, for its current name or for a recent one.
-func (s *Store) NameHeld(ctx context.Context, keys []string, now time.Time) (bool, error) {
+func (s *AccountStore) NameHeld(ctx context.Context, keys []string, now time.Time) (bool, error) {
 	var held int64
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&name{}).Where("name_key IN ? AND until_ms > ?", keys, now.UnixMilli()).Count(&held).Error
@@ -153,15 +156,15 @@ func (s *Store) NameHeld(ctx context.Context, keys []string, now time.Time) (boo
 	return held > 0, nil
 }
 
-// Account implements game.Accounts.
-func (s *Store) Account(ctx context.Context, player game.PlayerID) (store.Account, error) {
+// Account implements store.Accounts.
+func (s *AccountStore) Account(ctx context.Context, player game.PlayerID) (store.Account, error) {
 	var a account
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("player = ?", int64(player)).Take(&a).Error })
 	return a.value(), accountError("read", player, notFound(err))
 }
 
-// Owned implements game.Accounts.
-func (s *Store) Owned(ctx context.Context, owner game.PlayerID) (bots []store.Account, err error) {
+// Owned implements store.Accounts.
+func (s *AccountStore) Owned(ctx context.Context, owner game.PlayerID) (bots []store.Account, err error) {
 	var rows []account
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("owner = ?", int64(owner)).Order("created_ms, player").Find(&rows).Error
@@ -172,8 +175,8 @@ func (s *Store) Owned(ctx context.Context, owner game.PlayerID) (bots []store.Ac
 	return bots, accountError("list the bots of", owner, err)
 }
 
-// Change implements game.Accounts.
-func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (v store.Account, err error) {
+// Change implements store.Accounts.
+func (s *AccountStore) Change(ctx context.Context, player game.PlayerID, now time.Time, f func(*store.Account) error) (v store.Account, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		var a account
 		if err := s.lockAccount(tx, player, &a); err != nil {
@@ -204,7 +207,7 @@ func renamePlayer(tx *gorm.DB, id int64, name string) error {
 	return tx.Model(&player{}).Where("player = ? AND name <> ?", id, name).Update("name", name).Error
 }
 
-func (s *Store) lockAccount(tx *gorm.DB, player game.PlayerID, a *account) error {
+func (s *connection) lockAccount(tx *gorm.DB, player game.PlayerID, a *account) error {
 	query := tx
 	if s.dialect.rowLocks {
 		query = tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
@@ -212,8 +215,8 @@ func (s *Store) lockAccount(tx *gorm.DB, player game.PlayerID, a *account) error
 	return query.Where("player = ?", int64(player)).Take(a).Error
 }
 
-// Delete implements game.Accounts.
-func (s *Store) Delete(ctx context.Context, id game.PlayerID, anonymous string) error {
+// Delete implements store.Accounts.
+func (s *AccountStore) Delete(ctx context.Context, id game.PlayerID, anonymous string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var a account
 		if err := s.lockAccount(tx, id, &a); err != nil {

@@ -18,7 +18,32 @@ import (
 	"teahouse/pkg/store/gormstore"
 )
 
-// writingMethods returns the exported methods of Store that can reach a transaction, except through readPrimary.
+// methodOf finds a method of s or of one of its subject stores. It returns the zero value if there is none.
+func methodOf(s *gormstore.Store, name string) reflect.Value {
+	stores := []reflect.Value{reflect.ValueOf(s)}
+	for field, value := range reflect.ValueOf(s).Elem().Fields() {
+		if field.IsExported() {
+			stores = append(stores, value)
+		}
+	}
+	for _, store := range stores {
+		if method := store.MethodByName(name); method.IsValid() {
+			return method
+		}
+	}
+	return reflect.Value{}
+}
+
+// isStore reports whether an expression is a method's receiver s, or a store that it holds, such as s.webhooks.
+func isStore(e ast.Expr) bool {
+	if field, is := e.(*ast.SelectorExpr); is && field.Sel.Name != "cfg" {
+		e = field.X
+	}
+	receiver, is := e.(*ast.Ident)
+	return is && receiver.Name == "s"
+}
+
+// writingMethods returns the exported methods of the stores that can reach a transaction, except through readPrimary.
 func writingMethods(t *testing.T) (methods []string) {
 	callers := make(map[string][]string)
 	files, _ := filepath.Glob("*.go")
@@ -31,7 +56,7 @@ func writingMethods(t *testing.T) (methods []string) {
 			case *ast.FuncDecl:
 				caller = node.Name.Name
 			case *ast.SelectorExpr:
-				if receiver, is := node.X.(*ast.Ident); is && receiver.Name == "s" {
+				if isStore(node.X) {
 					callers[node.Sel.Name] = append(callers[node.Sel.Name], caller)
 				}
 			case *ast.CallExpr:
@@ -50,14 +75,14 @@ func writingMethods(t *testing.T) (methods []string) {
 		}
 		seen[name] = true
 		todo = append(todo, callers[name]...)
-		if _, is := reflect.TypeFor[*gormstore.Store]().MethodByName(name); is {
+		if methodOf(new(gormstore.Store), name).IsValid() {
 			methods = append(methods, name)
 		}
 	}
 	return methods
 }
 
-// call is the name of a Store's method, followed by its arguments after the context. An argument of type lookUp stands for its result.
+// call is the name of a store's method, followed by its arguments after the context. An argument of type lookUp stands for its result.
 type call []any
 
 type lookUp func(context.Context, *gormstore.Store) any
@@ -67,9 +92,9 @@ var varying = regexp.MustCompile(`[0-9a-f]{10,}|"To\\":[^}]*`)
 
 // bind returns a function that makes the call, and describes its results.
 func (c call) bind(t *testing.T, s *gormstore.Store) func() (string, error) {
-	method := reflect.ValueOf(s).MethodByName(c[0].(string))
+	method := methodOf(s, c[0].(string))
 	if !method.IsValid() || method.Type().NumIn() != len(c) {
-		t.Fatalf("Store has no method %s with these arguments; correct writes", c[0])
+		t.Fatalf("no store has a method %s with these arguments; correct writes", c[0])
 	}
 	ctx := t.Context()
 	args := []reflect.Value{reflect.ValueOf(ctx)}
@@ -104,7 +129,7 @@ func TestFailedCallChangesNothing(t *testing.T) {
 		must(t, err)
 		t.Cleanup(func() { s.Close() })
 		s.RetryDeadlocks()
-		s.EnableWebhooks()
+		s.Webhooks.EnableWebhooks()
 		db := look(t, dsn)
 		db.SetMaxOpenConns(1) // data_version belongs to a connection
 		return s, db

@@ -13,6 +13,9 @@ import (
 	"teahouse/pkg/store"
 )
 
+// AuditStore has the log of operators' requests.
+type AuditStore struct{ *connection }
+
 // auditEntry is an audit log entry.
 type auditEntry struct {
 	ID      int64 `gorm:"primaryKey"`
@@ -31,9 +34,10 @@ func (auditEntry) TableName() string { return "deeds" }
 // maxAuditText limits each text of an entry, in characters, to match the table's columns.
 const maxAuditText = 250
 
-// Note implements game.Deeds. It uses raw SQL: gorm's insert would return the new ids, which costs SQLite as much as the insert,
+// Note stores deeds in one transaction, except those whose nonce is stored already. Long texts are cut.
+// It uses raw SQL: gorm's insert would return the new ids, which costs SQLite as much as the insert,
 // and its way to skip duplicates needs the privilege to change entries.
-func (s *Store) Note(ctx context.Context, deeds ...store.Deed) error {
+func (s *AuditStore) Note(ctx context.Context, deeds ...store.Deed) error {
 	if len(deeds) == 0 {
 		return nil
 	}
@@ -60,8 +64,8 @@ func cut(text string) string {
 	return text
 }
 
-// Noted implements game.Deeds.
-func (s *Store) Noted(ctx context.Context, cluster string, before uint64, limit int) (all []store.Deed, err error) {
+// Noted lists at most limit deeds of a cluster with ids below before, newest first; before 0 = from the newest on.
+func (s *AuditStore) Noted(ctx context.Context, cluster string, before uint64, limit int) (all []store.Deed, err error) {
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}

@@ -29,7 +29,7 @@ func bannedAmong(db *gorm.DB, ids []int64) (banned []int64, err error) {
 }
 
 // Ban records or replaces a ban and has the leaderboards updated. For an account, set game.Account.Banned first.
-func (s *Store) Ban(ctx context.Context, b store.Ban) error {
+func (s *AccountStore) Ban(ctx context.Context, b store.Ban) error {
 	row := ban{int64(b.Player), b.Name, b.Guest, forGood}
 	if !b.Until.IsZero() {
 		row.UntilMs = b.Until.UnixMilli()
@@ -38,13 +38,13 @@ func (s *Store) Ban(ctx context.Context, b store.Ban) error {
 }
 
 // Unban reverses Ban. For an account, clear game.Account.Banned first.
-func (s *Store) Unban(ctx context.Context, player game.PlayerID) error {
+func (s *AccountStore) Unban(ctx context.Context, player game.PlayerID) error {
 	return s.changeBan(ctx, int64(player), -2, func(tx *gorm.DB) error { return tx.Where("player = ?", int64(player)).Delete(&ban{}).Error })
 }
 
 // changeBan runs change, and queues the player and the player's bots for a leaderboard update. mark is stored in place of a
 // settlement's ID. It differs between Ban and Unban, so that a running update for one does not dequeue the other.
-func (s *Store) changeBan(ctx context.Context, player, mark int64, change func(*gorm.DB) error) error {
+func (s *AccountStore) changeBan(ctx context.Context, player, mark int64, change func(*gorm.DB) error) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if err := change(tx); err != nil {
 			return err
@@ -68,7 +68,7 @@ func (s *Store) changeBan(ctx context.Context, player, mark int64, change func(*
 }
 
 // BanOf returns what Ban has recorded, or the zero value.
-func (s *Store) BanOf(ctx context.Context, player game.PlayerID) (store.Ban, error) {
+func (s *AccountStore) BanOf(ctx context.Context, player game.PlayerID) (store.Ban, error) {
 	var row ban
 	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(db.Where("player = ?", int64(player)).Take(&row).Error) })
 	if err != nil {
@@ -82,7 +82,7 @@ func (s *Store) BanOf(ctx context.Context, player game.PlayerID) (store.Ban, err
 }
 
 // ExpiredBans lists players whose ban is due to be lifted, earliest first.
-func (s *Store) ExpiredBans(ctx context.Context, now time.Time, limit int) (players []game.PlayerID, err error) {
+func (s *AccountStore) ExpiredBans(ctx context.Context, now time.Time, limit int) (players []game.PlayerID, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&ban{}).Where("until_ms <= ?", now.UnixMilli()).Order("until_ms").Limit(limit).Pluck("player", &players).Error
 	})

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"gorm.io/gorm"
@@ -13,6 +14,15 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/store"
 )
+
+// HistoryStore has the cluster's birth record and its restores.
+type HistoryStore struct {
+	*connection
+	marks  *MarkStore
+	schema *SchemaStore
+
+	restores atomic.Pointer[store.Restores] // see Restores
+}
 
 // birth is the only row of its table.
 type birth struct {
@@ -53,8 +63,8 @@ func (b birth) logTime(now time.Time) uint64 {
 	return reached + driftMs
 }
 
-// Bear implements game.Births.
-func (s *Store) Bear(ctx context.Context, proposal store.Birth) (store.Birth, error) {
+// Bear implements store.Births.
+func (s *HistoryStore) Bear(ctx context.Context, proposal store.Birth) (store.Birth, error) {
 	voters, err := json.Marshal(proposal.Voters)
 	if err != nil {
 		return store.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", err)
@@ -107,7 +117,7 @@ func restoredVoters(tx *gorm.DB, proposed []store.Server) (string, error) {
 	return string(text), err
 }
 
-// renewedError is game.ErrNotFound for a database that has been renewed and has no new nodes yet.
+// renewedError is store.ErrNotFound for a database that has been renewed and has no new nodes yet.
 type renewedError struct {
 	error
 	cluster string
@@ -118,8 +128,8 @@ func (e renewedError) Unwrap() error { return e.error }
 // Renewed returns the database's cluster. It tells this error from that of an empty database.
 func (e renewedError) Renewed() string { return e.cluster }
 
-// Born implements game.Births. From then on, events name the generation that it has read.
-func (s *Store) Born(ctx context.Context) (store.Birth, error) {
+// Born implements store.Births. From then on, events name the generation that it has read.
+func (s *HistoryStore) Born(ctx context.Context) (store.Birth, error) {
 	var row birth
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Take(&row).Error })
 	if err != nil {
@@ -129,7 +139,7 @@ func (s *Store) Born(ctx context.Context) (store.Birth, error) {
 }
 
 // bornAs converts the bootstrap record, and adopts its restores.
-func (s *Store) bornAs(row birth) (store.Birth, error) {
+func (s *HistoryStore) bornAs(row birth) (store.Birth, error) {
 	if err := checkCopyMark(row.Cluster); err != nil {
 		return store.Birth{}, fmt.Errorf("gormstore: %w", err)
 	}
@@ -146,7 +156,7 @@ func (s *Store) bornAs(row birth) (store.Birth, error) {
 
 // Renew forgets the cluster's members, so that new nodes bootstrap it from the database, and returns the cluster's id. No former node may
 // run again. It works on the schema of any dump, and leaves the rest to Bear.
-func (s *Store) Renew(ctx context.Context, now time.Time) (cluster string, err error) {
+func (s *HistoryStore) Renew(ctx context.Context, now time.Time) (cluster string, err error) {
 	err = s.settle(ctx, func(tx *gorm.DB) error {
 		var row birth
 		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Take(&row).Error; err != nil {

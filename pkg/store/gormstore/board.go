@@ -12,10 +12,11 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Standings = (*Store)(nil)
+// StandingStore has what the leaderboards show.
+type StandingStore struct{ *connection }
 
-// Changed implements game.Standings.
-func (s *Store) Changed(ctx context.Context, limit int) (changed []store.Changed, err error) {
+// Changed implements store.Standings.
+func (s *StandingStore) Changed(ctx context.Context, limit int) (changed []store.Changed, err error) {
 	var rows []changedPlayer
 	err = s.read(ctx, func(db *gorm.DB) error { return db.Order("player").Limit(limit).Find(&rows).Error })
 	if err != nil {
@@ -27,8 +28,8 @@ func (s *Store) Changed(ctx context.Context, limit int) (changed []store.Changed
 	return changed, nil
 }
 
-// Shown implements game.Standings.
-func (s *Store) Shown(ctx context.Context, changed []store.Changed) error {
+// Shown implements store.Standings.
+func (s *StandingStore) Shown(ctx context.Context, changed []store.Changed) error {
 	if len(changed) == 0 {
 		return nil
 	}
@@ -48,8 +49,8 @@ func (s *Store) Shown(ctx context.Context, changed []store.Changed) error {
 	return nil
 }
 
-// Standings implements game.Standings. Banned players and the guests of load tests have none, which keeps them off the leaderboards.
-func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error) {
+// Standings implements store.Standings. Banned players and the guests of load tests have none, which keeps them off the leaderboards.
+func (s *StandingStore) Standings(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error) {
 	var totals []player
 	var skills []skill
 	var gains []gain
@@ -96,8 +97,8 @@ func (s *Store) Standings(ctx context.Context, players []game.PlayerID, since in
 	return all, nil
 }
 
-// Ranked implements game.Standings.
-func (s *Store) Ranked(ctx context.Context, after game.PlayerID, limit int) ([]game.PlayerID, error) {
+// Ranked implements store.Standings.
+func (s *StandingStore) Ranked(ctx context.Context, after game.PlayerID, limit int) ([]game.PlayerID, error) {
 	var found []int64
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&player{}).Where("player > ?", int64(after)).Order("player").Limit(limit).Pluck("player", &found).Error
@@ -112,8 +113,8 @@ func (s *Store) Ranked(ctx context.Context, after game.PlayerID, limit int) ([]g
 	return players, nil
 }
 
-// Names implements game.Standings.
-func (s *Store) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
+// Names implements store.Standings.
+func (s *StandingStore) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	var rows []player
 	var accounts []account // for players who have no totals yet
 	var guests []guest     // for guests who have no totals yet

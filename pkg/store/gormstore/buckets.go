@@ -12,7 +12,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Buckets = (*Store)(nil)
+// BucketStore has the buckets, their keys, and the names and pieces of their objects.
+type BucketStore struct{ *connection }
 
 type bucket struct {
 	ID                          int64 `gorm:"primaryKey;autoIncrement"`
@@ -39,8 +40,8 @@ func (k bucketKey) key() store.BucketKey {
 	return store.BucketKey{Access: k.Access, Secret: k.Secret, Owner: k.Owner, ReadsOnly: k.ReadsOnly, Made: time.UnixMilli(k.MadeMs).UTC()}
 }
 
-// Buckets implements game.Buckets.
-func (s *Store) Buckets(ctx context.Context) (all []store.Bucket, err error) {
+// Buckets implements store.Buckets.
+func (s *BucketStore) Buckets(ctx context.Context) (all []store.Bucket, err error) {
 	rows, err := readAll(ctx, s, "name", func(b bucket) string { return b.Name })
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: buckets: %w", err)
@@ -52,7 +53,7 @@ func (s *Store) Buckets(ctx context.Context) (all []store.Bucket, err error) {
 }
 
 // readAll reads a table in pages, in the order of a unique column.
-func readAll[Row any](ctx context.Context, s *Store, column string, key func(Row) string) (all []Row, err error) {
+func readAll[Row any](ctx context.Context, s *BucketStore, column string, key func(Row) string) (all []Row, err error) {
 	const pageRows = 1000
 	for after := ""; ; after = key(all[len(all)-1]) {
 		var rows []Row
@@ -66,8 +67,8 @@ func readAll[Row any](ctx context.Context, s *Store, column string, key func(Row
 	}
 }
 
-// ChangeBucket implements game.Buckets.
-func (s *Store) ChangeBucket(ctx context.Context, initial store.Bucket, change store.BucketChange) error {
+// ChangeBucket implements store.Buckets.
+func (s *BucketStore) ChangeBucket(ctx context.Context, initial store.Bucket, change store.BucketChange) error {
 	b := change.Apply(initial)
 	row := bucket{Name: b.Name, Owner: b.Owner, Quota: b.Quota, KeepMs: b.Keep.Milliseconds(), MadeMs: b.Made.UnixMilli()}
 	changed := []string{"name"} // the statement needs a column even if nothing is given
@@ -91,7 +92,7 @@ func (s *Store) ChangeBucket(ctx context.Context, initial store.Bucket, change s
 }
 
 // SetBucketCORS replaces a bucket's CORS configuration; "" removes it.
-func (s *Store) SetBucketCORS(ctx context.Context, id uint64, document string) error {
+func (s *BucketStore) SetBucketCORS(ctx context.Context, id uint64, document string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		return tx.Model(&bucket{}).Where("id = ?", int64(id)).Update("cors", document).Error
 	})
@@ -101,8 +102,8 @@ func (s *Store) SetBucketCORS(ctx context.Context, id uint64, document string) e
 	return nil
 }
 
-// DropBucket implements game.Buckets.
-func (s *Store) DropBucket(ctx context.Context, name string) error {
+// DropBucket implements store.Buckets.
+func (s *BucketStore) DropBucket(ctx context.Context, name string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var row bucket
 		if err := s.held(tx).Where("name = ?", asciiKey(name)).Take(&row).Error; err != nil {
@@ -124,15 +125,15 @@ func (s *Store) DropBucket(ctx context.Context, name string) error {
 }
 
 // held makes a query lock its rows until the transaction ends (SELECT ... FOR UPDATE).
-func (s *Store) held(tx *gorm.DB) *gorm.DB {
+func (s *connection) held(tx *gorm.DB) *gorm.DB {
 	if s.dialect.rowLocks {
 		return tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
 	}
 	return tx
 }
 
-// BucketKeys implements game.Buckets.
-func (s *Store) BucketKeys(ctx context.Context) (all []store.BucketKey, err error) {
+// BucketKeys implements store.Buckets.
+func (s *BucketStore) BucketKeys(ctx context.Context) (all []store.BucketKey, err error) {
 	rows, err := readAll(ctx, s, "access", func(k bucketKey) string { return k.Access })
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: access keys: %w", err)
@@ -143,8 +144,8 @@ func (s *Store) BucketKeys(ctx context.Context) (all []store.BucketKey, err erro
 	return all, nil
 }
 
-// AddBucketKey implements game.Buckets.
-func (s *Store) AddBucketKey(ctx context.Context, k store.BucketKey) error {
+// AddBucketKey implements store.Buckets.
+func (s *BucketStore) AddBucketKey(ctx context.Context, k store.BucketKey) error {
 	row := bucketKey{k.Access, k.Secret, k.Owner, k.ReadsOnly, k.Made.UnixMilli()}
 	if err := s.write(ctx, func(tx *gorm.DB) error { return tx.Create(&row).Error }); err != nil {
 		return fmt.Errorf("gormstore: access key: %w", err)
@@ -152,8 +153,8 @@ func (s *Store) AddBucketKey(ctx context.Context, k store.BucketKey) error {
 	return nil
 }
 
-// DropBucketKey implements game.Buckets.
-func (s *Store) DropBucketKey(ctx context.Context, access string) error {
+// DropBucketKey implements store.Buckets.
+func (s *BucketStore) DropBucketKey(ctx context.Context, access string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		done := tx.Where("access = ?", asciiKey(access)).Delete(&bucketKey{})
 		if done.Error == nil && done.RowsAffected == 0 {

@@ -13,6 +13,12 @@ import (
 	"gorm.io/gorm"
 )
 
+// CarryoverStore has the part of the coordinator's state that must survive a restore.
+type CarryoverStore struct {
+	*connection
+	marks *MarkStore
+}
+
 // Names of the rows in the table marks that store a Carryover.
 const (
 	levelMark       = "cluster:level"
@@ -31,7 +37,7 @@ type Carryover struct {
 }
 
 // SaveCarryover replaces the saved level and admission mode, and adds to the revoked certificates.
-func (s *Store) SaveCarryover(ctx context.Context, c Carryover) error {
+func (s *CarryoverStore) SaveCarryover(ctx context.Context, c Carryover) error {
 	marks := []mark{{levelMark, int64(c.Level)}, {manualMark, 0}}
 	if c.ManualAdmission {
 		marks[1].Reached = 1
@@ -39,11 +45,11 @@ func (s *Store) SaveCarryover(ctx context.Context, c Carryover) error {
 	for _, serial := range slices.Sorted(maps.Keys(c.Revoked)) {
 		marks = append(marks, mark{certificateMark + serial, c.Revoked[serial]})
 	}
-	return s.setMarks(ctx, marks...)
+	return s.marks.setMarks(ctx, marks...)
 }
 
 // Carryover returns what SaveCarryover has saved, including the certificates that have expired.
-func (s *Store) Carryover(ctx context.Context) (Carryover, error) {
+func (s *CarryoverStore) Carryover(ctx context.Context) (Carryover, error) {
 	var marks []mark
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("name > ? AND name < ?", "cluster:", "cluster;").Find(&marks).Error // all names with the prefix "cluster:", because ';' follows ':'
@@ -84,12 +90,12 @@ func (Carried) TableName() string { return "carryover" }
 var ErrCarryoverChanged = errors.New("the carryover has changed in the database")
 
 // CarryoverRevision identifies the content of the carried rows. Read it before them.
-func (s *Store) CarryoverRevision(ctx context.Context) (int64, error) {
-	return s.Mark(ctx, revisionMark)
+func (s *CarryoverStore) CarryoverRevision(ctx context.Context) (int64, error) {
+	return s.marks.Mark(ctx, revisionMark)
 }
 
 // Carried lists up to limit rows after a key, in order.
-func (s *Store) Carried(ctx context.Context, after CarriedKey, limit int) (rows []Carried, err error) {
+func (s *CarryoverStore) Carried(ctx context.Context, after CarriedKey, limit int) (rows []Carried, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		if err := db.Where("kind = ? AND id > ?", after.Kind, after.ID).Order("id").Limit(limit).Find(&rows).Error; err != nil || len(rows) > 0 {
 			return err
@@ -104,7 +110,7 @@ func (s *Store) Carried(ctx context.Context, after CarriedKey, limit int) (rows 
 
 // ChangeCarried stores rows, deletes those without data, and returns the new revision. If the database is not at the given revision,
 // it changes nothing and returns ErrCarryoverChanged.
-func (s *Store) ChangeCarried(ctx context.Context, revision int64, rows []Carried) (int64, error) {
+func (s *CarryoverStore) ChangeCarried(ctx context.Context, revision int64, rows []Carried) (int64, error) {
 	next := rand.Int64()
 	stored := slices.DeleteFunc(slices.Clone(rows), func(r Carried) bool { return r.Data == nil })
 	deleted := slices.DeleteFunc(slices.Clone(rows), func(r Carried) bool { return r.Data != nil })

@@ -14,11 +14,14 @@ import (
 	"teahouse/pkg/store"
 )
 
+// ModerationStore has players' reports, and answers moderators' searches.
+type ModerationStore struct{ *connection }
+
 // maxRoomCode tells room codes from table IDs, which start far above it. The column chat_reports.other stores both negated.
 const maxRoomCode = 1 << 32
 
-// ComplainNearby stores the report of a message at a table or in a room. It returns game.ErrNotFound unless c.Lines has the message.
-func (s *Store) ComplainNearby(ctx context.Context, c store.NearbyComplaint) error {
+// ComplainNearby stores the report of a message at a table or in a room. It returns store.ErrNotFound unless c.Lines has the message.
+func (s *ChatStore) ComplainNearby(ctx context.Context, c store.NearbyComplaint) error {
 	rows := make([]chatLine, len(c.Lines))
 	for i, l := range c.Lines {
 		rows[i] = chatLine{Number: int64(l.Number), Player: int64(l.Player), Name: l.Name, Text: l.Text, Emote: l.Emote, AtMs: l.At.UnixMilli()}
@@ -31,7 +34,7 @@ func (s *Store) ComplainNearby(ctx context.Context, c store.NearbyComplaint) err
 }
 
 // Cases lists reports of messages and of play. next is CaseQuery.Before for the following page; zero = there is none.
-func (s *Store) Cases(ctx context.Context, q store.CaseQuery) (all []store.Case, next time.Time, err error) {
+func (s *ModerationStore) Cases(ctx context.Context, q store.CaseQuery) (all []store.Case, next time.Time, err error) {
 	var chats []chatReport
 	var plays []report
 	page := func(db *gorm.DB) *gorm.DB {
@@ -116,8 +119,8 @@ func (v verdict) apply(c store.Case) store.Case {
 	return c
 }
 
-// Resolve closes a case with a note, or reopens it if at is zero. It returns game.ErrNotFound for an unknown ID.
-func (s *Store) Resolve(ctx context.Context, id, note string, at time.Time) error {
+// Resolve closes a case with a note, or reopens it if at is zero. It returns store.ErrNotFound for an unknown ID.
+func (s *ModerationStore) Resolve(ctx context.Context, id, note string, at time.Time) error {
 	var a, b, c int64
 	is := func(format string) bool {
 		_, err := fmt.Sscanf(id, format, &a, &b, &c)

@@ -13,9 +13,9 @@ import (
 	"teahouse/pkg/store"
 )
 
-// FinishedMatch returns the Players, Summary and Settings of a player's finished match, seen or not, or game.ErrNotFound. The summary
+// FinishedMatch returns the Players, Summary and Settings of a player's finished match, seen or not, or store.ErrNotFound. The summary
 // has no names.
-func (s *Store) FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
+func (s *MatchStore) FinishedMatch(ctx context.Context, cluster string, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	var rows []match
 	var players []int64
 	err := s.read(ctx, func(db *gorm.DB) error {
@@ -39,8 +39,8 @@ func (s *Store) FinishedMatch(ctx context.Context, cluster string, player game.P
 }
 
 // SaveChallengeEvents writes the webhooks of challenges, unless they exist or webhooks are off.
-func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events []store.ChallengeEvent) error {
-	if !s.webhooks.Load() {
+func (s *WebhookStore) SaveChallengeEvents(ctx context.Context, cluster string, events []store.ChallengeEvent) error {
+	if !s.enabled.Load() {
 		return nil
 	}
 	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, events) }))
@@ -48,19 +48,19 @@ func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events 
 
 // enqueueChallenges writes the webhooks of challenges, unless they exist. A challenge that is older than a restore may have
 // had another outcome before it, so its end event lists its own ID in Supersedes, as in enqueueStays.
-func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []store.ChallengeEvent) error {
+func (s *WebhookStore) enqueueChallenges(tx *gorm.DB, cluster string, events []store.ChallengeEvent) error {
 	var rows []webhook
 	var begun []unpairedEvent
 	for _, e := range events {
 		row := newWebhook(store.ChallengeEnded, cluster, 0, fmt.Sprintf("challenge%d-ended", e.ID), time.Now())
-		row.Data = webhookData{WebhookResult: store.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.Restores().Last().Generation}
+		row.Data = webhookData{WebhookResult: store.WebhookResult{Players: e.Players, Challenge: &e}, Generation: s.history.Restores().Last().Generation}
 		if e.Outcome == "" {
 			begun = append(begun, unpairedEvent{row.EventID, row.TableID, row.Data})
 			row.Type, row.EventID = store.ChallengeCreated, eventID(cluster, 0, fmt.Sprintf("challenge%d-created", e.ID))
 		}
 		rows = append(rows, row)
 	}
-	if err := supersedeOlder(tx, rows, s.Restores().Last().Generation); err != nil {
+	if err := supersedeOlder(tx, rows, s.history.Restores().Last().Generation); err != nil {
 		return err
 	}
 	return enqueuePaired(tx, rows, begun)

@@ -16,7 +16,7 @@ type chatLimit struct {
 }
 
 // SetChatLimit sets which players may post to public chat.
-func (s *Store) SetChatLimit(ctx context.Context, limit store.ChatLimit) error {
+func (s *ChatStore) SetChatLimit(ctx context.Context, limit store.ChatLimit) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return upsert(tx, []chatLimit{{1, int64(limit)}}) }); err != nil {
 		return fmt.Errorf("gormstore: set the chat limit: %w", err)
 	}
@@ -24,7 +24,7 @@ func (s *Store) SetChatLimit(ctx context.Context, limit store.ChatLimit) error {
 }
 
 // ChatLimit returns the limit on public chat, and those of the players who meet it.
-func (s *Store) ChatLimit(ctx context.Context, players ...game.PlayerID) (limit store.ChatLimit, admitted []game.PlayerID, err error) {
+func (s *ChatStore) ChatLimit(ctx context.Context, players ...game.PlayerID) (limit store.ChatLimit, admitted []game.PlayerID, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var row chatLimit
 		if err := ignoreNone(db.Where("one = 1").Take(&row).Error); err != nil {

@@ -14,7 +14,12 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Checkpoints = (*Store)(nil)
+// MatchStore has the checkpoints, results and chat of correspondence matches.
+type MatchStore struct {
+	*connection
+	chat     *ChatStore
+	webhooks *WebhookStore
+}
 
 // match is a correspondence match. Its row lock orders checkpoints and the end. After the end, the row blocks late checkpoints.
 type match struct {
@@ -42,7 +47,7 @@ const partBytes = 1 << 20
 
 // lockMatches returns the rows of matches without their blobs, and creates empty ones for new matches. ids must be sorted, so that
 // transactions cannot deadlock.
-func (s *Store) lockMatches(tx *gorm.DB, cluster string, ids []int64) (map[int64]match, error) {
+func (s *connection) lockMatches(tx *gorm.DB, cluster string, ids []int64) (map[int64]match, error) {
 	rows := make([]match, len(ids))
 	for i, id := range ids {
 		rows[i] = match{MatchID: id, Cluster: cluster}
@@ -63,8 +68,8 @@ func (s *Store) lockMatches(tx *gorm.DB, cluster string, ids []int64) (map[int64
 	return byID, err
 }
 
-// SaveMatches implements game.Checkpoints. It does not use the connections that are reserved for settlement.
-func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []store.Checkpoint, turns []store.Turn) (superseded []game.TableID, err error) {
+// SaveMatches implements store.Checkpoints. It does not use the connections that are reserved for settlement.
+func (s *MatchStore) SaveMatches(ctx context.Context, cluster string, checkpoints []store.Checkpoint, turns []store.Turn) (superseded []game.TableID, err error) {
 	checkpoints = slices.Clone(checkpoints)
 	slices.SortFunc(checkpoints, func(a, b store.Checkpoint) int {
 		return cmp.Or(cmp.Compare(int64(a.Match), int64(b.Match)), cmp.Compare(b.Changes, a.Changes))
@@ -90,7 +95,7 @@ func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []s
 				silent[c.Table] = m.TableID != int64(c.Table) || m.EndedMs != 0
 			}
 		}
-		return s.enqueueTurns(tx, cluster, slices.DeleteFunc(slices.Clone(turns), func(t store.Turn) bool { return silent[t.Table] }))
+		return s.webhooks.enqueueTurns(tx, cluster, slices.DeleteFunc(slices.Clone(turns), func(t store.Turn) bool { return silent[t.Table] }))
 	})
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: save correspondence matches: %w", err)
@@ -99,7 +104,7 @@ func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []s
 }
 
 // storeCheckpoints writes the checkpoints that are newer than the stored ones, and returns the matches as they are afterwards.
-func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []store.Checkpoint) (map[int64]match, error) {
+func (s *MatchStore) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []store.Checkpoint) (map[int64]match, error) {
 	var ids []int64
 	for _, c := range checkpoints {
 		ids = append(ids, int64(c.Match))
@@ -149,8 +154,8 @@ func (m match) checkpoint() store.Checkpoint {
 	}
 }
 
-// OpenMatches implements game.Checkpoints.
-func (s *Store) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) (open []store.Checkpoint, err error) {
+// OpenMatches implements store.Checkpoints.
+func (s *MatchStore) OpenMatches(ctx context.Context, cluster string, after game.TableID, limit int) (open []store.Checkpoint, err error) {
 	var rows []match
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("ended_ms = 0 AND match_id > ? AND cluster = ?", int64(after), cluster).Order("match_id").Limit(limit).Find(&rows).Error
@@ -164,8 +169,8 @@ func (s *Store) OpenMatches(ctx context.Context, cluster string, after game.Tabl
 	return open, nil
 }
 
-// Checkpoint implements game.Checkpoints. One statement reads all parts, so they belong to the same checkpoint.
-func (s *Store) Checkpoint(ctx context.Context, cluster string, id game.TableID) (store.Checkpoint, error) {
+// Checkpoint implements store.Checkpoints. One statement reads all parts, so they belong to the same checkpoint.
+func (s *MatchStore) Checkpoint(ctx context.Context, cluster string, id game.TableID) (store.Checkpoint, error) {
 	var rows []struct {
 		Match match `gorm:"embedded"`
 		Part  int

@@ -67,7 +67,7 @@ func startCleanups(tx *gorm.DB, player int64, name string, tasks ...task) error 
 }
 
 // advance works on about limit rows, moves UpTo past them, and returns how many it has deleted. The caller stores the cursor.
-func (s *Store) advance(tx *gorm.DB, c *cleanup, limit int) (deleted int64, err error) {
+func (s *AccountStore) advance(tx *gorm.DB, c *cleanup, limit int) (deleted int64, err error) {
 	table, owner := c.Task.history()
 	own := func() *gorm.DB { return tx.Model(table.row).Where(owner+" = ?", c.Player) }
 	var next []int64
@@ -110,7 +110,7 @@ func (c *cleanup) renameInReports(tx, reports *gorm.DB) error {
 }
 
 // Cleanups lists up to limit players whose history CleanUp has yet to finish. A player may appear several times.
-func (s *Store) Cleanups(ctx context.Context, limit int) (players []game.PlayerID, err error) {
+func (s *AccountStore) Cleanups(ctx context.Context, limit int) (players []game.PlayerID, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&cleanup{}).Order("player").Limit(limit).Pluck("player", &players).Error
 	})
@@ -122,7 +122,7 @@ func (s *Store) Cleanups(ctx context.Context, limit int) (players []game.PlayerI
 
 // CleanUp does one batch of the work that WithdrawName, WithdrawMessages and Delete have left in a player's history, and counts the
 // messages that it deletes. more reports whether work remains. Several processes may call it at once.
-func (s *Store) CleanUp(ctx context.Context, player game.PlayerID) (deleted int, more bool, err error) {
+func (s *AccountStore) CleanUp(ctx context.Context, player game.PlayerID) (deleted int, more bool, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		deleted, more = 0, false // the transaction may run again
 		var pending []cleanup

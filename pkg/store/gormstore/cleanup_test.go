@@ -50,10 +50,10 @@ func newVeteran(t *testing.T, s *gormstore.Store, db database, id game.PlayerID)
 	ctx, players := t.Context(), []game.PlayerID{v.id, v.opponent}
 	v.first.Key.Table, v.first.Players, v.first.Names, v.first.Scores = game.MakeTableID(1, uint64(id)), players, []string{"Rude", "Ann"}, []int64{1, -1}
 	summary, err := proto.Marshal(&wirepb.Match{Seats: []*wirepb.SeatInfo{{Name: "Rude"}, {Name: "Ann"}}})
-	must(t, errors.Join(err, s.Register(ctx, store.Account{Player: id, Name: "Rude", Key: fmt.Sprint("rude", id), Created: v.now}), s.Settle(ctx, v.first)))
-	_, _, whispered := s.Whisper(ctx, store.Line{Player: id, To: v.opponent, At: v.now, Key: 1 << 63}) // the lowest key
-	_, _, said := s.SayInMatch(ctx, store.MatchLine{Match: game.TableID(id), Players: players, Hearers: players, Line: store.Line{Player: id, At: v.now, Key: 1<<63 + 1}})
-	must(t, errors.Join(whispered, said, s.FinishMatch(ctx, "c", store.MatchResult{Match: game.TableID(id), Ended: v.now, Players: players, Summary: summary})))
+	must(t, errors.Join(err, s.Accounts.Register(ctx, store.Account{Player: id, Name: "Rude", Key: fmt.Sprint("rude", id), Created: v.now}), s.Results.Settle(ctx, v.first)))
+	_, _, whispered := s.Chat.Whisper(ctx, store.Line{Player: id, To: v.opponent, At: v.now, Key: 1 << 63}) // the lowest key
+	_, _, said := s.Matches.SayInMatch(ctx, store.MatchLine{Match: game.TableID(id), Players: players, Hearers: players, Line: store.Line{Player: id, At: v.now, Key: 1<<63 + 1}})
+	must(t, errors.Join(whispered, said, s.Matches.FinishMatch(ctx, "c", store.MatchResult{Match: game.TableID(id), Ended: v.now, Players: players, Summary: summary})))
 	fill := func(table, format string) {
 		insertRows(t, db, table, longHistory, strings.NewReplacer("@id", fmt.Sprint(uint64(id)), "@n", "%[1]d").Replace(format))
 	}
@@ -71,12 +71,12 @@ func newVeteran(t *testing.T, s *gormstore.Store, db database, id game.PlayerID)
 func (v *veteran) wantShown(want string) {
 	v.Helper()
 	ctx, match := v.Context(), game.TableID(v.id)
-	history, historyErr := v.s.History(ctx, v.opponent, 0, 1)
-	called, calledErr := v.s.Called(ctx, v.first.Key)
-	lines, _, linesErr := v.s.Lines(ctx, v.opponent, v.id, 0, 0, 1)
-	matchLines, matchLinesErr := v.s.ReadMatchLines(ctx, v.opponent, match, 0, 1)
-	seats, seatsErr := v.s.MatchPlayers(ctx, match)
-	result, resultErr := v.s.PastMatch(ctx, v.opponent, match)
+	history, historyErr := v.s.Results.History(ctx, v.opponent, 0, 1)
+	called, calledErr := v.s.Links.Called(ctx, v.first.Key)
+	lines, _, linesErr := v.s.Chat.Lines(ctx, v.opponent, v.id, 0, 0, 1)
+	matchLines, matchLinesErr := v.s.Matches.ReadMatchLines(ctx, v.opponent, match, 0, 1)
+	seats, seatsErr := v.s.Matches.MatchPlayers(ctx, match)
+	result, resultErr := v.s.Matches.PastMatch(ctx, v.opponent, match)
 	summary := new(wirepb.Match)
 	must(v.T, errors.Join(historyErr, calledErr, linesErr, matchLinesErr, seatsErr, resultErr, proto.Unmarshal(result.Summary, summary)))
 	for where, got := range map[string]string{
@@ -109,7 +109,7 @@ func (v *veteran) quoted(name string) int {
 func (v *veteran) finish() (batches, deleted int) {
 	v.Helper()
 	for more := true; ; batches++ {
-		players, err := v.s.Cleanups(v.Context(), 10)
+		players, err := v.s.Accounts.Cleanups(v.Context(), 10)
 		must(v.T, err)
 		if slices.Contains(players, v.id) != more || batches > 20 {
 			v.Fatalf("after %d batches, more is %t and the cleanups are %v", batches, more, players)
@@ -118,7 +118,7 @@ func (v *veteran) finish() (batches, deleted int) {
 			return batches, deleted
 		}
 		var some int
-		some, more, err = v.s.CleanUp(v.Context(), v.id)
+		some, more, err = v.s.Accounts.CleanUp(v.Context(), v.id)
 		must(v.T, err)
 		deleted += some
 	}
@@ -126,36 +126,36 @@ func (v *veteran) finish() (batches, deleted int) {
 
 func testCleanups(t *testing.T, dsn string) {
 	ctx, s, db := t.Context(), open(t, dsn), look(t, dsn)
-	must(t, s.Migrate(ctx))
+	must(t, s.Schema.Migrate(ctx))
 	const rows = 3*longHistory + 4
 
 	t.Run("Name", func(t *testing.T) {
 		v := newVeteran(t, s, db, 10)
-		must(t, s.WithdrawName(ctx, v.id, "Rude", "player-1", []string{"rude10"}))
-		_, err := s.Change(ctx, v.id, v.now, func(a *store.Account) error { a.Name, a.Key = "player-1", "player-1"; return nil })
+		must(t, s.Accounts.WithdrawName(ctx, v.id, "Rude", "player-1", []string{"rude10"}))
+		_, err := s.Accounts.Change(ctx, v.id, v.now, func(a *store.Account) error { a.Name, a.Key = "player-1", "player-1"; return nil })
 		must(t, err)
 		v.wantShown("player-1")
-		_, _, err = s.CleanUp(ctx, v.id)
+		_, _, err = s.Accounts.CleanUp(ctx, v.id)
 		if done := v.stored("player-1"); err != nil || done != 500 {
 			t.Errorf("the first batch has changed %d rows, %v", done, err)
 		}
-		must(t, s.WithdrawName(ctx, v.id, "player-1", "player-2", nil)) // the moderator repeats the command
+		must(t, s.Accounts.WithdrawName(ctx, v.id, "player-1", "player-2", nil)) // the moderator repeats the command
 		v.wantShown("player-2")
 		v.s = open(t, dsn) // the next leader
 		if batches, _ := v.finish(); batches != 6 || v.stored("player-2") != rows || v.quoted("Rude") != 2*longHistory {
 			t.Errorf("%d batches have changed %d rows, and %d reports keep the name", batches, v.stored("player-2"), v.quoted("Rude"))
 		}
 		v.first.Key.Hand++ // a round that began under the name
-		must(t, s.Settle(ctx, v.first))
+		must(t, s.Results.Settle(ctx, v.first))
 		v.wantShown("player-2")
-		if a, err := s.Named(ctx, "rude10"); err != nil || a.Player != v.id {
+		if a, err := s.Accounts.Named(ctx, "rude10"); err != nil || a.Player != v.id {
 			t.Errorf("the withdrawn name no longer logs in: %v", err)
 		}
 	})
 
 	t.Run("Account", func(t *testing.T) {
 		v := newVeteran(t, s, db, 20)
-		must(t, errors.Join(s.WithdrawName(ctx, v.id, "Rude", "player-1", nil), s.Delete(ctx, v.id, "deleted")))
+		must(t, errors.Join(s.Accounts.WithdrawName(ctx, v.id, "Rude", "player-1", nil), s.Accounts.Delete(ctx, v.id, "deleted")))
 		v.wantShown("deleted")
 		if done := v.stored("deleted"); done != 300 {
 			t.Errorf("the deletion's transaction has changed %d rows", done)
@@ -166,9 +166,9 @@ func testCleanups(t *testing.T, dsn string) {
 	})
 
 	t.Run("AccountWithoutHistory", func(t *testing.T) {
-		must(t, errors.Join(s.Register(ctx, store.Account{Player: 25, Name: "Rude", Key: "rude25"}), s.WithdrawName(ctx, 25, "Rude", "player-1", nil)))
-		must(t, s.Delete(ctx, 25, "deleted"))
-		if players, err := s.Cleanups(ctx, 10); len(players) > 0 || err != nil {
+		must(t, errors.Join(s.Accounts.Register(ctx, store.Account{Player: 25, Name: "Rude", Key: "rude25"}), s.Accounts.WithdrawName(ctx, 25, "Rude", "player-1", nil)))
+		must(t, s.Accounts.Delete(ctx, 25, "deleted"))
+		if players, err := s.Accounts.Cleanups(ctx, 10); len(players) > 0 || err != nil {
 			t.Errorf("the withdrawn name's cleanups would undo the deletion's: %v, %v", players, err)
 		}
 	})
@@ -178,7 +178,7 @@ func testCleanups(t *testing.T, dsn string) {
 		_, err := db.Exec("INSERT INTO erasures VALUES (30, 'deleted', ?, ?)", int64(math.MaxInt64), int64(math.MaxInt64))
 		must(t, err)
 		for out := (store.Expired{After: 29, More: true}); out.More; {
-			out, err = s.Expire(ctx, store.Expiry{What: store.OldAccounts, After: out.After, Limit: 300})
+			out, err = s.Retention.Expire(ctx, store.Expiry{What: store.OldAccounts, After: out.After, Limit: 300})
 			must(t, err)
 		}
 		if v.finish(); v.stored("deleted") != 2*longHistory+3 || v.quoted("deleted") != 2*longHistory { // that release has renamed the matches' seats
@@ -188,7 +188,7 @@ func testCleanups(t *testing.T, dsn string) {
 
 	t.Run("Messages", func(t *testing.T) {
 		v := newVeteran(t, s, db, 40)
-		must(t, errors.Join(s.WithdrawMessages(ctx, v.id), s.WithdrawMessages(ctx, v.id)))
+		must(t, errors.Join(s.Chat.WithdrawMessages(ctx, v.id), s.Chat.WithdrawMessages(ctx, v.id)))
 		if batches, deleted := v.finish(); batches != 2 || deleted != longHistory+1 || v.stored("Rude") != rows-deleted {
 			t.Errorf("%d batches have deleted %d messages, and %d rows are left", batches, deleted, v.stored("Rude"))
 		}
@@ -198,7 +198,7 @@ func testCleanups(t *testing.T, dsn string) {
 		upload := func(n uint64) error {
 			h := handOf(1)
 			h.Key.Table, h.Players, h.Finished = game.UploadedTable(n), []game.PlayerID{50, 0, 0, 0}, time.UnixMilli(1000)
-			return s.Upload(ctx, h, 1, 9)
+			return s.Results.Upload(ctx, h, 1, 9)
 		}
 		must(t, upload(1))
 		insertRows(t, db, "settlements", 1000, "1000000 + %[1]d, 'old', %[1]d, 1, '', '', '', 1, 1, 1")

@@ -43,7 +43,7 @@ func declaredCollations(migrations fs.FS) (map[string]string, error) {
 
 // repairCollations gives the tables of an up-to-date MySQL schema the collations that this release would create them with. Releases
 // up to 0.4.0 took the server's default, and MySQL refuses to compare columns that got different ones.
-func (s *Store) repairCollations(ctx context.Context) error {
+func (s *SchemaStore) repairCollations(ctx context.Context) error {
 	now, needed, err := s.Version(ctx)
 	if err != nil || now != needed {
 		return err
@@ -87,7 +87,7 @@ var shownColumn = regexp.MustCompile("(?m)^ +`(\\w+)` (\\S+?)(?: CHARACTER SET \
 
 // collate sets the collations of some columns and the table's default in one atomic statement. Unlike CONVERT TO, this leaves the
 // other columns alone, and the server need not copy the table unless a changed column is indexed.
-func (s *Store) collate(ctx context.Context, table string, collations map[string]string) error {
+func (s *SchemaStore) collate(ctx context.Context, table string, collations map[string]string) error {
 	var definition string
 	if err := s.sql.QueryRowContext(ctx, "SHOW CREATE TABLE "+quoted(table)).Scan(new(string), &definition); err != nil {
 		return err

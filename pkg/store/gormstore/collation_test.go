@@ -49,7 +49,7 @@ func TestServerDefaults(t *testing.T) {
 	var log bytes.Buffer
 	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: dsn, Logger: slog.New(slog.NewTextHandler(&log, nil))})
 	must(t, err)
-	must(t, errors.Join(s.Migrate(t.Context()), s.Close()))
+	must(t, errors.Join(s.Schema.Migrate(t.Context()), s.Close()))
 	if !strings.Contains(log.String(), "max_allowed_packet") {
 		t.Errorf("no warning about the small packet:\n%s", &log)
 	}
@@ -59,7 +59,7 @@ func TestServerDefaults(t *testing.T) {
 		t.Errorf("not in InnoDB: %v", other)
 	}
 	s = open(t, dsn)
-	must(t, errors.Join(s.Settle(t.Context(), handOf(1)), s.Settle(t.Context(), handOf(2))))
+	must(t, errors.Join(s.Results.Settle(t.Context(), handOf(1)), s.Results.Settle(t.Context(), handOf(2))))
 	if ids := fmt.Sprint(db.strings(t, "SELECT id FROM settlements")); ids != "[[1] [2]]" {
 		t.Errorf("the hands have the ids %s", ids)
 	}
@@ -67,7 +67,7 @@ func TestServerDefaults(t *testing.T) {
 	must(t, err)
 	_, err = tx.Exec("UPDATE players SET name = 'uncommitted'")
 	must(t, err)
-	if p, err := s.Profile(t.Context(), 1); err != nil || p.Name == "uncommitted" {
+	if p, err := s.Results.Profile(t.Context(), 1); err != nil || p.Name == "uncommitted" {
 		t.Errorf("read %+v, %v", p, err)
 	}
 	must(t, tx.Rollback())
@@ -90,10 +90,10 @@ func testCollations(t *testing.T, dsn string, by map[string]string) {
 	db.strings(t, "CREATE TABLE foreign_notes (note VARCHAR(9) PRIMARY KEY) ENGINE = InnoDB COLLATE utf8mb4_unicode_ci")
 	foreign := db.strings(t, "SHOW CREATE TABLE foreign_notes")
 
-	if err := node.Migrate(ctx); err == nil || !strings.Contains(err.Error(), "node database migrate") {
+	if err := node.Schema.Migrate(ctx); err == nil || !strings.Contains(err.Error(), "node database migrate") {
 		t.Errorf("a node that may not repair the schema: %v", err)
 	}
-	must(t, errors.Join(open(t, by[gormstore.Migration]).Migrate(ctx), node.Migrate(ctx)))
+	must(t, errors.Join(open(t, by[gormstore.Migration]).Schema.Migrate(ctx), node.Schema.Migrate(ctx)))
 	if got := db.strings(t, "SHOW CREATE TABLE foreign_notes"); !reflect.DeepEqual(got, foreign) {
 		t.Errorf("another program's table was changed: %v", got)
 	}
@@ -107,9 +107,9 @@ func testCollations(t *testing.T, dsn string, by map[string]string) {
 
 	hand := handOf(6)
 	hand.Names[0] = "Ann"
-	must(t, node.Settle(ctx, hand))
-	must(t, node.Register(ctx, store.Account{Player: 500, Name: "Bö", Key: "bö"})) // must not collide with the existing name "bo"
-	if found, err := node.SearchPlayers(ctx, "", "AN", 9); err != nil || len(found) == 0 {
+	must(t, node.Results.Settle(ctx, hand))
+	must(t, node.Accounts.Register(ctx, store.Account{Player: 500, Name: "Bö", Key: "bö"})) // must not collide with the existing name "bo"
+	if found, err := node.Moderation.SearchPlayers(ctx, "", "AN", 9); err != nil || len(found) == 0 {
 		t.Errorf("a search in capitals: %v, %v", found, err)
 	}
 }

@@ -41,7 +41,7 @@ func testUnanswered(t *testing.T, dsn string) {
 		return &fading{Conn: c, at: &at}, err
 	})
 	defer mysqldriver.DeregisterDialContext("fading")
-	if err := open(t, dsn).Migrate(t.Context()); err != nil {
+	if err := open(t, dsn).Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: strings.Replace(dsn, "@unix(", "@fading(", 1) + "?ssl-mode=DISABLED", Pool: gormstore.Pool{Timeout: 2 * time.Second}})
@@ -51,7 +51,7 @@ func testUnanswered(t *testing.T, dsn string) {
 	defer s.Close()
 	void := handOf(1)
 	void.Key.Table++
-	if err := open(t, dsn).Void(t.Context(), void.Key.Cluster, void.Key.Table); err != nil {
+	if err := open(t, dsn).Results.Void(t.Context(), void.Key.Cluster, void.Key.Table); err != nil {
 		t.Fatal(err)
 	}
 	for i, statement := range []string{"COMMIT", "ROLLBACK"} {
@@ -61,12 +61,12 @@ func testUnanswered(t *testing.T, dsn string) {
 			hand = void
 		}
 		for at.Store(&statement); at.Load() != nil; { // repeat, because on a slow machine the call may time out before it sends the statement
-			if s.Settle(t.Context(), hand) == nil {
+			if s.Results.Settle(t.Context(), hand) == nil {
 				t.Fatalf("settled without an answer to %s", statement)
 			}
 		}
 		for try := 1; ; try++ { // the server may need a while to learn that a connection is gone
-			if err := s.Settle(t.Context(), good); err == nil {
+			if err := s.Results.Settle(t.Context(), good); err == nil {
 				break
 			} else if try == 10 {
 				t.Fatalf("after %s: %v", statement, err)
@@ -74,7 +74,7 @@ func testUnanswered(t *testing.T, dsn string) {
 		}
 	}
 	for at.Store(new("COMMIT")); at.Load() != nil; {
-		if err := s.Void(t.Context(), void.Key.Cluster, void.Key.Table+1); err == nil || at.Load() == nil && !errors.Is(err, game.ErrOutcomeUnknown) {
+		if err := s.Results.Void(t.Context(), void.Key.Cluster, void.Key.Table+1); err == nil || at.Load() == nil && !errors.Is(err, game.ErrOutcomeUnknown) {
 			t.Fatalf("without an answer to COMMIT: got %v, want an unknown outcome", err)
 		}
 	}

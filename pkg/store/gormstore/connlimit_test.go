@@ -115,7 +115,7 @@ func TestRedialDropsTheConnections(t *testing.T) {
 	p := new(primary)
 	conn := &primaryConn{mysqlConn: smallConn{}, of: p}
 	before := conn.IsValid()
-	(&Store{dialect: &dialect{primary: p}}).Redial()
+	newStore(&connection{dialect: &dialect{primary: p}}).Redial()
 	if after := conn.IsValid(); !before || after {
 		t.Errorf("the connection is valid before: %t, and after: %t", before, after)
 	}

@@ -32,7 +32,7 @@ func TestContendedMySQL(t *testing.T) {
 	t.Cleanup(server.Stop)
 	fresh := func(name string) string {
 		must(t, server.CreateDatabase(t.Context(), name))
-		must(t, open(t, server.DSN(name)).Migrate(t.Context()))
+		must(t, open(t, server.DSN(name)).Schema.Migrate(t.Context()))
 		return server.DSN(name)
 	}
 	migrated, locked, limited, talks := fresh("migrated"), fresh("locked"), fresh("limited"), fresh("talks")
@@ -100,7 +100,7 @@ func testWaitingMigration(t *testing.T, dsn string) {
 		report, end := session(t, dsn, "BEGIN", "SELECT COUNT(*) FROM "+c.table)
 		s, log := openLogged(t, dsn, gormstore.Pool{LockTimeout: time.Hour, Timeout: time.Minute})
 		done := make(chan error, 1)
-		go func() { done <- s.Migrate(ctx) }()
+		go func() { done <- s.Schema.Migrate(ctx) }()
 		eventually(t, "the log names the table", func() bool { return log.has(c.table) || log.has("00031") })
 		if !log.has("session "+report+" of root") || len(done) > 0 {
 			t.Errorf("%s: the migration has ended, or has not named session %s", c.table, report)
@@ -108,22 +108,22 @@ func testWaitingMigration(t *testing.T, dsn string) {
 		db.strings(t, c.write)
 		end()
 		must(t, <-done)
-		must(t, s.Settle(ctx, handOf(1)))
+		must(t, s.Results.Settle(ctx, handOf(1)))
 	}
 }
 
 // testDeadlock makes a registration the victim of a deadlock with a session that takes the same name.
 func testDeadlock(t *testing.T, dsn string) {
 	ctx, s, db := t.Context(), open(t, dsn), look(t, dsn)
-	must(t, s.Settle(ctx, handOf(1)))
-	must(t, s.SaveVisits(ctx, map[game.PlayerID]string{1: "Gus"}, time.Now()))
+	must(t, s.Results.Settle(ctx, handOf(1)))
+	must(t, s.Accounts.SaveVisits(ctx, map[game.PlayerID]string{1: "Gus"}, time.Now()))
 	other, err := db.BeginTx(ctx, nil)
 	must(t, err)
 	defer other.Rollback()
 	_, err = other.Exec("INSERT INTO names SELECT CONCAT('name', seq), 9, 1 << 62 FROM seq_1_to_1000") // the larger transaction survives
 	must(t, err)
 	before, done := db.rows(t), make(chan error, 1)
-	go func() { done <- s.Register(ctx, store.Account{Player: 1, Name: "Name1", Key: "name1"}) }()
+	go func() { done <- s.Accounts.Register(ctx, store.Account{Player: 1, Name: "Name1", Key: "name1"}) }()
 	eventually(t, "the registration waits for the name", func() bool {
 		return len(db.strings(t, "SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND info LIKE 'INSERT INTO `names`%'")) > 0
 	})
@@ -148,7 +148,7 @@ func testTableLock(t *testing.T, dsn string) {
 		both.Go(func() {
 			idle.Attest(ctx, gormstore.Inquiry{}, func(gormstore.Evidence) gormstore.Attestation { return gormstore.Attestation{Node: "idle", Beacon: 1} })
 		})
-		both.Go(func() { busy.Settle(ctx, handOf(1)) })
+		both.Go(func() { busy.Results.Settle(ctx, handOf(1)) })
 		both.Wait()
 	}
 	eventually(t, "both stores are blocked", func() bool {
@@ -175,7 +175,7 @@ func testRevivedConversation(t *testing.T, dsn string) {
 	must(t, err)
 	done := make(chan error, 1)
 	go func() {
-		_, err := s.Expire(ctx, store.Expiry{What: store.OldTalks, Before: time.UnixMilli(5000), Limit: 10})
+		_, err := s.Retention.Expire(ctx, store.Expiry{What: store.OldTalks, Before: time.UnixMilli(5000), Limit: 10})
 		done <- err
 	}()
 	const waiting = "SELECT id FROM information_schema.processlist WHERE db = 'talks' AND info LIKE '%chat_talks%' AND time > 0 AND id <> CONNECTION_ID()"
@@ -199,8 +199,8 @@ func testConnectionLimit(t *testing.T, dsn string) {
 	for player := range game.PlayerID(12) {
 		calls.Go(func() {
 			for range 20 {
-				_, err := s.Profiles(ctx, []game.PlayerID{player})
-				if err := errors.Join(err, s.Hide(ctx, 1+player, true), s.Settle(ctx, handOf(1))); err != nil {
+				_, err := s.Results.Profiles(ctx, []game.PlayerID{player})
+				if err := errors.Join(err, s.Links.Hide(ctx, 1+player, true), s.Results.Settle(ctx, handOf(1))); err != nil {
 					t.Error(err)
 					return
 				}

@@ -101,7 +101,7 @@ func openExclusive(ctx context.Context, dsn string) (*Store, error) {
 	_, err = db.ExecContext(ctx, "BEGIN EXCLUSIVE; SELECT 1 FROM births; COMMIT")
 	switch {
 	case err == nil:
-		return &Store{cfg: Config{Logger: log}, dialect: newSQLite(path), sql: db}, nil
+		return newStore(&connection{cfg: Config{Logger: log}, dialect: newSQLite(path), sql: db}), nil
 	case errors.Is(err, sqlite3.BUSY):
 		err = fmt.Errorf("another process has %s open; %w", path, errInUse)
 	case errors.Is(err, sqlite3.ERROR), errors.Is(err, sqlite3.NOTADB):
@@ -178,7 +178,7 @@ func hasRows(ctx context.Context, db *sql.DB, table string) (has bool, err error
 }
 
 // migrator returns the migrations of a database and its version, which must not be newer than this program.
-func (s *Store) migrator(ctx context.Context) (*goose.Provider, int64, error) {
+func (s *SchemaStore) migrator(ctx context.Context) (*goose.Provider, int64, error) {
 	provider, err := s.provider()
 	if err != nil {
 		return nil, 0, err
@@ -198,7 +198,7 @@ func (c *copier) prepareSource(ctx context.Context) error {
 	if verdict != "ok" {
 		return fmt.Errorf("the file is damaged; restore a backup: %q", verdict)
 	}
-	provider, _, err := c.source.migrator(ctx)
+	provider, _, err := c.source.Schema.migrator(ctx)
 	if err == nil {
 		_, err = provider.Up(ctx)
 	}
@@ -207,12 +207,12 @@ func (c *copier) prepareSource(ctx context.Context) error {
 
 // prepareTarget migrates the target. It marks it as an unfinished copy as soon as the first migration has created the table for the mark.
 func (c *copier) prepareTarget(ctx context.Context, repeated bool) error {
-	if err := c.target.completeVersionTable(ctx); err != nil {
+	if err := c.target.Schema.completeVersionTable(ctx); err != nil {
 		return err
 	}
-	provider, version, err := c.target.migrator(ctx)
+	provider, version, err := c.target.Schema.migrator(ctx)
 	if err == nil && version == 0 {
-		err = c.target.untilUnblocked(ctx, func() error {
+		err = c.target.Schema.untilUnblocked(ctx, func() error {
 			_, err := provider.UpByOne(ctx)
 			return err
 		})
@@ -224,11 +224,11 @@ func (c *copier) prepareTarget(ctx context.Context, repeated bool) error {
 		return err
 	}
 	c.progress.say("preparing the target's schema")
-	return c.target.untilUnblocked(ctx, func() error {
+	return c.target.Schema.untilUnblocked(ctx, func() error {
 		if _, err := provider.Up(ctx); err != nil {
 			return err
 		}
-		return c.target.finishMigration(ctx)
+		return c.target.Schema.finishMigration(ctx)
 	})
 }
 

@@ -53,7 +53,7 @@ func comparableRows(t *testing.T, db database) map[string][][]string {
 func furnishedSQLite(t *testing.T) string {
 	dsn := sqliteDSN(t)
 	s := open(t, dsn)
-	must(t, s.Migrate(t.Context()))
+	must(t, s.Schema.Migrate(t.Context()))
 	furnish(t, s)
 	must(t, s.Close())
 	return dsn
@@ -64,17 +64,17 @@ func start(t *testing.T, dsn string) error {
 	t.Helper()
 	s := open(t, dsn)
 	defer s.Close()
-	must(t, s.Migrate(t.Context()))
-	_, err := s.Born(t.Context())
+	must(t, s.Schema.Migrate(t.Context()))
+	_, err := s.History.Born(t.Context())
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
-		if _, renewed := s.Renew(t.Context(), time.Now()); renewed == nil {
+		if _, renewed := s.History.Renew(t.Context(), time.Now()); renewed == nil {
 			t.Errorf("renewed a database that a node refuses with %v", err)
 		}
 	}
 	return err
 }
 
-func wantError(t *testing.T, what string, err error, text string) {
+func wantErrorText(t *testing.T, what string, err error, text string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), text) {
 		t.Fatalf("%s: %v, want %q", what, err, text)
@@ -86,7 +86,7 @@ func TestCopyRefusesWrongSources(t *testing.T) {
 	must(t, errors.Join(os.WriteFile(filepath.Join(dir, "empty"), nil, 0o600), os.WriteFile(filepath.Join(dir, "text"), []byte(strings.Repeat("notes\n", 99)), 0o600)))
 	used := sqliteDSN(t)
 	node := open(t, used)
-	must(t, node.Migrate(t.Context()))
+	must(t, node.Schema.Migrate(t.Context()))
 	for source, want := range map[string]string{
 		"sqlite:" + dir + "/missing": "no such file",
 		"sqlite:" + dir + "/empty":   "not a Teahouse database",
@@ -94,10 +94,10 @@ func TestCopyRefusesWrongSources(t *testing.T) {
 		"mysql://u:secret@db/x":      "expected a SQLite database",
 		used:                         "stop the node",
 	} {
-		wantError(t, source, gormstore.Copy(t.Context(), source, "", io.Discard), want)
+		wantErrorText(t, source, gormstore.Copy(t.Context(), source, "", io.Discard), want)
 	}
-	must(t, errors.Join(node.Settle(t.Context(), handOf(1)), node.Close()))
-	wantError(t, "into SQLite", gormstore.Copy(t.Context(), used, sqliteDSN(t), io.Discard), "must be a MySQL")
+	must(t, errors.Join(node.Results.Settle(t.Context(), handOf(1)), node.Close()))
+	wantErrorText(t, "into SQLite", gormstore.Copy(t.Context(), used, sqliteDSN(t), io.Discard), "must be a MySQL")
 	must(t, gormstore.UndoCopy(t.Context(), used))
 }
 
@@ -110,10 +110,10 @@ func TestCopy(t *testing.T) {
 	t.Run("KilledBeforeTheFirstMigration", func(t *testing.T) {
 		for name, repeat := range map[string]func(dsn string) error{
 			"copied":   func(dsn string) error { return gormstore.Copy(t.Context(), furnishedSQLite(t), dsn, io.Discard) },
-			"migrated": func(dsn string) error { return open(t, dsn).MigrateTo(t.Context(), 1) },
+			"migrated": func(dsn string) error { return open(t, dsn).Schema.MigrateTo(t.Context(), 1) },
 		} {
 			must(t, server.CreateDatabase(t.Context(), name))
-			_, _, err := open(t, server.DSN(name)).Version(t.Context()) // creates the list of migrations
+			_, _, err := open(t, server.DSN(name)).Schema.Version(t.Context()) // creates the list of migrations
 			must(t, err)
 			must(t, server.Exec(t.Context(), "DELETE FROM "+name+".goose_db_version"))
 			if err := repeat(server.DSN(name)); err != nil {
@@ -126,7 +126,7 @@ func TestCopy(t *testing.T) {
 		source := furnishedSQLite(t)
 		inSQLite(t, source, "UPDATE archives SET data = randomblob(300000)",
 			`WITH RECURSIVE n(i) AS (SELECT 100 UNION ALL SELECT i + 1 FROM n WHERE i < 200) INSERT INTO checkpoint_parts SELECT i, 'c', 0, zeroblob(20000) FROM n`)
-		wantError(t, "a large row", gormstore.Copy(t.Context(), source, server.DSN("small"), io.Discard), "max_allowed_packet is 262144")
+		wantErrorText(t, "a large row", gormstore.Copy(t.Context(), source, server.DSN("small"), io.Discard), "max_allowed_packet is 262144")
 		inSQLite(t, source, "UPDATE archives SET data = randomblob(200000)")
 		must(t, gormstore.Copy(t.Context(), source, server.DSN("small"), io.Discard))
 	})
@@ -164,19 +164,19 @@ func testCopy(t *testing.T, admin string, by map[string]string) {
 		}
 	}
 	must(t, start(t, by[gormstore.Service]))
-	if places, err := open(t, by[gormstore.Service]).ArchivePlaces(ctx); err != nil || fmt.Sprint(places) != "[folder]" {
+	if places, err := open(t, by[gormstore.Service]).Packs.ArchivePlaces(ctx); err != nil || fmt.Sprint(places) != "[folder]" {
 		t.Errorf("the packs are in %q, %v", places, err)
 	}
-	must(t, open(t, by[gormstore.Service]).Settle(ctx, handOf(6)))
+	must(t, open(t, by[gormstore.Service]).Results.Settle(ctx, handOf(6)))
 	if id := target.strings(t, "SELECT MAX(id) FROM settlements")[0][0]; id != "701" {
 		t.Errorf("the next hand has the id %s, which the source has used", id)
 	}
 
-	wantError(t, "a node on the source", start(t, source), "was copied")
-	wantError(t, "a second copy", gormstore.Copy(ctx, source, admin, io.Discard), "was copied")
+	wantErrorText(t, "a node on the source", start(t, source), "was copied")
+	wantErrorText(t, "a second copy", gormstore.Copy(ctx, source, admin, io.Discard), "was copied")
 	must(t, gormstore.UndoCopy(ctx, source))
 	must(t, start(t, source))
-	wantError(t, "a used target", gormstore.Copy(ctx, source, admin, io.Discard), "not empty")
+	wantErrorText(t, "a used target", gormstore.Copy(ctx, source, admin, io.Discard), "not empty")
 	must(t, errors.Join(start(t, source), start(t, admin)))
 }
 
@@ -186,8 +186,8 @@ func testCopyFaults(t *testing.T, target, other string) {
 	want, db := inSQLite(t, source), look(t, target)
 	failed := func(what string, err error, text string) {
 		t.Helper()
-		wantError(t, what, err, text)
-		wantError(t, what+": a node on the target", start(t, target), "unfinished copy")
+		wantErrorText(t, what, err, text)
+		wantErrorText(t, what+": a node on the target", start(t, target), "unfinished copy")
 		must(t, start(t, source))
 		if !reflect.DeepEqual(inSQLite(t, source), want) {
 			t.Errorf("%s: the source has changed", what)
@@ -219,10 +219,10 @@ func testCopyFaults(t *testing.T, target, other string) {
 			db.strings(t, "KILL "+db.strings(t, "SELECT trx_mysql_thread_id FROM information_schema.innodb_trx WHERE trx_rows_modified > 0")[0][0])
 		}
 	}))
-	wantError(t, "a lost commit", err, "can be repeated")
-	wantError(t, "a node on the source", start(t, source), "was copied")
-	wantError(t, "a node on the target", start(t, target), "unfinished copy")
-	wantError(t, "another target", gormstore.Copy(ctx, source, other, io.Discard), "was copied")
+	wantErrorText(t, "a lost commit", err, "can be repeated")
+	wantErrorText(t, "a node on the source", start(t, source), "was copied")
+	wantErrorText(t, "a node on the target", start(t, target), "unfinished copy")
+	wantErrorText(t, "another target", gormstore.Copy(ctx, source, other, io.Discard), "was copied")
 
 	must(t, gormstore.Copy(ctx, source, target, io.Discard))
 	if got := comparableRows(t, db); !reflect.DeepEqual(got, want) {
@@ -232,13 +232,13 @@ func testCopyFaults(t *testing.T, target, other string) {
 	// The database of an earlier release, which no cluster has used.
 	old := sqliteDSN(t)
 	s := open(t, old)
-	must(t, errors.Join(s.MigrateTo(ctx, 12), s.Close()))
+	must(t, errors.Join(s.Schema.MigrateTo(ctx, 12), s.Close()))
 	inSQLite(t, old, "INSERT INTO players VALUES (1, 'Ann', 0, 5, 1)")
 	must(t, gormstore.Copy(ctx, old, other, io.Discard))
-	if p, err := open(t, other).Profile(ctx, 1); err != nil || p.Name != "Ann" || !errors.Is(start(t, other), store.ErrNotFound) {
+	if p, err := open(t, other).Results.Profile(ctx, 1); err != nil || p.Name != "Ann" || !errors.Is(start(t, other), store.ErrNotFound) {
 		t.Errorf("%+v, %v", p, err)
 	}
-	wantError(t, "a node on the source", start(t, old), "was copied")
+	wantErrorText(t, "a node on the source", start(t, old), "was copied")
 	must(t, gormstore.UndoCopy(ctx, old))
 	if err := start(t, old); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("after the undo: %v", err)

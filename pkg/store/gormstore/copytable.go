@@ -75,7 +75,7 @@ func (t *tableCopy) replace(ctx context.Context, store *Store) error {
 	// A killed attempt may still have a transaction open, whose rows are invisible here. They are rolled back, or fail the verification.
 	leftovers, err := hasRows(ctx, target, t.name)
 	if err == nil && leftovers {
-		err = store.execDDL(ctx, "TRUNCATE TABLE "+quoted(t.name))
+		err = store.Schema.execDDL(ctx, "TRUNCATE TABLE "+quoted(t.name))
 	}
 	if err != nil {
 		return err
@@ -86,7 +86,7 @@ func (t *tableCopy) replace(ctx context.Context, store *Store) error {
 	// The IDs of deleted rows must not be given out again.
 	last, err := column(ctx, t.source, "SELECT seq + 1 FROM sqlite_sequence WHERE name = ? AND typeof(seq) = 'integer'", t.name)
 	if err == nil && len(last) > 0 {
-		err = store.execDDL(ctx, "ALTER TABLE "+quoted(t.name)+" AUTO_INCREMENT = "+last[0])
+		err = store.Schema.execDDL(ctx, "ALTER TABLE "+quoted(t.name)+" AUTO_INCREMENT = "+last[0])
 	}
 	return err
 }

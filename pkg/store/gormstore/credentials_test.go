@@ -42,7 +42,7 @@ func testRotation(t *testing.T, server *daemon.MySQL) {
 	then := func(logged string, times int, user string) {
 		t.Helper()
 		eventually(t, logged+", as "+user, func() bool {
-			_, err := s.Hands(t.Context(), 1, 0, 1)
+			_, err := s.Results.Hands(t.Context(), 1, 0, 1)
 			text, _ := os.ReadFile(log.Name())
 			if err != nil || strings.Contains(string(text), server.Password) {
 				t.Fatalf("a call failed or the password was logged: %v", err)

@@ -13,7 +13,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Dailies = (*Store)(nil)
+// DailyStore has the daily hands and the attempts at them.
+type DailyStore struct{ *connection }
 
 // daily is the deal of a day.
 type daily struct {
@@ -52,8 +53,8 @@ type dailyScore struct {
 	Players int64
 }
 
-// Daily implements game.Dailies.
-func (s *Store) Daily(ctx context.Context, d store.Daily) (store.Daily, error) {
+// Daily implements store.Dailies.
+func (s *DailyStore) Daily(ctx context.Context, d store.Daily) (store.Daily, error) {
 	if known, err := s.Dealt(ctx, d.Day); !errors.Is(err, store.ErrNotFound) {
 		return known, err
 	}
@@ -70,8 +71,8 @@ func (s *Store) Daily(ctx context.Context, d store.Daily) (store.Daily, error) {
 	return store.Daily(row), nil
 }
 
-// Dealt implements game.Dailies.
-func (s *Store) Dealt(ctx context.Context, day int32) (store.Daily, error) {
+// Dealt implements store.Dailies.
+func (s *DailyStore) Dealt(ctx context.Context, day int32) (store.Daily, error) {
 	var row daily
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("day = ?", day).Take(&row).Error })
 	if err != nil {
@@ -80,8 +81,8 @@ func (s *Store) Dealt(ctx context.Context, day int32) (store.Daily, error) {
 	return store.Daily(row), nil
 }
 
-// Begin implements game.Dailies.
-func (s *Store) Begin(ctx context.Context, a store.Attempt) (store.Attempt, error) {
+// Begin implements store.Dailies.
+func (s *DailyStore) Begin(ctx context.Context, a store.Attempt) (store.Attempt, error) {
 	var row attempt
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if gone, err := s.anyDeleted(tx, a.Player); err != nil || gone {
@@ -100,8 +101,8 @@ func (s *Store) Begin(ctx context.Context, a store.Attempt) (store.Attempt, erro
 	return row.value(), nil
 }
 
-// Attempt implements game.Dailies.
-func (s *Store) Attempt(ctx context.Context, day int32, player game.PlayerID) (store.Attempt, error) {
+// Attempt implements store.Dailies.
+func (s *DailyStore) Attempt(ctx context.Context, day int32, player game.PlayerID) (store.Attempt, error) {
 	var row attempt
 	err := s.read(ctx, func(db *gorm.DB) error { return attempted(db, day, int64(player)).Take(&row).Error })
 	if err != nil {
@@ -114,8 +115,8 @@ func attempted(db *gorm.DB, day int32, player int64) *gorm.DB {
 	return db.Where("player = ? AND day = ?", player, day)
 }
 
-// Answer implements game.Dailies.
-func (s *Store) Answer(ctx context.Context, a store.Attempt) (store.Attempt, error) {
+// Answer implements store.Dailies.
+func (s *DailyStore) Answer(ctx context.Context, a store.Attempt) (store.Attempt, error) {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		values := map[string]any{"answers": a.Answers, "state": a.State}
 		if a.Done {
@@ -152,8 +153,8 @@ func (s *Store) Answer(ctx context.Context, a store.Attempt) (store.Attempt, err
 	return a, nil
 }
 
-// Scores implements game.Dailies.
-func (s *Store) Scores(ctx context.Context, day int32) (all []store.Scored, err error) {
+// Scores implements store.Dailies.
+func (s *DailyStore) Scores(ctx context.Context, day int32) (all []store.Scored, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&dailyScore{}).Where("day = ?", day).Order("points").Find(&all).Error
 	})
@@ -163,8 +164,8 @@ func (s *Store) Scores(ctx context.Context, day int32) (all []store.Scored, err 
 	return all, nil
 }
 
-// Attempts implements game.Dailies.
-func (s *Store) Attempts(ctx context.Context, player game.PlayerID, most int) (all []store.Attempt, err error) {
+// Attempts implements store.Dailies.
+func (s *DailyStore) Attempts(ctx context.Context, player game.PlayerID, most int) (all []store.Attempt, err error) {
 	var rows []attempt
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Omit("state").Where("player = ?", int64(player)).Order("day DESC").Limit(most).Find(&rows).Error

@@ -22,7 +22,7 @@ const mysqlLockTimeout = 1205
 var blockedPause = retry.Backoff{Min: time.Second, Max: 5 * time.Second}
 
 // untilUnblocked repeats a schema change while it times out on a lock. change must be safe to repeat.
-func (s *Store) untilUnblocked(ctx context.Context, change func() error) error {
+func (s *SchemaStore) untilUnblocked(ctx context.Context, change func() error) error {
 	for try := 1; ; try++ {
 		err := change()
 		if !serverSaid(err, mysqlLockTimeout) {
@@ -36,7 +36,7 @@ func (s *Store) untilUnblocked(ctx context.Context, change func() error) error {
 }
 
 // execDDL runs a MySQL statement that needs an exclusive metadata lock. The migrations get the same limit from statementLock.
-func (s *Store) execDDL(ctx context.Context, statement string) error {
+func (s *SchemaStore) execDDL(ctx context.Context, statement string) error {
 	return s.untilUnblocked(ctx, func() error {
 		conn, err := s.sql.Conn(ctx)
 		if err != nil {
@@ -60,7 +60,7 @@ func discard(conn *sql.Conn) {
 }
 
 // oldestTransactions names the likely holders of a metadata lock. It omits their statements, which may contain secrets.
-func (s *Store) oldestTransactions(ctx context.Context) string {
+func (s *SchemaStore) oldestTransactions(ctx context.Context) string {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
 	defer cancel()
 	sessions, err := column(ctx, s.sql, "SELECT CONCAT('session ', p.id, ' of ', p.user, '@', p.host, ' since ', t.trx_started) "+

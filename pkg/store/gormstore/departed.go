@@ -11,7 +11,7 @@ import (
 )
 
 // Departed returns the deleted and the banned players among these.
-func (s *Store) Departed(ctx context.Context, players []game.PlayerID) (gone []game.PlayerID, err error) {
+func (s *AccountStore) Departed(ctx context.Context, players []game.PlayerID) (gone []game.PlayerID, err error) {
 	for ids := range slices.Chunk(signed(players), 1000) {
 		var banned, deleted []int64
 		err := s.read(ctx, func(db *gorm.DB) (err error) {
@@ -31,7 +31,7 @@ func (s *Store) Departed(ctx context.Context, players []game.PlayerID) (gone []g
 }
 
 // Suspended returns those among these players that have a ban with an end, or whose owner has one.
-func (s *Store) Suspended(ctx context.Context, players []game.PlayerID) (suspended []game.PlayerID, err error) {
+func (s *AccountStore) Suspended(ctx context.Context, players []game.PlayerID) (suspended []game.PlayerID, err error) {
 	for ids := range slices.Chunk(signed(players), 1000) {
 		var found []game.PlayerID
 		err := s.read(ctx, func(db *gorm.DB) error {

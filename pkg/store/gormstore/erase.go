@@ -37,7 +37,7 @@ type identities struct {
 
 // identify must come before any write that stores a player's name or a row that Delete removes. It takes a shared lock on
 // the accounts, so a concurrent deletion either is seen here or waits and then sees the write.
-func (s *Store) identify(tx *gorm.DB, players ...game.PlayerID) (identities, error) {
+func (s *connection) identify(tx *gorm.DB, players ...game.PlayerID) (identities, error) {
 	who := identities{make(map[int64]string), make(map[int64]string), make(map[int64]string)}
 	ids := slices.DeleteFunc(signed(players), func(id int64) bool { return id == 0 })
 	if len(ids) == 0 {
@@ -75,14 +75,14 @@ func (s *Store) identify(tx *gorm.DB, players ...game.PlayerID) (identities, err
 }
 
 // anyDeleted reports whether one of the players' accounts has been deleted. Like identify, it locks the accounts against deletion.
-func (s *Store) anyDeleted(tx *gorm.DB, players ...game.PlayerID) (bool, error) {
+func (s *connection) anyDeleted(tx *gorm.DB, players ...game.PlayerID) (bool, error) {
 	who, err := s.identify(tx, players...)
 	return len(who.deleted) > 0, err
 }
 
 // erase anonymizes a short history, and starts the cleanups of a longer one. Retention later goes over the hands and messages again,
 // which also finishes the job under a leader of an earlier release.
-func (s *Store) erase(tx *gorm.DB, player int64, anonymous string) error {
+func (s *AccountStore) erase(tx *gorm.DB, player int64, anonymous string) error {
 	if err := upsert(tx, []erasure{{player, anonymous, math.MaxInt64, math.MaxInt64}}); err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (s *Store) erase(tx *gorm.DB, player int64, anonymous string) error {
 }
 
 // expireErasures takes one step of the next erasure, and counts those that are done.
-func (s *Store) expireErasures(db *gorm.DB, e store.Expiry) (store.Expired, error) {
+func (s *AccountStore) expireErasures(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	if e.DryRun {
 		ids, out, err := page(db, &erasure{}, e)
 		if err != nil || len(ids) == 0 {

@@ -162,8 +162,8 @@ func noteGap(tx *gorm.DB, nowMs int64) error {
 	return replaceMarks(tx, mark{fmt.Sprint(gapPrefix, last), nowMs})
 }
 
-// Witnessed implements game.Packs. The database has seen the time since the last bootstrap or accepted loss, except for the gaps.
-func (s *Store) Witnessed(ctx context.Context) (func(time.Time) bool, error) {
+// Witnessed implements store.Packs. The database has seen the time since the last bootstrap or accepted loss, except for the gaps.
+func (s *PackStore) Witnessed(ctx context.Context) (func(time.Time) bool, error) {
 	var e Evidence
 	var gaps []mark
 	err := s.read(ctx, func(db *gorm.DB) (err error) {

@@ -14,7 +14,11 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Retention = (*Store)(nil)
+// RetentionStore deletes expired rows of all subjects.
+type RetentionStore struct {
+	*connection
+	accounts *AccountStore
+}
 
 // retention has one row: the highest Raft term of a leader that has deleted expired data.
 type retention struct {
@@ -24,8 +28,8 @@ type retention struct {
 
 func (retention) TableName() string { return "retention" }
 
-// Reign implements game.Retention.
-func (s *Store) Reign(ctx context.Context, term uint64) error {
+// Reign implements store.Retention.
+func (s *RetentionStore) Reign(ctx context.Context, term uint64) error {
 	err := s.write(ctx, func(tx *gorm.DB) error { return s.fenceTerm(tx, term) })
 	if err != nil {
 		return fmt.Errorf("gormstore: retention: %w", err)
@@ -34,7 +38,7 @@ func (s *Store) Reign(ctx context.Context, term uint64) error {
 }
 
 // fenceTerm fences out leaders of older terms. It locks the row until the transaction ends, so two processes never delete at once.
-func (s *Store) fenceTerm(tx *gorm.DB, term uint64) error {
+func (s *connection) fenceTerm(tx *gorm.DB, term uint64) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&retention{1, int64(term)}).Error; err != nil {
 		return err
 	}
@@ -54,8 +58,8 @@ func (s *Store) fenceTerm(tx *gorm.DB, term uint64) error {
 	return tx.Model(&row).Update("term", int64(term)).Error
 }
 
-// Expire implements game.Retention.
-func (s *Store) Expire(ctx context.Context, e store.Expiry) (out store.Expired, err error) {
+// Expire implements store.Retention.
+func (s *RetentionStore) Expire(ctx context.Context, e store.Expiry) (out store.Expired, err error) {
 	find := map[string]func(*gorm.DB, store.Expiry) (store.Expired, error){
 		store.OldGuests:        s.expireGuests,
 		store.OldArchives:      byNumber("finished_ms", "JOIN settlements ON id = settlement_id", unneeded, numbered{&archive{}, "settlement_id"}),
@@ -68,7 +72,7 @@ func (s *Store) Expire(ctx context.Context, e store.Expiry) (out store.Expired, 
 		store.OldReports:       byTime(&report{}, "at_ms"),
 		store.OldLines:         byTime(&chatLine{}, "at_ms"),
 		store.OldTalks:         s.expireTalks,
-		store.OldAccounts:      s.expireErasures,
+		store.OldAccounts:      s.accounts.expireErasures,
 		store.OldComplaints:    byTime(&chatReport{}, "at_ms"),
 		store.OldMatches:       expireMatches,
 		store.OldRevocations:   byTime(&revocation{}, "until_ms", exceptCreditedGuests("revocations")),
@@ -198,7 +202,7 @@ func pageOfGuests(db *gorm.DB, e store.Expiry) (ids []int64, out store.Expired, 
 
 // expireGuests deletes the data of guests who cannot return because their tokens expired long ago, and marks their
 // leaderboard entries as changed. It keeps those whom a backend has credited.
-func (s *Store) expireGuests(db *gorm.DB, e store.Expiry) (store.Expired, error) {
+func (s *RetentionStore) expireGuests(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	ids, out, err := pageOfGuests(db, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
@@ -278,7 +282,7 @@ func expireDays(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 }
 
 // expireLogins removes the logins that began before the cutoff from a batch of accounts.
-func (s *Store) expireLogins(db *gorm.DB, e store.Expiry) (store.Expired, error) {
+func (s *RetentionStore) expireLogins(db *gorm.DB, e store.Expiry) (store.Expired, error) {
 	ids, out, err := page(db, &account{}, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
@@ -308,7 +312,7 @@ func (s *Store) expireLogins(db *gorm.DB, e store.Expiry) (store.Expired, error)
 }
 
 // expireTalks deletes old private conversations that have no messages left; each has one row per player. The lobby's row stays.
-func (s *Store) expireTalks(db *gorm.DB, e store.Expiry) (out store.Expired, err error) {
+func (s *RetentionStore) expireTalks(db *gorm.DB, e store.Expiry) (out store.Expired, err error) {
 	before := e.Before.UnixMilli()
 	var times []int64
 	err = db.Model(&chatTalk{}).Where("at_ms > ? AND at_ms < ?", e.After, before).Order("at_ms").Limit(e.Limit).Pluck("at_ms", &times).Error
@@ -342,7 +346,7 @@ func bothSides(talks []chatTalk) clause.Expr {
 }
 
 // idleTalks returns those of some conversations that have no messages, and no activity since the cutoff on either side.
-func (s *Store) idleTalks(db *gorm.DB, talks []chatTalk, e store.Expiry) ([]chatTalk, error) {
+func (s *RetentionStore) idleTalks(db *gorm.DB, talks []chatTalk, e store.Expiry) ([]chatTalk, error) {
 	query := db
 	if !e.DryRun { // a concurrent message either commits first or restarts the conversation
 		query = s.held(db)

@@ -34,7 +34,7 @@ func dieWhileDeleting(dsn string) int {
 		}
 	})
 	if err == nil {
-		s.Expire(ctx, oldGuests(1))
+		s.Retention.Expire(ctx, oldGuests(1))
 	}
 	return 2 // the process should have been killed before this point
 }
@@ -45,12 +45,12 @@ func TestKilledWhileDeleting(t *testing.T) { testKilledWhileDeleting(t, sqliteDS
 func testKilledWhileDeleting(t *testing.T, dsn string) {
 	ctx := t.Context()
 	s, db := open(t, dsn), look(t, dsn)
-	if err := s.Migrate(ctx); err != nil {
+	if err := s.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	hand := handOf(5)
 	hand.Totals, hand.Finished = hand.Scores, time.Unix(1_700_000_000, 0)
-	if err := errors.Join(s.Settle(ctx, hand), s.Reign(ctx, 1)); err != nil {
+	if err := errors.Join(s.Results.Settle(ctx, hand), s.Retention.Reign(ctx, 1)); err != nil {
 		t.Fatal(err)
 	}
 	rows := func() (all int) {
@@ -68,7 +68,7 @@ func testKilledWhileDeleting(t *testing.T, dsn string) {
 	if left := rows(); left != before || before == 0 {
 		t.Errorf("%d rows are left of %d", left, before)
 	}
-	if out, err := s.Expire(ctx, oldGuests(2)); err != nil || out.Gone != 4 || rows() != 0 {
+	if out, err := s.Retention.Expire(ctx, oldGuests(2)); err != nil || out.Gone != 4 || rows() != 0 {
 		t.Errorf("another process deletes %+v, %v; %d rows are left", out, err, rows())
 	}
 }

@@ -50,7 +50,7 @@ const many = 20_000
 
 // crowd makes a database in which each table has many rows, all of one cluster.
 func crowd(t *testing.T, dsn string) database {
-	if err := open(t, dsn).Migrate(t.Context()); err != nil {
+	if err := open(t, dsn).Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	db := look(t, dsn)
@@ -135,25 +135,17 @@ func testRights(t *testing.T, asked []string) {
 	}
 }
 
-// TestSuitesAskEverything finds methods of Store that no test calls, whose query plans would go unchecked.
+// TestSuitesAskEverything finds methods of the stores that no test calls, whose query plans would go unchecked.
 func TestSuitesAskEverything(t *testing.T) {
+	files, err := filepath.Glob("*.go")
+	must(t, err)
 	var tests strings.Builder
-	for _, pattern := range []string{"*_test.go", "../storetest/*.go"} {
-		files, err := filepath.Glob(pattern)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, file := range files {
-			text, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
+	for _, name := range files {
+		if strings.HasSuffix(name, "_test.go") {
+			text, err := os.ReadFile(name)
+			must(t, err)
 			tests.Write(text)
 		}
-	}
-	files, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
 	}
 	methods := 0
 	for _, name := range files {
@@ -166,16 +158,17 @@ func TestSuitesAskEverything(t *testing.T) {
 			if !ok || f.Recv == nil || !f.Name.IsExported() {
 				continue
 			}
-			if of, ok := f.Recv.List[0].Type.(*ast.StarExpr); !ok || fmt.Sprint(of.X) != "Store" {
+			of, ok := f.Recv.List[0].Type.(*ast.StarExpr)
+			if !ok || !strings.HasSuffix(fmt.Sprint(of.X), "Store") {
 				continue
 			}
 			methods++
 			if !strings.Contains(tests.String(), "."+f.Name.Name+"(") {
-				t.Errorf("no test calls Store.%s", f.Name.Name)
+				t.Errorf("no test calls %s.%s", of.X, f.Name.Name)
 			}
 		}
 	}
-	if methods < 20 {
+	if methods < 100 {
 		t.Errorf("found %d methods only", methods)
 	}
 }

@@ -104,7 +104,7 @@ func (s *Store) SettleTogether(ctx context.Context, results []store.HandResult) 
 	for _, r := range results {
 		hands = append(hands, &unsettled{HandResult: r})
 	}
-	err = s.settleIn(ctx, hands)
+	err = s.Results.settleIn(ctx, hands)
 	for _, h := range hands {
 		errs = append(errs, h.err)
 	}
@@ -113,7 +113,7 @@ func (s *Store) SettleTogether(ctx context.Context, results []store.HandResult) 
 
 // ReplaceName is WithdrawName, followed by all of its cleanup.
 func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
-	if err := s.WithdrawName(ctx, player, withdrawn, replacement, keys); err != nil {
+	if err := s.Accounts.WithdrawName(ctx, player, withdrawn, replacement, keys); err != nil {
 		return err
 	}
 	_, err := s.cleanUpAll(ctx, player)
@@ -122,7 +122,7 @@ func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn
 
 // RemoveMessages is WithdrawMessages, followed by all of its cleanup. It counts the deleted messages.
 func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (removed int, err error) {
-	if err := s.WithdrawMessages(ctx, player); err != nil {
+	if err := s.Chat.WithdrawMessages(ctx, player); err != nil {
 		return 0, err
 	}
 	return s.cleanUpAll(ctx, player)
@@ -132,7 +132,7 @@ func (s *Store) RemoveMessages(ctx context.Context, player game.PlayerID) (remov
 func (s *Store) cleanUpAll(ctx context.Context, player game.PlayerID) (deleted int, err error) {
 	for more := true; more && err == nil; {
 		var some int
-		some, more, err = s.CleanUp(ctx, player)
+		some, more, err = s.Accounts.CleanUp(ctx, player)
 		deleted += some
 	}
 	return deleted, err
@@ -151,4 +151,9 @@ func (s *Store) BareWrite(f func(query string)) error {
 	all := s.db.Callback()
 	const name = "test:bare"
 	return errors.Join(all.Create().Register(name, call), all.Update().Register(name, call), all.Delete().Register(name, call), all.Raw().Register(name, call))
+}
+
+// Void is VoidRound without the details for its event.
+func (s *ResultStore) Void(ctx context.Context, cluster string, table game.TableID) error {
+	return s.VoidRound(ctx, store.VoidedRound{Cluster: cluster, Table: table})
 }

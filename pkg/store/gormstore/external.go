@@ -12,8 +12,6 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.ExternalLogins = (*Store)(nil)
-
 // externalLogin maps a user of an OIDC provider to an account, or an anonymous one to a guest.
 type externalLogin struct {
 	LoginKey        []byte `gorm:"primaryKey"`
@@ -26,8 +24,8 @@ func externalKey(l store.ExternalLogin) []byte {
 	return sum[:]
 }
 
-// External implements game.ExternalLogins.
-func (s *Store) External(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
+// External implements store.ExternalLogins.
+func (s *AccountStore) External(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
 	var a account
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Joins("JOIN external_logins ON external_logins.player = accounts.player").
@@ -36,8 +34,8 @@ func (s *Store) External(ctx context.Context, l store.ExternalLogin) (store.Acco
 	return a.value(), accountError("look up", 0, err)
 }
 
-// RegisterExternal implements game.ExternalLogins. l replaces any anonymous user of the same issuer that was mapped to the guest.
-func (s *Store) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
+// RegisterExternal implements store.ExternalLogins. l replaces any anonymous user of the same issuer that was mapped to the guest.
+func (s *AccountStore) RegisterExternal(ctx context.Context, a store.Account, l store.ExternalLogin) error {
 	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error {
 		var former []externalLogin // read first: deleting an empty range would lock its gap against other registrations
 		if err := tx.Where("player = ? AND issuer = ?", int64(a.Player), l.Issuer).Find(&former).Error; err != nil {
@@ -55,8 +53,8 @@ func (s *Store) RegisterExternal(ctx context.Context, a store.Account, l store.E
 	}))
 }
 
-// LinkExternal implements game.ExternalLogins.
-func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
+// LinkExternal implements store.ExternalLogins.
+func (s *AccountStore) LinkExternal(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockAccount(tx, player, new(account)); err != nil { // the lock blocks a concurrent deletion of the account
 			return err
@@ -66,13 +64,13 @@ func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l store.
 }
 
 // LinkGuest maps an anonymous user to a guest. The error is game.ErrLinked if either is mapped already.
-func (s *Store) LinkGuest(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
+func (s *AccountStore) LinkGuest(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error { return linkExternal(tx, player, l) }))
 }
 
-// ExternalGuest returns the guest that an OIDC user is mapped to, or game.ErrNotFound. It sets only Player, Banned and, if that is
+// ExternalGuest returns the guest that an OIDC user is mapped to, or store.ErrNotFound. It sets only Player, Banned and, if that is
 // still stored, Name.
-func (s *Store) ExternalGuest(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
+func (s *AccountStore) ExternalGuest(ctx context.Context, l store.ExternalLogin) (store.Account, error) {
 	var row externalLogin
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("login_key = ?", externalKey(l)).
@@ -94,8 +92,8 @@ func linkExternal(tx *gorm.DB, player game.PlayerID, l store.ExternalLogin) erro
 	return inserted.Error
 }
 
-// Subjects implements game.ExternalLogins.
-func (s *Store) Subjects(ctx context.Context, issuer string, players []game.PlayerID) (map[game.PlayerID]string, error) {
+// Subjects implements store.ExternalLogins.
+func (s *AccountStore) Subjects(ctx context.Context, issuer string, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	if len(players) == 0 {
 		return nil, nil
 	}
@@ -114,7 +112,7 @@ func (s *Store) Subjects(ctx context.Context, issuer string, players []game.Play
 }
 
 // Issuers lists the issuers that have linked accounts or guests. The error wraps ErrUnreachable if a later call may succeed.
-func (s *Store) Issuers(ctx context.Context) (issuers []string, err error) {
+func (s *AccountStore) Issuers(ctx context.Context) (issuers []string, err error) {
 	if issuers, err = s.distinctTexts(ctx, &externalLogin{}, "issuer"); err != nil {
 		return nil, fmt.Errorf("gormstore: list issuers: %w", s.unavailable(err))
 	}

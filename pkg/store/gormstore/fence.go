@@ -14,7 +14,7 @@ import (
 
 // FenceTable is VoidRound for a table that no player or backend was given. It sends no webhook. If a shard runs the table
 // nevertheless, the database accepts no hand of it and, of a correspondence match, no checkpoint, turn or result. It is idempotent.
-func (s *Store) FenceTable(ctx context.Context, cluster string, table game.TableID, correspondence bool) error {
+func (s *MatchStore) FenceTable(ctx context.Context, cluster string, table game.TableID, correspondence bool) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&voidedTable{cluster, int64(table)}).Error
 		if err != nil || !correspondence {

@@ -13,7 +13,7 @@ import (
 // A shard runs a fenced match to its end, and neither players nor backends learn of it.
 func TestFencedTableLeavesNoTrace(t *testing.T) {
 	s, ctx := openSettling(t, filepath.Join(t.TempDir(), "t.db")), t.Context()
-	s.EnableWebhooks()
+	s.Webhooks.EnableWebhooks()
 	hand := handAt(1, 1)
 	id := hand.Key.Table
 	check := func(err error) {
@@ -22,20 +22,20 @@ func TestFencedTableLeavesNoTrace(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	check(s.FenceTable(ctx, "c", id, true))
-	check(s.FenceTable(ctx, "c", id, true))
-	_, err := s.SaveMatches(ctx, "c", []store.Checkpoint{{Match: id, Table: id, Changes: 1, State: []byte{1}}}, []store.Turn{{Match: id, Table: id, Player: 1}})
+	check(s.Matches.FenceTable(ctx, "c", id, true))
+	check(s.Matches.FenceTable(ctx, "c", id, true))
+	_, err := s.Matches.SaveMatches(ctx, "c", []store.Checkpoint{{Match: id, Table: id, Changes: 1, State: []byte{1}}}, []store.Turn{{Match: id, Table: id, Player: 1}})
 	check(err)
-	open, err := s.OpenMatches(ctx, "c", 0, 10)
+	open, err := s.Matches.OpenMatches(ctx, "c", 0, 10)
 	check(err)
-	if err := s.Settle(ctx, hand); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_TABLE_GONE {
+	if err := s.Results.Settle(ctx, hand); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_TABLE_GONE {
 		t.Errorf("settling its hand: %v", err)
 	}
-	check(s.VoidRound(ctx, store.VoidedRound{Cluster: "c", Table: id, BackendKey: "k"}))
-	check(s.FinishMatch(ctx, "c", store.MatchResult{Match: id, Ended: time.Now(), Players: []game.PlayerID{1}}))
-	results, err := s.UnseenMatches(ctx, 1, 10)
+	check(s.Results.VoidRound(ctx, store.VoidedRound{Cluster: "c", Table: id, BackendKey: "k"}))
+	check(s.Matches.FinishMatch(ctx, "c", store.MatchResult{Match: id, Ended: time.Now(), Players: []game.PlayerID{1}}))
+	results, err := s.Matches.UnseenMatches(ctx, 1, 10)
 	check(err)
-	events, err := s.DueWebhooks(ctx, time.Now().Add(time.Hour), 10)
+	events, err := s.Webhooks.DueWebhooks(ctx, time.Now().Add(time.Hour), 10)
 	check(err)
 	if len(open)+len(results)+len(events) != 0 {
 		t.Errorf("checkpoints %v, results %v, webhooks %v", open, results, events)

@@ -28,10 +28,10 @@ const (
 // migrationRights apply to the whole database, because migrations create tables and grant privileges on them.
 const migrationRights = "SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, INDEX"
 
-// Accounts migrates the schema and creates the database's least-privilege accounts for clients at host (MySQL syntax:
+// CreateAccounts migrates the schema and creates the database's least-privilege accounts for clients at host (MySQL syntax:
 // "%" = anywhere). It writes their DSNs to ROLE.dsn in folder, with mode 0600, for use in Config.DSN as "file:…". The store
 // must be connected as an administrator. Accounts can be repeated; an account whose file is missing gets a new password.
-func (s *Store) Accounts(ctx context.Context, host, folder string) error {
+func (s *SchemaStore) CreateAccounts(ctx context.Context, host, folder string) error {
 	if !s.dialect.shared {
 		return errors.New("gormstore: SQLite has no accounts; the file's permissions control access")
 	}
@@ -69,7 +69,7 @@ func newPassword() string {
 }
 
 // account creates or updates one account. The DSN file is written first and takes precedence, so a password is never lost.
-func (s *Store) account(ctx context.Context, database, role, host, file string) error {
+func (s *SchemaStore) account(ctx context.Context, database, role, host, file string) error {
 	c, err := parseMySQL(strings.TrimPrefix(s.cfg.DSN, "mysql:"))
 	if err != nil {
 		return err

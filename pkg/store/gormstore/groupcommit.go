@@ -62,10 +62,10 @@ func (q *queue) drop(h *unsettled) {
 	q.hands = slices.DeleteFunc(q.hands, func(other *unsettled) bool { return other == h })
 }
 
-// Settle implements game.Results with group commit. Hands that arrive during a transaction wait for it to finish. One of
+// Settle implements store.Results with group commit. Hands that arrive during a transaction wait for it to finish. One of
 // their callers then settles them all in the next one, which costs little more than a single hand. That caller may return
 // up to Pool.Timeout after its ctx's deadline.
-func (s *Store) Settle(ctx context.Context, r store.HandResult) error {
+func (s *ResultStore) Settle(ctx context.Context, r store.HandResult) error {
 	if err := valid(r); err != nil {
 		return fmt.Errorf("gormstore: settle %v: %w", r.Key, err)
 	}
@@ -90,7 +90,7 @@ func (s *Store) Settle(ctx context.Context, r store.HandResult) error {
 }
 
 // settleWaiting settles one batch, then releases s.settling, which the caller has acquired.
-func (s *Store) settleWaiting(ctx context.Context) {
+func (s *ResultStore) settleWaiting(ctx context.Context) {
 	defer func() { <-s.settling }()
 	if hands := s.unsettled.take(); len(hands) > 0 {
 		s.settleAll(ctx, hands)
@@ -104,7 +104,7 @@ var errApart = errors.New("one of the hands needs a transaction of its own")
 const maxFailures = 2
 
 // settleAll settles hands on behalf of their callers. If ctx is done, it queues the remaining hands for another caller.
-func (s *Store) settleAll(ctx context.Context, hands []*unsettled) {
+func (s *ResultStore) settleAll(ctx context.Context, hands []*unsettled) {
 	// Sorting makes all transactions lock the same hands in the same order.
 	slices.SortFunc(hands, func(a, b *unsettled) int { return compareKeys(a.Key, b.Key) })
 	try := func(hands []*unsettled) error {

@@ -22,7 +22,7 @@ func openSettling(t *testing.T, path string) *Store {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
-	if err := s.Migrate(t.Context()); err != nil {
+	if err := s.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return s
@@ -38,9 +38,9 @@ func handAt(table uint64, hand uint32) store.HandResult {
 // waits blocks until n hands are queued for the next transaction.
 func (s *Store) waits(n int) {
 	for {
-		s.unsettled.mu.Lock()
-		now := len(s.unsettled.hands)
-		s.unsettled.mu.Unlock()
+		s.Results.unsettled.mu.Lock()
+		now := len(s.Results.unsettled.hands)
+		s.Results.unsettled.mu.Unlock()
 		if now == n {
 			return
 		}
@@ -52,11 +52,11 @@ func (s *Store) waits(n int) {
 // table does not fail the other hands.
 func TestSettledTogether(t *testing.T) {
 	s := openSettling(t, filepath.Join(t.TempDir(), "t.db"))
-	if err := s.Settle(t.Context(), handAt(1, 1)); err != nil {
+	if err := s.Results.Settle(t.Context(), handAt(1, 1)); err != nil {
 		t.Fatal(err)
 	}
 	alone := s.Stats().Queries
-	if err := s.Settle(t.Context(), handAt(1, 2)); err != nil {
+	if err := s.Results.Settle(t.Context(), handAt(1, 2)); err != nil {
 		t.Fatal(err)
 	}
 	alone = s.Stats().Queries - alone
@@ -64,12 +64,12 @@ func TestSettledTogether(t *testing.T) {
 	together := func(hands ...store.HandResult) []error {
 		errs := make([]error, len(hands))
 		var callers sync.WaitGroup
-		s.settling <- struct{}{}
+		s.Results.settling <- struct{}{}
 		for i, r := range hands {
-			callers.Go(func() { errs[i] = s.Settle(t.Context(), r) })
+			callers.Go(func() { errs[i] = s.Results.Settle(t.Context(), r) })
 		}
 		s.waits(len(hands))
-		<-s.settling
+		<-s.Results.settling
 		callers.Wait()
 		return errs
 	}
@@ -85,7 +85,7 @@ func TestSettledTogether(t *testing.T) {
 	if all := s.Stats().Queries - before; all > 3*alone {
 		t.Errorf("%d statements for eight hands, %d for one", all, alone)
 	}
-	if err := s.Void(t.Context(), "c", game.MakeTableID(1, 8)); err != nil {
+	if err := s.Results.Void(t.Context(), "c", game.MakeTableID(1, 8)); err != nil {
 		t.Fatal(err)
 	}
 	for i, err := range together(handAt(7, 1), handAt(8, 1), handAt(8, 2), handAt(8, 3), handAt(9, 1)) {
@@ -93,7 +93,7 @@ func TestSettledTogether(t *testing.T) {
 			t.Errorf("beside a void table, hand %d: %v", i, err)
 		}
 	}
-	p, err := s.Profile(t.Context(), 1)
+	p, err := s.Results.Profile(t.Context(), 1)
 	if err != nil || p.Score != 20 || p.Hands != 10 || p.Rating == 0 {
 		t.Errorf("%+v, %v; want 20 points of 10 hands", p, err)
 	}
@@ -101,7 +101,7 @@ func TestSettledTogether(t *testing.T) {
 	if err := s.db.Where("player = 1 AND day = 0 AND mode = 'm'").Take(&total).Error; err != nil || total.Score != 20 {
 		t.Errorf("%+v, %v", total, err)
 	}
-	if p, err = s.Profile(t.Context(), 18); !errors.Is(err, store.ErrNotFound) {
+	if p, err = s.Results.Profile(t.Context(), 18); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a player of a void table has %+v, %v", p, err)
 	}
 }
@@ -118,13 +118,13 @@ func TestWhoSettlesGoes(t *testing.T) {
 	var gone, left, stays error
 	first, end := context.WithCancel(t.Context())
 	second, leave := context.WithCancel(t.Context())
-	callers.Go(func() { gone = s.Settle(first, handAt(1, 1)) })
-	for len(s.settling) == 0 {
+	callers.Go(func() { gone = s.Results.Settle(first, handAt(1, 1)) })
+	for len(s.Results.settling) == 0 {
 		runtime.Gosched()
 	}
 	s.waits(0)
-	callers.Go(func() { left = s.Settle(second, handAt(2, 1)) })
-	callers.Go(func() { stays = s.Settle(t.Context(), handAt(3, 1)) })
+	callers.Go(func() { left = s.Results.Settle(second, handAt(2, 1)) })
+	callers.Go(func() { stays = s.Results.Settle(t.Context(), handAt(3, 1)) })
 	s.waits(2)
 	leave()
 	s.waits(1)
@@ -137,10 +137,10 @@ func TestWhoSettlesGoes(t *testing.T) {
 		t.Errorf("who left: %v, who stayed: %v", left, stays)
 	}
 	// The first call may or may not have committed before it was canceled. A retry must succeed either way.
-	if err := s.Settle(t.Context(), handAt(1, 1)); err != nil {
+	if err := s.Results.Settle(t.Context(), handAt(1, 1)); err != nil {
 		t.Errorf("once more: %v (at first: %v)", err, gone)
 	}
-	if p, err := s.Profile(t.Context(), 1); err != nil || p.Hands != 2 {
+	if p, err := s.Results.Profile(t.Context(), 1); err != nil || p.Hands != 2 {
 		t.Errorf("%+v, %v; want 2 hands", p, err)
 	}
 }
@@ -166,14 +166,14 @@ func refuse(t *testing.T, s *Store, bad func(data byte) error) {
 func (s *Store) settleTogether(ctx context.Context, tables ...uint64) []error {
 	errs := make([]error, len(tables))
 	var callers sync.WaitGroup
-	s.settling <- struct{}{}
+	s.Results.settling <- struct{}{}
 	for i, table := range tables {
 		r := handAt(table, 1)
 		r.Archive = []byte{byte(table)}
-		callers.Go(func() { errs[i] = s.Settle(ctx, r) })
+		callers.Go(func() { errs[i] = s.Results.Settle(ctx, r) })
 	}
 	s.waits(len(tables))
-	<-s.settling
+	<-s.Results.settling
 	callers.Wait()
 	return errs
 }
@@ -221,7 +221,7 @@ func TestTransactionOutlastsItsCaller(t *testing.T) {
 		return nil
 	})
 	s.settleTogether(ctx, 1, 2, 3)
-	if p, err := s.Profile(t.Context(), 1); err != nil || p.Hands != 3 {
+	if p, err := s.Results.Profile(t.Context(), 1); err != nil || p.Hands != 3 {
 		t.Errorf("%+v, %v; want 3 hands", p, err)
 	}
 }

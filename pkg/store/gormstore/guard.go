@@ -44,7 +44,7 @@ func lacksBeacon(g Guard) string {
 
 // guarded runs a call once the guard admits it. The call gets a function that says whether that still holds. It must ask after it has
 // got its connection, because that may turn out to lead elsewhere.
-func (s *Store) guarded(ctx context.Context, call func(still func() error) error) error {
+func (s *connection) guarded(ctx context.Context, call func(still func() error) error) error {
 	g := s.guard.Load()
 	if g == nil {
 		return call(func() error { return nil })
@@ -64,7 +64,7 @@ func (s *Store) guarded(ctx context.Context, call func(still func() error) error
 }
 
 // guardedWrite has run execute f in a transaction, which does nothing in a database that the guard does not admit.
-func (s *Store) guardedWrite(ctx context.Context, f func(tx *gorm.DB) error, run func(func(tx *gorm.DB) error) error) error {
+func (s *connection) guardedWrite(ctx context.Context, f func(tx *gorm.DB) error, run func(func(tx *gorm.DB) error) error) error {
 	g := s.guard.Load()
 	if g == nil {
 		return run(f)
@@ -81,7 +81,7 @@ func (s *Store) guardedWrite(ctx context.Context, f func(tx *gorm.DB) error, run
 }
 
 // findBeacon does for SQLite what a MySQL connection does before each transaction.
-func (s *Store) findBeacon(tx *gorm.DB, g Guard) error {
+func (s *connection) findBeacon(tx *gorm.DB, g Guard) error {
 	if s.dialect.primary != nil {
 		return nil
 	}

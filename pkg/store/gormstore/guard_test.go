@@ -44,16 +44,16 @@ func testGuard(t *testing.T, dsn string) {
 	ctx, s, g := t.Context(), withWebhooks(t, dsn), &guard{beacon: 7}
 	attest(t, s, gormstore.Attestation{Node: guardedNode, Beacon: 7})
 	s.SetGuard(g)
-	must(t, s.Settle(ctx, handOf(1)))
+	must(t, s.Results.Settle(ctx, handOf(1)))
 	if g.writes != 1 {
 		t.Errorf("the guard was told of %d writes", g.writes)
 	}
 	calls := map[string]func() error{
-		"write":      func() error { return s.Hide(ctx, 1, true) },
-		"settlement": func() error { return s.Settle(ctx, handOf(2)) },
+		"write":      func() error { return s.Links.Hide(ctx, 1, true) },
+		"settlement": func() error { return s.Results.Settle(ctx, handOf(2)) },
 		"read": func() error {
 			s.Redial()
-			_, err := s.Profiles(ctx, handOf(1).Players)
+			_, err := s.Results.Profiles(ctx, handOf(1).Players)
 			return err
 		},
 	}
@@ -69,7 +69,7 @@ func testGuard(t *testing.T, dsn string) {
 	}
 	attest(t, s, gormstore.Attestation{Node: guardedNode, Beacon: 8})
 	g.refusal = nil
-	if p, err := s.Profile(ctx, 1); err != nil || p.Hands != 1 {
+	if p, err := s.Results.Profile(ctx, 1); err != nil || p.Hands != 1 {
 		t.Errorf("after a refused settlement: %+v, %v", p, err)
 	}
 	for _, call := range calls {
@@ -81,7 +81,7 @@ func TestEvidence(t *testing.T) { testEvidence(t, sqliteDSN(t)) }
 
 func testEvidence(t *testing.T, dsn string) {
 	ctx, s := t.Context(), withWebhooks(t, dsn)
-	_, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: time.UnixMilli(5)})
+	_, err := s.History.Bear(ctx, store.Birth{Cluster: "c", Created: time.UnixMilli(5)})
 	must(t, err)
 	began := time.Now()
 	attest(t, s, gormstore.Attestation{Node: "a", Beacon: 7, Stamp: gormstore.Stamp{Disk: "a-0", Ms: 100}})
@@ -96,16 +96,16 @@ func testEvidence(t *testing.T, dsn string) {
 	if committed, err := s.Probe(ctx); err != nil || committed.Before(began) || committed.After(wrote) {
 		t.Errorf("the probe reports a transaction at %v, %v; want one after %v", committed, err, began)
 	}
-	must(t, open(t, dsn).AcceptLoss(ctx, time.UnixMilli(150)))
+	must(t, open(t, dsn).History.AcceptLoss(ctx, time.UnixMilli(150)))
 	if e, err := s.Inspect(ctx, inquiry); err != nil || e.Holds("a-0") != 150 || e.Holds("b-0") != 200 {
 		t.Errorf("after an accepted loss: %+v, %v", e, err)
 	}
 
-	must(t, s.Settle(ctx, handOf(1)))
+	must(t, s.Results.Settle(ctx, handOf(1)))
 	for _, hand := range []uint32{1, 2} { // one that is settled, and one that is not
-		must(t, s.Rehearse(ctx, handOf(hand)))
+		must(t, s.Results.Rehearse(ctx, handOf(hand)))
 	}
-	if p, err := s.Profile(ctx, 1); err != nil || p.Hands != 1 {
+	if p, err := s.Results.Profile(ctx, 1); err != nil || p.Hands != 1 {
 		t.Errorf("after one settlement and two rehearsals: %+v, %v", p, err)
 	}
 	if at := s.Location(); strings.Contains(at, "@") || !strings.Contains(at, ":/") {
@@ -120,7 +120,7 @@ func testWitnessed(t *testing.T, dsn string) {
 	hour := func(n int) time.Time { return time.Date(2027, 1, 1, n, 0, 0, 0, time.UTC) }
 	want := func(why, hours string) {
 		t.Helper()
-		witnessed, err := s.Witnessed(ctx)
+		witnessed, err := s.Packs.Witnessed(ctx)
 		must(t, err)
 		for n, wanted := range hours {
 			if got := witnessed(hour(n).Add(30 * time.Minute)); got != (wanted == '+') {
@@ -129,7 +129,7 @@ func testWitnessed(t *testing.T, dsn string) {
 		}
 	}
 	want("no cluster", "------")
-	_, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: hour(1)})
+	_, err := s.History.Bear(ctx, store.Birth{Cluster: "c", Created: hour(1)})
 	must(t, err)
 	want("a new cluster", "-+++++")
 	attest(t, s, gormstore.Attestation{Node: "a", Beacon: hour(1).UnixMilli()})
@@ -140,6 +140,6 @@ func testWitnessed(t *testing.T, dsn string) {
 	want("one node was down", "-+++++")
 	attest(t, s, gormstore.Attestation{Node: "a", Beacon: hour(4).UnixMilli()})
 	want("no node has used the database", "-+--++")
-	must(t, s.AcceptLoss(ctx, hour(5)))
+	must(t, s.History.AcceptLoss(ctx, hour(5)))
 	want("an accepted loss", "-----+")
 }

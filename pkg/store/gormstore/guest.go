@@ -23,7 +23,7 @@ type guest struct {
 
 // SaveVisits records that guests, given with their names, were present at a time. It skips players who have or had an account,
 // and changes no stored name.
-func (s *Store) SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error {
+func (s *AccountStore) SaveVisits(ctx context.Context, names map[game.PlayerID]string, at time.Time) error {
 	players := slices.Sorted(maps.Keys(names))
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		who, err := s.identify(tx, players...)

@@ -22,7 +22,6 @@ import (
 	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
-	"teahouse/pkg/store/storetest"
 )
 
 // longName has the greatest length that MySQL allows.
@@ -61,7 +60,7 @@ func TestHardenedMySQL(t *testing.T) {
 			}
 			t.Run("Settings", func(t *testing.T) { emptied(t); testSettings(t, server) })
 			t.Run("Dump", func(t *testing.T) { furnish(t, open(t, emptied(t))); testDump(t, server, version, by) })
-			storetest.Run(t, func(t *testing.T) storetest.Opener { return opener(t, emptied(t)) })
+			runSuite(t, func(t *testing.T) handles { return opener(t, emptied(t)) })
 			t.Run("Settlements", func(t *testing.T) { testSettlements(t, emptied(t)) })
 			t.Run("Cleanups", func(t *testing.T) { emptied(t); testCleanups(t, server.DSN(longName)) })
 			t.Run("WholeLists", func(t *testing.T) { emptied(t); testWholeLists(t, server.DSN(longName)) })
@@ -117,7 +116,7 @@ func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {
 			hands++
 			hand := handOf(1)
 			hand.Key.Table += game.TableID(hands)
-			must(t, s.Settle(t.Context(), hand))
+			must(t, s.Results.Settle(t.Context(), hand))
 		}
 		if got, err := pair.Primary.Value(t.Context(), "SELECT COUNT(*) FROM "+longName+".settlements"); got != fmt.Sprint(hands) {
 			t.Fatalf("the primary has %s of %d hands, %v", got, hands, err)
@@ -127,11 +126,11 @@ func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {
 	for i, fence := range []daemon.Fence{daemon.ReadOnly, daemon.SuperReadOnly} {
 		must(t, pair.Primary.Exec(t.Context(), "SET GLOBAL "+string(fence)+" = ON"))
 		for _, s := range stores {
-			if s.Settle(t.Context(), handOf(1)) == nil {
+			if s.Results.Settle(t.Context(), handOf(1)) == nil {
 				t.Fatalf("settled on a server with %s", fence)
 			}
 			awaitProblem(t, s, "read-only")
-			if _, err := s.Profile(t.Context(), 1); err != nil {
+			if _, err := s.Results.Profile(t.Context(), 1); err != nil {
 				t.Errorf("a read without a primary: %v", err)
 			}
 		}
@@ -154,11 +153,11 @@ func testSilentPrimary(t *testing.T, pair *daemon.MySQLPair) {
 	must(t, err)
 	defer address.Close()
 	s := open(t, strings.Replace(old.URL(longName), old.Addr, address.Addr(), 1))
-	must(t, s.Void(t.Context(), "c", 1))
+	must(t, s.Results.Void(t.Context(), "c", 1))
 	address.Point(pair.Primary.Addr)
 	must(t, old.Signal(syscall.SIGSTOP))
 	time.Sleep(100 * time.Millisecond) // until all its threads have stopped
-	must(t, s.Void(t.Context(), "c", 2))
+	must(t, s.Results.Void(t.Context(), "c", 2))
 }
 
 func testTLS(t *testing.T, server *daemon.MySQL) {
@@ -198,7 +197,7 @@ func testLock(t *testing.T, server *daemon.MySQL) {
 	}
 	holder.strings(t, "SELECT GET_LOCK("+name+", 60)")
 	s, done := open(t, server.URL(longName)), make(chan error, 1)
-	go func() { done <- s.Migrate(t.Context()) }()
+	go func() { done <- s.Schema.Migrate(t.Context()) }()
 	select {
 	case err := <-done:
 		t.Fatalf("did not wait for the lock: %v", err)
@@ -226,11 +225,11 @@ func testErrors(t *testing.T, server *daemon.MySQL, service string) {
 	s := open(t, service)
 	root.strings(t, fmt.Sprintf("RENAME TABLE %s.scores TO %[1]s.gone", longName))
 	defer root.strings(t, fmt.Sprintf("RENAME TABLE %s.gone TO %[1]s.scores", longName))
-	if s.Settle(t.Context(), handOf(1)) == nil {
+	if s.Results.Settle(t.Context(), handOf(1)) == nil {
 		t.Fatal("settled without a table")
 	}
 	awaitProblem(t, s, "rejected")
-	if s.Rehearse(t.Context(), handOf(1)) == nil {
+	if s.Results.Rehearse(t.Context(), handOf(1)) == nil {
 		t.Error("a rehearsal has succeeded without a table")
 	}
 }
@@ -241,13 +240,13 @@ func testSettings(t *testing.T, server *daemon.MySQL) {
 	must(t, server.Exec(t.Context(), "SET GLOBAL "+hostile))
 	defer server.Exec(context.WithoutCancel(t.Context()), "SET GLOBAL "+regexp.MustCompile(`= ('.*?'|1)`).ReplaceAllString(hostile, "= DEFAULT"))
 	s := open(t, server.URL(longName)+"&charset=utf8&collation=utf8_general_ci&AUTOCOMMIT=0&columnsWithAlias=true&clientFoundRows=true&readTimeout=1ns&character_set_results="+url.QueryEscape("'latin1'"))
-	must(t, s.Migrate(t.Context()))
+	must(t, s.Schema.Migrate(t.Context()))
 	hand := handOf(5)
 	hand.Names[0], hand.Mode, hand.Queue = "Ann😀", "血战到底", "茶馆"
 	for range 2 {
-		must(t, s.Settle(t.Context(), hand))
+		must(t, s.Results.Settle(t.Context(), hand))
 	}
-	all, err := s.Profiles(t.Context(), []game.PlayerID{1, 4, 99})
+	all, err := s.Results.Profiles(t.Context(), []game.PlayerID{1, 4, 99})
 	if err != nil || len(all) != 2 || all[1].Name != "Ann😀" || all[1].Hands != 1 || all[4].Points != game.StartPoints+3 {
 		t.Errorf("%+v, %v", all, err)
 	}
@@ -287,16 +286,16 @@ func testDump(t *testing.T, server *daemon.MySQL, version daemon.MySQLVersion, b
 	if !reflect.DeepEqual(db.rows(t), before) {
 		t.Error("the restored rows differ")
 	}
-	if _, err := open(t, by[gormstore.Service]).Profile(t.Context(), 1); err != nil {
+	if _, err := open(t, by[gormstore.Service]).Results.Profile(t.Context(), 1); err != nil {
 		t.Errorf("a node after the restore: %v", err)
 	}
 
 	// The node's own commands restore such a dump, and a snapshot.
 	service, snapshot := open(t, by[gormstore.Service]), filepath.Join(dir, "snapshot.db")
-	_, err = service.Bear(t.Context(), store.Birth{Cluster: "c"})
+	_, err = service.History.Bear(t.Context(), store.Birth{Cluster: "c"})
 	must(t, err)
 	run(commands[0])
-	must(t, service.Snapshot(t.Context(), snapshot, t.Output()))
+	must(t, service.Schema.Snapshot(t.Context(), snapshot, t.Output()))
 	for _, file := range []string{filepath.Join(dir, "teahouse.sql"), snapshot} {
 		db.strings(t, "DELETE FROM players")
 		_, err := restoreFile(t, file, by[gormstore.Migration])

@@ -61,7 +61,7 @@ func transient(err error) bool {
 }
 
 // unavailable wraps ErrUnreachable around an error if waiting may help.
-func (s *Store) unavailable(err error) error {
+func (s *connection) unavailable(err error) error {
 	if err != nil && s.dialect.transient(err) {
 		return &unavailableError{err}
 	}

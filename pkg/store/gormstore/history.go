@@ -13,7 +13,7 @@ import (
 )
 
 // History is Hands with each hand's game, opponents, places, rating change and match. Id is game.HandLine.ID.
-func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
+func (s *ResultStore) History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
 	rows, err := s.playedHands(ctx, player, before, limit)
 	if err != nil || len(rows) == 0 {
 		return nil, err
@@ -57,7 +57,7 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 }
 
 // handsOfMatches returns those of some settlements whose correspondence match is open or has a result.
-func (s *Store) handsOfMatches(ctx context.Context, settlements []int64) (ids []int64, err error) {
+func (s *ResultStore) handsOfMatches(ctx context.Context, settlements []int64) (ids []int64, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Table("settlements s").Joins("JOIN matches m ON m.match_id = s.table_id AND m.cluster = s.cluster").
 			Where("s.id IN ?", settlements).Pluck("s.id", &ids).Error
@@ -95,10 +95,8 @@ func ratingChanges(tx *gorm.DB, cluster string, table int64) (map[int64]*int64, 
 	return changes, err
 }
 
-var _ store.RatingHistory = (*Store)(nil)
-
-// RatingChanges implements game.RatingHistory.
-func (s *Store) RatingChanges(ctx context.Context, key store.HandKey) ([]*store.RatingChange, error) {
+// RatingChanges implements store.Results.
+func (s *ResultStore) RatingChanges(ctx context.Context, key store.HandKey) ([]*store.RatingChange, error) {
 	var seats []score
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return byKey(db.Table("settlements"), key).Joins("JOIN scores ON scores.settlement_id = settlements.id").

@@ -17,7 +17,7 @@ UNION ALL SELECT 4, player, name, banned FROM accounts WHERE player IN ?
 ORDER BY source`
 
 // Identities returns the names of accounts and guests, and which of them are banned, with one query. Unknown players have no name.
-func (s *Store) Identities(ctx context.Context, players []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error) {
+func (s *AccountStore) Identities(ctx context.Context, players []game.PlayerID) (names map[game.PlayerID]string, banned map[game.PlayerID]bool, err error) {
 	var rows []struct {
 		Player int64
 		Name   string

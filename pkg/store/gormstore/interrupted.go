@@ -45,7 +45,7 @@ type step struct {
 }
 
 // steps compares the schema with each migration, oldest first. It returns none for a schema that is newer than this program.
-func (s *Store) steps(ctx context.Context, provider *goose.Provider) (steps []step, err error) {
+func (s *SchemaStore) steps(ctx context.Context, provider *goose.Provider) (steps []step, err error) {
 	all, err := provider.Status(ctx) // waits for a statement that has outlived its process
 	if err != nil {
 		return nil, err
@@ -85,7 +85,7 @@ func (s *Store) steps(ctx context.Context, provider *goose.Provider) (steps []st
 
 // completeApplied makes the parts that applied versions lack. An interrupted rollback explains only those of the schema's version, now. A
 // table or column that an older one lacks may have had data, so that is an error.
-func (s *Store) completeApplied(ctx context.Context, steps []step, now int64) error {
+func (s *SchemaStore) completeApplied(ctx context.Context, steps []step, now int64) error {
 	partial := slices.DeleteFunc(slices.Clone(steps), func(m step) bool { return !m.applied || len(m.missing) == 0 })
 	for _, m := range partial {
 		if m.Version < now && slices.ContainsFunc(m.missing, func(p part) bool { return p.kind != "index" }) {
@@ -103,7 +103,7 @@ func (s *Store) completeApplied(ctx context.Context, steps []step, now int64) er
 }
 
 // undoBegun removes the parts of the version after now, which an interrupted migration has left.
-func (s *Store) undoBegun(ctx context.Context, steps []step, now int64) error {
+func (s *SchemaStore) undoBegun(ctx context.Context, steps []step, now int64) error {
 	next := slices.IndexFunc(steps, func(m step) bool { return m.Version > now })
 	if next < 0 || len(steps[next].present) == 0 {
 		return nil
@@ -112,7 +112,7 @@ func (s *Store) undoBegun(ctx context.Context, steps []step, now int64) error {
 }
 
 // repeat runs a migration up or down, and leaves the list of applied versions as it is.
-func (s *Store) repeat(ctx context.Context, m step, up bool) error {
+func (s *SchemaStore) repeat(ctx context.Context, m step, up bool) error {
 	provider, err := s.provider(goose.WithDisableVersioning(true))
 	if err != nil {
 		return err

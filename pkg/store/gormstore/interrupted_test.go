@@ -15,13 +15,13 @@ import (
 func TestPartsOfMigrationsAreKnown(t *testing.T) {
 	dsn := sqliteDSN(t)
 	s, db := open(t, dsn), look(t, dsn)
-	must(t, s.MigrateTo(t.Context(), 18))
-	_, last, err := s.Version(t.Context())
+	must(t, s.Schema.MigrateTo(t.Context(), 18))
+	_, last, err := s.Schema.Version(t.Context())
 	must(t, err)
 	after := db.schema(t)
 	for version := int64(19); version <= last; version++ {
 		before := after
-		must(t, s.MigrateTo(t.Context(), version))
+		must(t, s.Schema.MigrateTo(t.Context(), version))
 		after = db.schema(t)
 		parts := gormstore.MySQLParts(t, version)
 		for name, table := range after {
@@ -59,7 +59,7 @@ func testInterrupted(t *testing.T, dsn string) {
 	ctx, s, db := t.Context(), open(t, dsn), look(t, dsn)
 	to := func(version int64) string {
 		t.Helper()
-		must(t, s.MigrateTo(ctx, version))
+		must(t, s.Schema.MigrateTo(ctx, version))
 		return fmt.Sprint(db.strings(t, "SELECT CONCAT(table_name, '.', column_name) FROM information_schema.columns WHERE table_schema = DATABASE() "+
 			"UNION SELECT CONCAT(table_name, ':', index_name) FROM information_schema.statistics WHERE table_schema = DATABASE() ORDER BY 1"))
 	}
@@ -67,16 +67,16 @@ func testInterrupted(t *testing.T, dsn string) {
 		_, end := session(t, dsn, slices.Concat(changes...)...)
 		end()
 	}
-	_, last, err := s.Version(ctx)
+	_, last, err := s.Schema.Version(ctx)
 	must(t, err)
 	whole := to(last)
 
 	// The rows of a table that the rollback has not reached stay.
-	must(t, s.SetChatLimit(ctx, 5))
+	must(t, s.Chat.SetChatLimit(ctx, 5))
 	to(23)
 	db.strings(t, "DROP TABLE bans")
-	must(t, s.Migrate(ctx))
-	if limit, _, err := s.ChatLimit(ctx); err != nil || limit != 5 || to(last) != whole {
+	must(t, s.Schema.Migrate(ctx))
+	if limit, _, err := s.Chat.ChatLimit(ctx); err != nil || limit != 5 || to(last) != whole {
 		t.Errorf("after an interrupted rollback: chat limit %d, %v, or an incomplete schema", limit, err)
 	}
 
@@ -86,7 +86,7 @@ func testInterrupted(t *testing.T, dsn string) {
 		t.Error("an older version's index stays missing")
 	}
 	db.strings(t, "RENAME TABLE accounts TO elsewhere")
-	if err := s.Migrate(ctx); err == nil || !strings.Contains(err.Error(), "table accounts") || slices.Contains(db.tables(t), "accounts") {
+	if err := s.Schema.Migrate(ctx); err == nil || !strings.Contains(err.Error(), "table accounts") || slices.Contains(db.tables(t), "accounts") {
 		t.Errorf("without the table of accounts: %v", err)
 	}
 	db.strings(t, "RENAME TABLE elsewhere TO accounts")

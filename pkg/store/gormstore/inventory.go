@@ -8,6 +8,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"gorm.io/gorm"
@@ -18,7 +19,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-var _ store.Inventories = (*Store)(nil)
+// InventoryStore has players' inventories.
+type InventoryStore struct {
+	*connection
+	history *HistoryStore
+
+	skipped atomic.Pointer[skippedChange] // the latest; nil = none
+}
 
 // inventory is a player's inventory in one game.
 type inventory struct {
@@ -49,7 +56,7 @@ func (i *inventory) set(data []byte) {
 }
 
 // declared returns a game's declaration, or nil.
-func (s *Store) declared(name string) *game.Inventory {
+func (s *InventoryStore) declared(name string) *game.Inventory {
 	if s.cfg.Inventory == nil {
 		return nil
 	}
@@ -57,15 +64,17 @@ func (s *Store) declared(name string) *game.Inventory {
 }
 
 // completed returns a row's inventory as game.Inventory.Complete does.
-func (s *Store) completed(row inventory) []byte { return s.declared(row.Game).Complete(row.Data) }
+func (s *InventoryStore) completed(row inventory) []byte {
+	return s.declared(row.Game).Complete(row.Data)
+}
 
 // versionOf includes the generation, so that no version from before a restore matches after it.
-func (s *Store) versionOf(row inventory) string {
-	return fmt.Sprintf("%x-%x", s.Restores().Last().Generation, row.Revision)
+func (s *InventoryStore) versionOf(row inventory) string {
+	return fmt.Sprintf("%x-%x", s.history.Restores().Last().Generation, row.Revision)
 }
 
 // Inventory returns a player's inventory in a game. If none is stored, the result has only a version.
-func (s *Store) Inventory(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error) {
+func (s *InventoryStore) Inventory(ctx context.Context, player game.PlayerID, name string) (store.StoredInventory, error) {
 	var row inventory
 	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(inventoryOf(db, player, name).Take(&row).Error) })
 	if err != nil {
@@ -75,7 +84,7 @@ func (s *Store) Inventory(ctx context.Context, player game.PlayerID, name string
 }
 
 // InventoriesOf returns a player's stored inventories, by game.
-func (s *Store) InventoriesOf(ctx context.Context, player game.PlayerID) (map[string]string, error) {
+func (s *InventoryStore) InventoriesOf(ctx context.Context, player game.PlayerID) (map[string]string, error) {
 	var rows []inventory
 	if err := s.read(ctx, func(db *gorm.DB) error { return db.Where("player = ?", int64(player)).Find(&rows).Error }); err != nil {
 		return nil, fmt.Errorf("gormstore: list the inventories of player %d: %w", player, err)
@@ -88,7 +97,7 @@ func (s *Store) InventoriesOf(ctx context.Context, player game.PlayerID) (map[st
 }
 
 // Credited reports whether a backend has written one of a player's inventories.
-func (s *Store) Credited(ctx context.Context, player game.PlayerID) (bool, error) {
+func (s *InventoryStore) Credited(ctx context.Context, player game.PlayerID) (bool, error) {
 	var credited []int64
 	err := s.read(ctx, func(db *gorm.DB) (err error) {
 		credited, err = creditedAmong(db, []int64{int64(player)})
@@ -117,7 +126,7 @@ var errInventoryChanged = game.Errorf(wirepb.Code_INVENTORY_CHANGED, "the invent
 
 // WriteInventory stores v if the inventory still has v.Version, and returns the new version. Otherwise the error has the code
 // INVENTORY_CHANGED, or NOT_FOUND for a deleted account.
-func (s *Store) WriteInventory(ctx context.Context, v store.StoredInventory) (version string, err error) {
+func (s *InventoryStore) WriteInventory(ctx context.Context, v store.StoredInventory) (version string, err error) {
 	var row inventory
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		deleted, err := s.anyDeleted(tx, v.Player)
@@ -156,7 +165,7 @@ func (s *Store) WriteInventory(ctx context.Context, v store.StoredInventory) (ve
 }
 
 // ConfirmInventory waits for a write that is in progress, and returns INVENTORY_CHANGED unless the inventory still has v.Version.
-func (s *Store) ConfirmInventory(ctx context.Context, v store.StoredInventory) error {
+func (s *InventoryStore) ConfirmInventory(ctx context.Context, v store.StoredInventory) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		row, err := s.lockInventory(tx, v.Player, v.Game)
 		if err == nil && s.versionOf(row) != v.Version {
@@ -170,8 +179,8 @@ func (s *Store) ConfirmInventory(ctx context.Context, v store.StoredInventory) e
 	return nil
 }
 
-// SeatInventories implements game.Inventories. A deleted account gets initial, but no row.
-func (s *Store) SeatInventories(ctx context.Context, name string, players []game.PlayerID, initial []byte) (map[game.PlayerID][]byte, error) {
+// SeatInventories implements store.Inventories. A deleted account gets initial, but no row.
+func (s *InventoryStore) SeatInventories(ctx context.Context, name string, players []game.PlayerID, initial []byte) (map[game.PlayerID][]byte, error) {
 	all := make(map[game.PlayerID][]byte)
 	// A transaction runs on the primary. A read could reach a replica that lacks the last settlement.
 	err := s.settle(ctx, func(tx *gorm.DB) error {
@@ -219,7 +228,7 @@ type skippedChange struct {
 }
 
 // SkippedChange describes the last change to an inventory that a settlement has skipped after a time, or returns nil. It quotes no value.
-func (s *Store) SkippedChange(after time.Time) error {
+func (s *InventoryStore) SkippedChange(after time.Time) error {
 	if last := s.skipped.Load(); last != nil && last.at.After(after) {
 		return last.why
 	}
@@ -228,7 +237,7 @@ func (s *Store) SkippedChange(after time.Time) error {
 
 // changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips in
 // part. It locks the rows in the order of their players, as every transaction does.
-func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identities) error {
+func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who identities) error {
 	type key struct {
 		player int64
 		game   string
@@ -281,7 +290,7 @@ func (s *Store) changeInventories(tx *gorm.DB, hands []*unsettled, who identitie
 }
 
 // lockInventory returns the zero value if there is no row.
-func (s *Store) lockInventory(tx *gorm.DB, player game.PlayerID, name string) (row inventory, err error) {
+func (s *InventoryStore) lockInventory(tx *gorm.DB, player game.PlayerID, name string) (row inventory, err error) {
 	query := inventoryOf(tx, player, name)
 	if s.dialect.rowLocks {
 		query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})

@@ -26,13 +26,13 @@ type inventories struct {
 const noCoins = `{"coins":0}`
 
 func (s inventories) seat(players ...game.PlayerID) map[game.PlayerID][]byte {
-	all, err := s.SeatInventories(s.Context(), "duel", players, []byte(noCoins))
+	all, err := s.Inventories.SeatInventories(s.Context(), "duel", players, []byte(noCoins))
 	must(s.T, err)
 	return all
 }
 
 func (s inventories) read(player game.PlayerID) store.StoredInventory {
-	v, err := s.Inventory(s.Context(), player, "duel")
+	v, err := s.Inventories.Inventory(s.Context(), player, "duel")
 	must(s.T, err)
 	return v
 }
@@ -47,7 +47,7 @@ func (s inventories) want(player game.PlayerID, text string) {
 func (s inventories) write(v store.StoredInventory, text string, want game.Code) {
 	s.Helper()
 	v.JSON = []byte(text)
-	version, err := s.WriteInventory(s.Context(), v)
+	version, err := s.Inventories.WriteInventory(s.Context(), v)
 	if game.CodeOf(err, 0) != want || (err == nil) != (want == wirepb.Code_OK) || err == nil && version != s.read(v.Player).Version {
 		s.Errorf("writing %s: version %q, %v; want %v", text, version, err, want)
 	}
@@ -66,7 +66,7 @@ func changing(table uint64, first game.PlayerID, changes ...string) store.HandRe
 
 func testInventories(t *testing.T, dsn string) {
 	db, ctx := open(t, dsn), t.Context()
-	must(t, db.Migrate(ctx))
+	must(t, db.Schema.Migrate(ctx))
 	const coin = `{"add":{"coins":1}}`
 
 	t.Run("Settlement", func(t *testing.T) {
@@ -78,22 +78,22 @@ func testInventories(t *testing.T, dsn string) {
 		s.seat(1, 2, 4)
 		untouched := s.read(4).Version
 		hand := changing(1, 1, `{"add":{"coins":7},"set":{"hat":"斗笠"}}`, `{"add":{"coins":"secret"}}`, coin)
-		must(t, s.Settle(ctx, hand))
-		must(t, s.Settle(ctx, hand))
+		must(t, s.Results.Settle(ctx, hand))
+		must(t, s.Results.Settle(ctx, hand))
 		if got := s.seat(1, 2); string(got[1]) != `{"coins":7,"hat":"斗笠"}` || string(got[2]) != noCoins {
 			t.Errorf("the next table reads %s and %s", got[1], got[2])
 		}
 		s.want(3, "")
-		if why := fmt.Sprint(s.SkippedChange(time.Time{})); why != "game duel, player 3: the player has no inventory" || s.SkippedChange(time.Now()) != nil {
+		if why := fmt.Sprint(s.Inventories.SkippedChange(time.Time{})); why != "game duel, player 3: the player has no inventory" || s.Inventories.SkippedChange(time.Now()) != nil {
 			t.Errorf("the last skipped change: %s", why)
 		}
 		skipped := strings.Count(log.String(), "skipped a hand's change")
 		if skipped != 2 || !strings.Contains(log.String(), "has no inventory") || strings.Contains(log.String(), "secret") || s.read(4).Version != untouched {
 			t.Errorf("the log has\n%s", &log)
 		}
-		_, err = s.SeatInventories(ctx, "Duel", []game.PlayerID{1}, []byte("{}"))
+		_, err = s.Inventories.SeatInventories(ctx, "Duel", []game.PlayerID{1}, []byte("{}"))
 		must(t, err)
-		if all, err := s.InventoriesOf(ctx, 1); len(all) != 2 || all["Duel"] != "{}" || err != nil {
+		if all, err := s.Inventories.InventoriesOf(ctx, 1); len(all) != 2 || all["Duel"] != "{}" || err != nil {
 			t.Errorf("two games: %q, %v", all, err)
 		}
 	})
@@ -108,17 +108,17 @@ func testInventories(t *testing.T, dsn string) {
 		old.seat(5, 6)
 		old.write(old.read(7), `{"coins":505.0}`, wirepb.Code_OK)
 		old.write(old.read(8), full, wirepb.Code_OK)
-		if all, err := s.InventoriesOf(ctx, 5); all["duel"] != string(declared.Initial) {
+		if all, err := s.Inventories.InventoriesOf(ctx, 5); all["duel"] != string(declared.Initial) {
 			t.Errorf("an operator reads %q, %v", all, err)
 		}
-		must(t, s.Settle(ctx, changing(4, 5, burn))) // of a table that has read before the upgrade
+		must(t, s.Results.Settle(ctx, changing(4, 5, burn))) // of a table that has read before the upgrade
 		if got := s.seat(6, 8); string(got[6]) != string(declared.Initial) || !strings.HasSuffix(string(got[8]), `"lamps":5}`) {
 			t.Errorf("a table reads %s and %.20s", got[6], got[8])
 		}
-		must(t, old.Settle(ctx, changing(5, 6, burn))) // on a node that has yet to be upgraded
+		must(t, old.Results.Settle(ctx, changing(5, 6, burn))) // on a node that has yet to be upgraded
 		s.want(5, `{"coins":0,"lamps":4}`)
 		s.want(6, `{"coins":0,"lamps":4}`)
-		must(t, s.Settle(ctx, changing(6, 8, `{"add":{"coins":-10,"gems":null},"set":{"last":"lost"}}`)))
+		must(t, s.Results.Settle(ctx, changing(6, 8, `{"add":{"coins":-10,"gems":null},"set":{"last":"lost"}}`)))
 		s.want(8, strings.TrimSuffix(full, "}")+`,"coins":-10,"lamps":5,"last":"lost"}`)
 		if got := old.seat(7)[7]; string(got) != `{"coins":505}` {
 			t.Errorf("without a declaration, a table reads %s", got)
@@ -131,17 +131,17 @@ func testInventories(t *testing.T, dsn string) {
 			s.seat(10)
 			s.write(before, `{"sold":1}`, wirepb.Code_INVENTORY_CHANGED)
 		}
-		if credited, err := s.Credited(ctx, 10); credited || err != nil {
+		if credited, err := s.Inventories.Credited(ctx, 10); credited || err != nil {
 			t.Errorf("a table's read is a credit: %t, %v", credited, err)
 		}
 	})
 	t.Run("Confirm", func(t *testing.T) {
 		s := inventories{t, db}
 		missing := s.read(9)
-		must(t, s.ConfirmInventory(ctx, missing))
+		must(t, s.Inventories.ConfirmInventory(ctx, missing))
 		s.write(missing, `{}`, wirepb.Code_OK)
-		must(t, s.ConfirmInventory(ctx, s.read(9)))
-		if err := s.ConfirmInventory(ctx, missing); game.CodeOf(err, 0) != wirepb.Code_INVENTORY_CHANGED {
+		must(t, s.Inventories.ConfirmInventory(ctx, s.read(9)))
+		if err := s.Inventories.ConfirmInventory(ctx, missing); game.CodeOf(err, 0) != wirepb.Code_INVENTORY_CHANGED {
 			t.Errorf("an outdated version: %v", err)
 		}
 	})
@@ -152,7 +152,7 @@ func testInventories(t *testing.T, dsn string) {
 		s.write(missing, `{"coins":1}`, wirepb.Code_OK)
 		s.write(missing, `{"coins":2}`, wirepb.Code_INVENTORY_CHANGED)
 		stale := s.read(11)
-		must(t, s.Settle(ctx, changing(2, 11, coin)))
+		must(t, s.Results.Settle(ctx, changing(2, 11, coin)))
 		s.write(stale, `{"coins":3}`, wirepb.Code_INVENTORY_CHANGED)
 		s.want(11, `{"coins":2}`)
 		if got := s.read(11).Requests; !slices.Equal(got, missing.Requests) {
@@ -165,12 +165,12 @@ func testInventories(t *testing.T, dsn string) {
 		const each = 8
 		var all sync.WaitGroup
 		for i := range uint64(each) {
-			all.Go(func() { must(t, other.Settle(ctx, changing(10+i, 21, coin, coin))) })
+			all.Go(func() { must(t, other.Results.Settle(ctx, changing(10+i, 21, coin, coin))) })
 			all.Go(func() {
 				for err := error(game.Errorf(wirepb.Code_INVENTORY_CHANGED, "")); game.CodeOf(err, 0) == wirepb.Code_INVENTORY_CHANGED; {
 					v := s.read(21)
 					v.JSON, _ = new(game.Inventory).Apply(v.JSON, []byte(`{"add":{"coins":100}}`))
-					_, err = s.WriteInventory(ctx, v)
+					_, err = s.Inventories.WriteInventory(ctx, v)
 				}
 			})
 		}
@@ -180,10 +180,10 @@ func testInventories(t *testing.T, dsn string) {
 	t.Run("Deletion", func(t *testing.T) {
 		s := inventories{t, db}
 		s.write(s.read(31), `{"coins":9}`, wirepb.Code_OK)
-		must(t, s.Register(ctx, store.Account{Player: 31, Name: "Ann", Key: "ann"}))
+		must(t, s.Accounts.Register(ctx, store.Account{Player: 31, Name: "Ann", Key: "ann"}))
 		s.want(31, `{"coins":9}`)
-		must(t, s.Delete(ctx, 31, "deleted"))
-		must(t, s.Settle(ctx, changing(3, 31, coin)))
+		must(t, s.Accounts.Delete(ctx, 31, "deleted"))
+		must(t, s.Results.Settle(ctx, changing(3, 31, coin)))
 		s.write(s.read(31), noCoins, wirepb.Code_NOT_FOUND)
 		if got := s.seat(31); string(got[31]) != noCoins {
 			t.Errorf("a deleted account is seated with %s", got[31])
@@ -197,14 +197,14 @@ func testInventories(t *testing.T, dsn string) {
 		for player, finished := range map[game.PlayerID]time.Time{ranked: time.Unix(1e9, 0), recentlyRanked: time.Now().AddDate(0, 0, 9)} {
 			hand := changing(uint64(player), 0)
 			hand.Players, hand.Practice, hand.Finished = []game.PlayerID{player, 0, 0, 0}, false, finished
-			must(t, s.Settle(ctx, hand))
+			must(t, s.Results.Settle(ctx, hand))
 		}
-		must(t, s.Register(ctx, store.Account{Player: registered, Name: "Bo", Key: "bo"}))
-		must(t, s.SaveVisits(ctx, map[game.PlayerID]string{visiting: "Cy"}, time.Now()))
+		must(t, s.Accounts.Register(ctx, store.Account{Player: registered, Name: "Bo", Key: "bo"}))
+		must(t, s.Accounts.SaveVisits(ctx, map[game.PlayerID]string{visiting: "Cy"}, time.Now()))
 		expire := func(before time.Time) {
 			e := store.Expiry{What: store.OldGuests, Before: before, After: 40, Limit: 2, Known: func(p game.PlayerID) bool { return p == known }}
 			for more := true; more; {
-				out, err := s.Expire(ctx, e)
+				out, err := s.Retention.Expire(ctx, e)
 				must(t, err)
 				e.After, more = out.After, out.More
 			}
@@ -234,20 +234,20 @@ func testInventories(t *testing.T, dsn string) {
 			hand := changing(uint64(player), 0, coin)
 			hand.Players, hand.Practice, hand.Finished = []game.PlayerID{player, 0, 0, 0}, player == unranked, time.Unix(1e9, 0)
 			hand.Names = []string{"Di", "", "", ""}
-			must(t, s.Settle(ctx, hand))
-			must(t, s.SaveVisits(ctx, map[game.PlayerID]string{player: "Di"}, hand.Finished))
-			must(t, s.LinkGuest(ctx, player, store.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)}))
-			must(t, s.SaveRevocations(ctx, "revoked", []token.Revocation{{Number: 1, Player: uint64(player), Family: 8, Until: 1e12}}))
+			must(t, s.Results.Settle(ctx, hand))
+			must(t, s.Accounts.SaveVisits(ctx, map[game.PlayerID]string{player: "Di"}, hand.Finished))
+			must(t, s.Accounts.LinkGuest(ctx, player, store.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)}))
+			must(t, s.Accounts.SaveRevocations(ctx, "revoked", []token.Revocation{{Number: 1, Player: uint64(player), Family: 8, Until: 1e12}}))
 		}
 		for _, what := range []string{store.OldVisits, store.OldRevocations, store.OldGuests} {
-			_, err := s.Expire(ctx, store.Expiry{What: what, Before: time.Now().Add(time.Hour), After: 50, Limit: 100})
+			_, err := s.Retention.Expire(ctx, store.Expiry{What: what, Before: time.Now().Add(time.Hour), After: 50, Limit: 100})
 			must(t, err)
 		}
 		for _, player := range all {
-			guest, _ := s.ExternalGuest(ctx, store.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)})
-			revoked, err := s.RevokedFamilies(ctx, player, []uint64{8})
+			guest, _ := s.Accounts.ExternalGuest(ctx, store.ExternalLogin{Issuer: "i", Subject: fmt.Sprint(player)})
+			revoked, err := s.Accounts.RevokedFamilies(ctx, player, []uint64{8})
 			must(t, err)
-			credited, err := s.Credited(ctx, player)
+			credited, err := s.Inventories.Credited(ctx, player)
 			must(t, err)
 			got := []bool{credited, string(s.read(player).JSON) == `{"coins":1}`, guest.Player == player, guest.Name != "", len(revoked) == 1}
 			if slices.Contains(got, player == shopper) {
@@ -258,12 +258,12 @@ func testInventories(t *testing.T, dsn string) {
 	t.Run("Restore", func(t *testing.T) {
 		s := inventories{t, db}
 		bear := func() {
-			_, err := s.Bear(ctx, store.Birth{Cluster: "c", Voters: []store.Server{{Name: "a", Level: 15}}, Created: time.Now()})
+			_, err := s.History.Bear(ctx, store.Birth{Cluster: "c", Voters: []store.Server{{Name: "a", Level: 15}}, Created: time.Now()})
 			must(t, err)
 		}
 		bear()
 		before := s.read(11)
-		_, err := s.Renew(ctx, time.Now())
+		_, err := s.History.Renew(ctx, time.Now())
 		must(t, err)
 		bear()
 		s.write(before, noCoins, wirepb.Code_INVENTORY_CHANGED)

@@ -11,7 +11,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Ladder = (*Store)(nil)
+// LadderStore has players' progress on the ladder.
+type LadderStore struct{ *connection }
 
 // rung is a bot account's standing in the bot ranking (the ladder), with its current hand.
 type rung struct {
@@ -34,8 +35,8 @@ func (r rung) value() store.Rung {
 	return v
 }
 
-// Rung implements game.Ladder.
-func (s *Store) Rung(ctx context.Context, player game.PlayerID) (store.Rung, error) {
+// Rung implements store.Ladder.
+func (s *LadderStore) Rung(ctx context.Context, player game.PlayerID) (store.Rung, error) {
 	var row rung
 	err := s.read(ctx, func(db *gorm.DB) error { return db.Where("player = ?", int64(player)).Take(&row).Error })
 	if err != nil {
@@ -44,8 +45,8 @@ func (s *Store) Rung(ctx context.Context, player game.PlayerID) (store.Rung, err
 	return row.value(), nil
 }
 
-// Climb implements game.Ladder.
-func (s *Store) Climb(ctx context.Context, r store.Rung) error {
+// Climb implements store.Ladder.
+func (s *LadderStore) Climb(ctx context.Context, r store.Rung) error {
 	leads := append([]int64{}, r.Leads...) // nil would be NULL
 	row := rung{int64(r.Player), int64(r.Turn), r.Seed[:], r.Hand, leads, int64(r.Deals), r.Mean, r.Sure, r.Ranked}
 	err := s.write(ctx, func(tx *gorm.DB) error {
@@ -69,8 +70,8 @@ func (s *Store) Climb(ctx context.Context, r store.Rung) error {
 	return nil
 }
 
-// Rungs implements game.Ladder.
-func (s *Store) Rungs(ctx context.Context, limit int) (all []store.Rung, err error) {
+// Rungs implements store.Ladder.
+func (s *LadderStore) Rungs(ctx context.Context, limit int) (all []store.Rung, err error) {
 	var rows []rung
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Omit("seed", "hand", "leads").Where("ranked = ?", true).

@@ -7,7 +7,7 @@ const firstReleased = 18
 
 // dropLeftovers drops the MySQL tables whose migrations are pending. Loading a dump of an earlier schema replaces the list of
 // migrations and the dump's own tables, but leaves the later ones with the rows of the replaced database.
-func (s *Store) dropLeftovers(ctx context.Context, steps []step) error {
+func (s *SchemaStore) dropLeftovers(ctx context.Context, steps []step) error {
 	for _, m := range steps {
 		if m.applied {
 			continue

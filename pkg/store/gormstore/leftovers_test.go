@@ -9,11 +9,11 @@ import (
 // empty the tables that the dump lacks.
 func testEarlierDumps(t *testing.T, dsn string) {
 	s, db := open(t, dsn), look(t, dsn)
-	must(t, s.Migrate(t.Context()))
+	must(t, s.Schema.Migrate(t.Context()))
 	furnish(t, s)
 	want := db.rows(t)
 	db.strings(t, "DELETE FROM "+versions+" WHERE version_id >= 18")
-	must(t, s.Migrate(t.Context()))
+	must(t, s.Schema.Migrate(t.Context()))
 	if got := db.rows(t); !reflect.DeepEqual(got, want) {
 		t.Errorf("a damaged list of migrations leaves\n%q\nwant\n%q", got, want)
 	}
@@ -32,7 +32,7 @@ func testEarlierDumps(t *testing.T, dsn string) {
 		{18, []string{"external_logins"}},
 	} {
 		db.strings(t, "DELETE FROM "+versions+" WHERE version_id > ?", dump.version)
-		must(t, s.Migrate(t.Context()))
+		must(t, s.Schema.Migrate(t.Context()))
 		for _, name := range dump.lacks {
 			want[name] = nil
 		}

@@ -15,7 +15,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Links = (*Store)(nil)
+// LinkStore has the links that share hands.
+type LinkStore struct{ *connection }
 
 // link is a share link to a hand. It also keeps the hand from expiring.
 type link struct {
@@ -32,8 +33,8 @@ type nameless struct {
 
 func (nameless) TableName() string { return "nameless" }
 
-// Share implements game.Links.
-func (s *Store) Share(ctx context.Context, l store.Link, most int) (_ store.Link, had int, err error) {
+// Share implements store.Links.
+func (s *LinkStore) Share(ctx context.Context, l store.Link, most int) (_ store.Link, had int, err error) {
 	stored := l
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.lockRetention(tx); err != nil {
@@ -75,7 +76,7 @@ func (s *Store) Share(ctx context.Context, l store.Link, most int) (_ store.Link
 }
 
 // lockRetention locks the retention row until the transaction ends, so that a hand cannot expire while it is being linked.
-func (s *Store) lockRetention(tx *gorm.DB) error {
+func (s *connection) lockRetention(tx *gorm.DB) error {
 	if !s.dialect.rowLocks {
 		return nil
 	}
@@ -105,8 +106,8 @@ func shared(tx *gorm.DB, l store.Link) (int64, error) {
 	return hand.ID, err
 }
 
-// Linked implements game.Links.
-func (s *Store) Linked(ctx context.Context, token string) (store.Link, error) {
+// Linked implements store.Links.
+func (s *LinkStore) Linked(ctx context.Context, token string) (store.Link, error) {
 	found, err := s.links(ctx, "links.token = ?", asciiKey(token))
 	if err == nil && len(found) == 0 {
 		err = store.ErrNotFound
@@ -117,8 +118,8 @@ func (s *Store) Linked(ctx context.Context, token string) (store.Link, error) {
 	return found[0], nil
 }
 
-// Links implements game.Links.
-func (s *Store) Links(ctx context.Context, player game.PlayerID) ([]store.Link, error) {
+// Links implements store.Links.
+func (s *LinkStore) Links(ctx context.Context, player game.PlayerID) ([]store.Link, error) {
 	found, err := s.links(ctx, "links.player = ?", int64(player))
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: links of player %d: %w", player, err)
@@ -127,7 +128,7 @@ func (s *Store) Links(ctx context.Context, player game.PlayerID) ([]store.Link, 
 }
 
 // links returns the matching links with their hands' keys, newest first.
-func (s *Store) links(ctx context.Context, where string, value any) (found []store.Link, err error) {
+func (s *LinkStore) links(ctx context.Context, where string, value any) (found []store.Link, err error) {
 	var rows []struct {
 		Token, Cluster        string
 		Player, AtMs, TableID int64
@@ -151,8 +152,8 @@ func (s *Store) links(ctx context.Context, where string, value any) (found []sto
 	return found, err
 }
 
-// Unshare implements game.Links.
-func (s *Store) Unshare(ctx context.Context, player game.PlayerID, token string) error {
+// Unshare implements store.Links.
+func (s *LinkStore) Unshare(ctx context.Context, player game.PlayerID, token string) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		return tx.Where("token = ? AND player = ?", asciiKey(token), int64(player)).Delete(&link{}).Error
 	})
@@ -162,8 +163,8 @@ func (s *Store) Unshare(ctx context.Context, player game.PlayerID, token string)
 	return nil
 }
 
-// Hide implements game.Links.
-func (s *Store) Hide(ctx context.Context, player game.PlayerID, hide bool) error {
+// Hide implements store.Links.
+func (s *LinkStore) Hide(ctx context.Context, player game.PlayerID, hide bool) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if !hide {
 			if gone, err := s.anyDeleted(tx, player); err != nil || gone {
@@ -179,8 +180,8 @@ func (s *Store) Hide(ctx context.Context, player game.PlayerID, hide bool) error
 	return nil
 }
 
-// Hidden implements game.Links. It includes banned players, and those whose records have a withdrawn name.
-func (s *Store) Hidden(ctx context.Context, players []game.PlayerID) (hidden []game.PlayerID, err error) {
+// Hidden implements store.Links. It includes banned players, and those whose records have a withdrawn name.
+func (s *LinkStore) Hidden(ctx context.Context, players []game.PlayerID) (hidden []game.PlayerID, err error) {
 	var found []int64
 	err = s.read(ctx, func(db *gorm.DB) error {
 		ids := signed(players)
@@ -201,8 +202,8 @@ func (s *Store) Hidden(ctx context.Context, players []game.PlayerID) (hidden []g
 	return hidden, nil
 }
 
-// Called implements game.Links.
-func (s *Store) Called(ctx context.Context, key store.HandKey) (map[game.PlayerID]string, error) {
+// Called implements store.Links.
+func (s *LinkStore) Called(ctx context.Context, key store.HandKey) (map[game.PlayerID]string, error) {
 	var seats []score
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return byKey(db.Model(&settlement{}), key).Joins("JOIN scores ON scores.settlement_id = settlements.id").

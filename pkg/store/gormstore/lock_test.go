@@ -51,7 +51,7 @@ func TestSQLiteBeginsImmediate(t *testing.T) {
 		defer s.Close()
 		handles[i] = s
 	}
-	if err := handles[0].Migrate(t.Context()); err != nil {
+	if err := handles[0].Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	hand := store.HandResult{
@@ -64,20 +64,20 @@ func TestSQLiteBeginsImmediate(t *testing.T) {
 		t.Fatal(idle.Error)
 	}
 	began := time.Now()
-	err := handles[1].Settle(t.Context(), hand)
+	err := handles[1].Results.Settle(t.Context(), hand)
 	if err == nil || !strings.Contains(err.Error(), "locked") {
 		t.Errorf("settled while another transaction was open: %v", err)
 	}
 	if waited := time.Since(began); waited < 50*time.Millisecond {
 		t.Errorf("gave up after %v, without waiting for the lock", waited)
 	}
-	if _, err := handles[1].Hands(t.Context(), 1, 0, 1); err != nil {
+	if _, err := handles[1].Results.Hands(t.Context(), 1, 0, 1); err != nil {
 		t.Errorf("a reader had to wait for a writer: %v", err)
 	}
 	if err := idle.Rollback().Error; err != nil {
 		t.Fatal(err)
 	}
-	if err := handles[1].Settle(t.Context(), hand); err != nil {
+	if err := handles[1].Results.Settle(t.Context(), hand); err != nil {
 		t.Errorf("after the other transaction: %v", err)
 	}
 
@@ -156,19 +156,19 @@ func TestStartOnLockedSQLite(t *testing.T) {
 	}
 	defer s.Close()
 	bear := func() error {
-		_, err := s.Bear(ctx, store.Birth{Cluster: "c"})
+		_, err := s.History.Bear(ctx, store.Birth{Cluster: "c"})
 		return err
 	}
-	if err := locked(func() error { return s.MigrateTo(ctx, 1) }); err != nil {
+	if err := locked(func() error { return s.Schema.MigrateTo(ctx, 1) }); err != nil {
 		t.Fatalf("the first migration: %v", err)
 	}
-	if err := locked(func() error { return s.Migrate(ctx) }); err != nil {
+	if err := locked(func() error { return s.Schema.Migrate(ctx) }); err != nil {
 		t.Fatalf("the later migrations: %v", err)
 	}
 	if err := locked(bear); !errors.Is(err, ErrUnreachable) {
 		t.Errorf("a node's bootstrap: %v", err)
 	}
-	if err := locked(func() error { return s.UntilUnlocked(ctx, bear) }); err != nil {
+	if err := locked(func() error { return s.Schema.UntilUnlocked(ctx, bear) }); err != nil {
 		t.Errorf("a command: %v", err)
 	}
 }

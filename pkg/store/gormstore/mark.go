@@ -10,6 +10,9 @@ import (
 	"gorm.io/gorm/clause"
 )
 
+// MarkStore has named numbers, such as the progress of a background job.
+type MarkStore struct{ *connection }
+
 // mark is a named integer, such as the progress of a background task or a cluster setting.
 type mark struct {
 	Name    string `gorm:"primaryKey"`
@@ -17,7 +20,7 @@ type mark struct {
 }
 
 // Mark returns the highest value that RaiseMark has stored under a name, or 0.
-func (s *Store) Mark(ctx context.Context, name string) (int64, error) {
+func (s *MarkStore) Mark(ctx context.Context, name string) (int64, error) {
 	var row mark
 	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(db.Where("name = ?", name).Take(&row).Error) })
 	if err != nil {
@@ -27,7 +30,7 @@ func (s *Store) Mark(ctx context.Context, name string) (int64, error) {
 }
 
 // Marks returns the values of all names that begin with a prefix, which must end in a colon.
-func (s *Store) Marks(ctx context.Context, prefix string) (map[string]int64, error) {
+func (s *MarkStore) Marks(ctx context.Context, prefix string) (map[string]int64, error) {
 	var rows []mark
 	end := prefix[:len(prefix)-1] + ";" // ';' follows ':'
 	if err := s.read(ctx, func(db *gorm.DB) error { return db.Where("name > ? AND name < ?", prefix, end).Find(&rows).Error }); err != nil {
@@ -41,7 +44,7 @@ func (s *Store) Marks(ctx context.Context, prefix string) (map[string]int64, err
 }
 
 // SaveMarks stores values in one transaction: those of replace in any case, and those of higher unless a higher one is stored.
-func (s *Store) SaveMarks(ctx context.Context, replace, higher map[string]int64) error {
+func (s *MarkStore) SaveMarks(ctx context.Context, replace, higher map[string]int64) error {
 	if len(replace)+len(higher) == 0 {
 		return nil
 	}
@@ -71,7 +74,7 @@ func sortedMarks(values map[string]int64) (marks []mark) {
 }
 
 // RaiseMark stores a value under a name, unless a higher one is stored.
-func (s *Store) RaiseMark(ctx context.Context, name string, value int64) error {
+func (s *MarkStore) RaiseMark(ctx context.Context, name string, value int64) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return raise(tx, mark{name, value}) }); err != nil {
 		return fmt.Errorf("gormstore: raise mark %s: %w", name, err)
 	}
@@ -79,7 +82,7 @@ func (s *Store) RaiseMark(ctx context.Context, name string, value int64) error {
 }
 
 // setMarks stores values, also if they are lower than the stored ones.
-func (s *Store) setMarks(ctx context.Context, marks ...mark) error {
+func (s *MarkStore) setMarks(ctx context.Context, marks ...mark) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return replaceMarks(tx, marks...) }); err != nil {
 		return fmt.Errorf("gormstore: set mark %s: %w", marks[0].Name, err)
 	}

@@ -12,18 +12,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-var _ store.MatchExits = (*Store)(nil)
-
-// LeaveMatch implements game.MatchExits.
-func (s *Store) LeaveMatch(ctx context.Context, cluster string, e store.MatchExit) error {
+// LeaveMatch implements store.Checkpoints.
+func (s *MatchStore) LeaveMatch(ctx context.Context, cluster string, e store.MatchExit) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		id := int64(e.Table)
 		stored, err := s.lockMatches(tx, cluster, []int64{id})
 		if err != nil || stored[id].EndedMs != 0 {
 			return err
 		}
-		if s.webhooks.Load() {
-			if err := s.enqueueStays(tx, cluster, []store.StayEvent{e.StayEvent}); err != nil {
+		if s.webhooks.enabled.Load() {
+			if err := s.webhooks.enqueueStays(tx, cluster, []store.StayEvent{e.StayEvent}); err != nil {
 				return err
 			}
 		}
@@ -39,7 +37,7 @@ func (s *Store) LeaveMatch(ctx context.Context, cluster string, e store.MatchExi
 }
 
 // LeftMatches returns up to limit matches that continue without a player, and why the player is out.
-func (s *Store) LeftMatches(ctx context.Context, player game.PlayerID, limit int) (map[game.TableID]wirepb.Out, error) {
+func (s *MatchStore) LeftMatches(ctx context.Context, player game.PlayerID, limit int) (map[game.TableID]wirepb.Out, error) {
 	var rows []matchMember
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("player = ? AND departure > 0", int64(player)).Order("match_id DESC").Limit(limit).Find(&rows).Error

@@ -17,8 +17,6 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-var _ store.MatchResults = (*Store)(nil)
-
 // matchSeat is a seat of a finished correspondence match. Names are kept here and not in the result's blobs, so that an UPDATE
 // can erase them. Player 0 is a bot.
 type matchSeat struct {
@@ -58,8 +56,8 @@ func swapNames(r store.MatchResult, names []string, own matchSeat) (_ store.Matc
 	return r, old, err
 }
 
-// FinishMatch implements game.Checkpoints.
-func (s *Store) FinishMatch(ctx context.Context, cluster string, r store.MatchResult) error {
+// FinishMatch implements store.Checkpoints.
+func (s *MatchStore) FinishMatch(ctx context.Context, cluster string, r store.MatchResult) error {
 	r, names, err := swapNames(r, make([]string, len(r.Players)), matchSeat{})
 	if err == nil {
 		err = s.write(ctx, func(tx *gorm.DB) error { return s.finishMatch(tx, cluster, r, names) })
@@ -70,7 +68,7 @@ func (s *Store) FinishMatch(ctx context.Context, cluster string, r store.MatchRe
 	return nil
 }
 
-func (s *Store) finishMatch(tx *gorm.DB, cluster string, r store.MatchResult, names []string) error {
+func (s *MatchStore) finishMatch(tx *gorm.DB, cluster string, r store.MatchResult, names []string) error {
 	who, err := s.identify(tx, r.Players...)
 	if err != nil {
 		return err
@@ -106,20 +104,15 @@ func (s *Store) finishMatch(tx *gorm.DB, cluster string, r store.MatchResult, na
 	return tx.Create(&seats).Error
 }
 
-// UnseenMatches implements game.MatchResults.
-func (s *Store) UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]store.MatchResult, error) {
+// UnseenMatches implements store.MatchResults.
+func (s *MatchStore) UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]store.MatchResult, error) {
 	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
 		return db.Where("s.unseen = ?", true).Order("s.ended_ms DESC").Limit(limit)
 	})
 }
 
-// UnseenMatch implements game.MatchResults.
-func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
-	return s.matchResult(ctx, player, "s.match_id = ? AND s.unseen = ?", int64(id), true)
-}
-
 // PastMatches lists a player's results, seen or not, newest first and without View. before is the last match of the previous page, or 0.
-func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]store.MatchResult, error) {
+func (s *MatchStore) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]store.MatchResult, error) {
 	ended := []int64{math.MaxInt64}
 	if before != 0 {
 		err := s.read(ctx, func(db *gorm.DB) error { // "+ 0" disables the indexes on player
@@ -139,13 +132,13 @@ func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before ga
 	})
 }
 
-// PastMatch returns one of a player's results, seen or not, with its View, or game.ErrNotFound.
-func (s *Store) PastMatch(ctx context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
+// PastMatch returns one of a player's results, seen or not, with its View, or store.ErrNotFound.
+func (s *MatchStore) PastMatch(ctx context.Context, player game.PlayerID, id game.TableID) (store.MatchResult, error) {
 	return s.matchResult(ctx, player, "s.match_id = ?", int64(id))
 }
 
 // matchResult reads the player's result that meets a condition, with its view.
-func (s *Store) matchResult(ctx context.Context, player game.PlayerID, condition string, args ...any) (store.MatchResult, error) {
+func (s *MatchStore) matchResult(ctx context.Context, player game.PlayerID, condition string, args ...any) (store.MatchResult, error) {
 	found, err := s.matchResults(ctx, player, ", m.final_view", func(db *gorm.DB) *gorm.DB { return db.Where(condition, args...) })
 	if len(found) == 0 {
 		return store.MatchResult{}, cmp.Or(err, store.ErrNotFound)
@@ -154,7 +147,7 @@ func (s *Store) matchResult(ctx context.Context, player game.PlayerID, condition
 }
 
 // matchResults reads the summaries and further columns of the player's results that pick selects, and restores their names.
-func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []store.MatchResult, err error) {
+func (s *MatchStore) matchResults(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []store.MatchResult, err error) {
 	if player == 0 { // player 0 marks the seats of bots, which have no results
 		return nil, nil
 	}
@@ -197,7 +190,7 @@ func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns 
 }
 
 // MatchPlayers returns the players of a finished match by seat, with 0 for a bot. It is empty for any other match.
-func (s *Store) MatchPlayers(ctx context.Context, id game.TableID) (players []*wirepb.Person, err error) {
+func (s *MatchStore) MatchPlayers(ctx context.Context, id game.TableID) (players []*wirepb.Person, err error) {
 	var seats []matchSeat
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return shownSeats(db).Where("match_id = ?", int64(id)).Order("cluster, seat").Find(&seats).Error
@@ -211,8 +204,8 @@ func (s *Store) MatchPlayers(ctx context.Context, id game.TableID) (players []*w
 	return players, nil
 }
 
-// SeeMatch implements game.MatchResults.
-func (s *Store) SeeMatch(ctx context.Context, player game.PlayerID, id game.TableID) error {
+// SeeMatch implements store.MatchResults.
+func (s *MatchStore) SeeMatch(ctx context.Context, player game.PlayerID, id game.TableID) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		return tx.Model(&matchSeat{}).Where("match_id = ? AND player = ?", int64(id), int64(player)).Update("unseen", false).Error
 	})

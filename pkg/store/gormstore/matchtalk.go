@@ -37,7 +37,7 @@ func linesOfMatch(db *gorm.DB, id game.TableID) *gorm.DB {
 
 // SayInMatch stores a message of a correspondence match. A repeated key returns the earlier message. told lists the other
 // players that receive a new message. The error is game.ErrMuted for a muted or banned player.
-func (s *Store) SayInMatch(ctx context.Context, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
+func (s *MatchStore) SayInMatch(ctx context.Context, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) (err error) {
 		said, told, err = s.sayInMatch(tx, l)
 		return err
@@ -48,7 +48,7 @@ func (s *Store) SayInMatch(ctx context.Context, l store.MatchLine) (said store.L
 	return said, told, nil
 }
 
-func (s *Store) sayInMatch(tx *gorm.DB, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
+func (s *MatchStore) sayInMatch(tx *gorm.DB, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
 	members, err := enrol(tx, l.Match, l.Players)
 	if err != nil {
 		return said, nil, err
@@ -73,7 +73,7 @@ func (s *Store) sayInMatch(tx *gorm.DB, l store.MatchLine) (said store.Line, tol
 		}
 	}
 	lines := []store.Line{l.Line}
-	fresh, err := s.keep(tx, place, lines)
+	fresh, err := s.chat.keep(tx, place, lines)
 	switch said = lines[0]; {
 	case err != nil:
 		return said, nil, err
@@ -122,7 +122,7 @@ func trimLines(tx *gorm.DB, id game.TableID, newest store.Line) error {
 
 // ReadMatchLines returns the newest limit messages of a match that a player may see and whose numbers are above after, oldest first.
 // It marks all of the match's messages as read.
-func (s *Store) ReadMatchLines(ctx context.Context, player game.PlayerID, id game.TableID, after uint64, limit int) (lines []store.Line, err error) {
+func (s *MatchStore) ReadMatchLines(ctx context.Context, player game.PlayerID, id game.TableID, after uint64, limit int) (lines []store.Line, err error) {
 	var member matchMember
 	var talk chatTalk
 	var rows []chatLine
@@ -155,7 +155,7 @@ func (s *Store) ReadMatchLines(ctx context.Context, player game.PlayerID, id gam
 }
 
 // UnreadInMatches counts the other players' messages that a player has yet to read, by match.
-func (s *Store) UnreadInMatches(ctx context.Context, player game.PlayerID, matches []game.TableID) (map[game.TableID]uint32, error) {
+func (s *MatchStore) UnreadInMatches(ctx context.Context, player game.PlayerID, matches []game.TableID) (map[game.TableID]uint32, error) {
 	ids := make([]int64, len(matches))
 	for i, id := range matches {
 		ids[i] = int64(id)
@@ -180,7 +180,7 @@ func (s *Store) UnreadInMatches(ctx context.Context, player game.PlayerID, match
 }
 
 // SaidInMatches is Said for a player's messages in correspondence matches. It sets only Match and Line.
-func (s *Store) SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.MatchLine, next uint64, err error) {
+func (s *ChatStore) SaidInMatches(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.MatchLine, next uint64, err error) {
 	rows, next, err := s.said(ctx, player, "high = -1", from, limit)
 	for _, r := range rows {
 		lines = append(lines, store.MatchLine{Match: game.TableID(r.Low), Line: r.value(player)})

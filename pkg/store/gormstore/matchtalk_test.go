@@ -37,7 +37,7 @@ func (c matchChat) line(from game.PlayerID, key uint64, hearers ...game.PlayerID
 
 func (c matchChat) say(l store.MatchLine, number uint64, told ...game.PlayerID) {
 	c.Helper()
-	said, got, err := c.SayInMatch(c.Context(), l)
+	said, got, err := c.Matches.SayInMatch(c.Context(), l)
 	if err != nil || said.Number != number || !slices.Equal(got, told) {
 		c.Errorf("message %d is told to %v, %v; want %d for %v", said.Number, got, err, number, told)
 	}
@@ -45,7 +45,7 @@ func (c matchChat) say(l store.MatchLine, number uint64, told ...game.PlayerID) 
 
 func (c matchChat) read(player game.PlayerID, after uint64) (numbers []uint64) {
 	c.Helper()
-	lines, err := c.ReadMatchLines(c.Context(), player, c.id, after, 200)
+	lines, err := c.Matches.ReadMatchLines(c.Context(), player, c.id, after, 200)
 	must(c.T, err)
 	for _, l := range lines {
 		numbers = append(numbers, l.Number)
@@ -56,7 +56,7 @@ func (c matchChat) read(player game.PlayerID, after uint64) (numbers []uint64) {
 func (c matchChat) wantUnread(want ...uint32) {
 	c.Helper()
 	for i, n := range want {
-		unread, err := c.UnreadInMatches(c.Context(), game.PlayerID(i+1), []game.TableID{c.id, c.id + 1000})
+		unread, err := c.Matches.UnreadInMatches(c.Context(), game.PlayerID(i+1), []game.TableID{c.id, c.id + 1000})
 		if err != nil || unread[c.id] != n {
 			c.Errorf("player %d has %v unread, %v; want %d", i+1, unread, err, n)
 		}
@@ -65,7 +65,7 @@ func (c matchChat) wantUnread(want ...uint32) {
 
 func (c matchChat) result(player game.PlayerID) *wirepb.Match {
 	c.Helper()
-	r, err := c.UnseenMatch(c.Context(), player, c.id)
+	r, err := c.Matches.UnseenMatch(c.Context(), player, c.id)
 	if errors.Is(err, store.ErrNotFound) {
 		return nil
 	}
@@ -78,7 +78,7 @@ func TestMatchChat(t *testing.T) { testMatchChat(t, sqliteDSN(t)) }
 
 func testMatchChat(t *testing.T, dsn string) {
 	ctx, s, now := t.Context(), open(t, dsn), time.UnixMilli(1_700_000_000_000)
-	must(t, s.Migrate(ctx))
+	must(t, s.Schema.Migrate(ctx))
 	c := matchChat{t, s, game.MakeTableID(1, 7), now}
 	if got := c.read(1, 0); got != nil {
 		t.Errorf("before any message: %v", got)
@@ -86,7 +86,7 @@ func testMatchChat(t *testing.T, dsn string) {
 	c.say(c.line(1, 1), 1, 2, 3)
 	c.say(c.line(1, 1), 1)
 	c.say(c.line(2, 1, 2, 3), 2, 3) // only players 2 and 3 may receive it, as if both had left the hand
-	must(t, s.Block(ctx, 3, 1, true, 10, now))
+	must(t, s.People.Block(ctx, 3, 1, true, 10, now))
 	c.say(c.line(1, 2), 3, 2)
 	c.wantUnread(0, 2, 2)
 	for player, want := range map[game.PlayerID][]uint64{1: {1, 3}, 2: {1, 2, 3}, 3: {1, 2}, 4: nil} {
@@ -95,27 +95,27 @@ func testMatchChat(t *testing.T, dsn string) {
 		}
 	}
 	c.wantUnread(0, 0, 0)
-	if talks, err := s.Talks(ctx, game.PlayerID(c.id), store.Talk{}, 9); err != nil || talks != nil {
+	if talks, err := s.Chat.Talks(ctx, game.PlayerID(c.id), store.Talk{}, 9); err != nil || talks != nil {
 		t.Errorf("the match counts as a private conversation: %v, %v", talks, err)
 	}
 
 	apart := matchChat{t, s, game.MakeTableID(1, 99), now}
 	apart.say(apart.line(3, 1), 1, 2) // a block also withholds the messages of the player that has set it
 
-	must(t, errors.Join(s.Mute(ctx, 3, now.Add(time.Hour)), s.Ban(ctx, store.Ban{Player: 2, Guest: true})))
+	must(t, errors.Join(s.Chat.Mute(ctx, 3, now.Add(time.Hour)), s.Accounts.Ban(ctx, store.Ban{Player: 2, Guest: true})))
 	for _, player := range []game.PlayerID{2, 3} {
-		if _, _, err := s.SayInMatch(ctx, c.line(player, 9)); !errors.Is(err, store.ErrMuted) {
+		if _, _, err := s.Matches.SayInMatch(ctx, c.line(player, 9)); !errors.Is(err, store.ErrMuted) {
 			t.Errorf("player %d: %v", player, err)
 		}
 	}
-	must(t, s.Unban(ctx, 2))
+	must(t, s.Accounts.Unban(ctx, 2))
 
 	// A flood displaces only its author's messages, and its numbers have no gap.
 	var flood sync.WaitGroup
 	for writer := range uint64(4) {
 		flood.Go(func() {
 			for n := range uint64(26) {
-				if _, _, err := s.SayInMatch(ctx, c.line(2, 100+4*n+writer)); err != nil {
+				if _, _, err := s.Matches.SayInMatch(ctx, c.line(2, 100+4*n+writer)); err != nil {
 					t.Error(err)
 				}
 			}
@@ -131,7 +131,7 @@ func testMatchChat(t *testing.T, dsn string) {
 	other.say(other.line(2, 160), 1, 1, 3) // reuses an idempotency key from the first match
 	exported := make(map[string]bool)
 	for from, more := uint64(0), true; more; more = from != 0 {
-		lines, next, err := s.SaidInMatches(ctx, 2, from, 57)
+		lines, next, err := s.Chat.SaidInMatches(ctx, 2, from, 57)
 		must(t, err)
 		for _, l := range lines {
 			if key := fmt.Sprint(l.Match, " ", l.Number); exported[key] {
@@ -142,7 +142,7 @@ func testMatchChat(t *testing.T, dsn string) {
 		}
 		from = next
 	}
-	if lobby, _, err := s.Said(ctx, 2, 0, 9); err != nil || lobby != nil || len(exported) != 101 {
+	if lobby, _, err := s.Chat.Said(ctx, 2, 0, 9); err != nil || lobby != nil || len(exported) != 101 {
 		t.Errorf("the export has %d messages, and in the lobby %v, %v", len(exported), lobby, err)
 	}
 	if removed, err := s.RemoveMessages(ctx, 2); err != nil || removed != 101 {
@@ -150,19 +150,19 @@ func testMatchChat(t *testing.T, dsn string) {
 	}
 	c.wantUnread(0, 0, 0)
 
-	must(t, errors.Join(s.Register(ctx, store.Account{Player: 1, Name: "Ann", Key: "ann", Created: now}), s.Delete(ctx, 1, "deleted")))
-	if lines, err := s.ReadMatchLines(ctx, 2, c.id, 0, 1); err != nil || len(lines) != 1 || lines[0].Number != 3 || lines[0].Name != "deleted" {
+	must(t, errors.Join(s.Accounts.Register(ctx, store.Account{Player: 1, Name: "Ann", Key: "ann", Created: now}), s.Accounts.Delete(ctx, 1, "deleted")))
+	if lines, err := s.Matches.ReadMatchLines(ctx, 2, c.id, 0, 1); err != nil || len(lines) != 1 || lines[0].Number != 3 || lines[0].Name != "deleted" {
 		t.Errorf("after the author's deletion: %v, %v", lines, err)
 	}
 
-	must(t, s.FinishMatch(ctx, "c", store.MatchResult{Match: c.id, Ended: now, Players: matchPlayers}))
-	must(t, errors.Join(s.SeeMatch(ctx, 2, c.id), s.SeeMatch(ctx, 3, c.id)))
+	must(t, s.Matches.FinishMatch(ctx, "c", store.MatchResult{Match: c.id, Ended: now, Players: matchPlayers}))
+	must(t, errors.Join(s.Matches.SeeMatch(ctx, 2, c.id), s.Matches.SeeMatch(ctx, 3, c.id)))
 	c.say(c.line(2, 5, 2, 3), 108, 3)
-	if players, err := s.MatchPlayers(ctx, c.id); err != nil || len(players) != 4 || c.result(3) == nil || c.result(2) != nil {
+	if players, err := s.Matches.MatchPlayers(ctx, c.id); err != nil || len(players) != 4 || c.result(3) == nil || c.result(2) != nil {
 		t.Errorf("a message after the end does not return the result to its reader alone: %v, %v", players, err)
 	}
 
-	_, err := s.Expire(ctx, store.Expiry{What: store.OldMatches, Before: now.Add(time.Second), Limit: 10, Term: 1})
+	_, err := s.Retention.Expire(ctx, store.Expiry{What: store.OldMatches, Before: now.Add(time.Second), Limit: 10, Term: 1})
 	must(t, err)
 	db := look(t, dsn)
 	for table, key := range map[string]string{"chat_lines": "low", "chat_talks": "player", "match_members": "match_id"} {
@@ -178,8 +178,8 @@ func TestHistory(t *testing.T) { testHistory(t, sqliteDSN(t)) }
 // testHistory follows a rated match from a departure to its result.
 func testHistory(t *testing.T, dsn string) {
 	ctx, s, now := t.Context(), open(t, dsn), time.UnixMilli(1_700_000_000_000)
-	must(t, s.Migrate(ctx))
-	s.EnableWebhooks()
+	must(t, s.Schema.Migrate(ctx))
+	s.Webhooks.EnableWebhooks()
 	first, last := handOf(4), handOf(5)
 	for _, h := range []*store.HandResult{&first, &last} {
 		h.Game, h.Mode, h.Players, h.Names, h.Finished = "relay", "fast", matchPlayers, []string{"Ann", "bot", "rude", "Cy"}, now
@@ -188,39 +188,39 @@ func testHistory(t *testing.T, dsn string) {
 	c := matchChat{t, s, last.Key.Table, now}
 	wantLeft := func(want map[game.TableID]wirepb.Out) {
 		t.Helper()
-		if left, err := s.LeftMatches(ctx, 1, 9); err != nil || !maps.Equal(left, want) {
+		if left, err := s.Matches.LeftMatches(ctx, 1, 9); err != nil || !maps.Equal(left, want) {
 			t.Errorf("player 1 has left %v, %v; want %v", left, err, want)
 		}
 	}
 	exit := store.MatchExit{StayEvent: store.StayEvent{Type: store.PlayerLeft, Table: c.id, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}
-	must(t, s.Settle(ctx, first))
-	if lines, err := s.History(ctx, 1, 0, 9); err != nil || lines[0].Match != 0 {
+	must(t, s.Results.Settle(ctx, first))
+	if lines, err := s.Results.History(ctx, 1, 0, 9); err != nil || lines[0].Match != 0 {
 		t.Errorf("the hands of a table that is not a stored match are %v, %v", lines, err)
 	}
-	must(t, errors.Join(s.LeaveMatch(ctx, "c", exit), s.LeaveMatch(ctx, "c", exit)))
+	must(t, errors.Join(s.Matches.LeaveMatch(ctx, "c", exit), s.Matches.LeaveMatch(ctx, "c", exit)))
 	wantLeft(map[game.TableID]wirepb.Out{c.id: wirepb.Out_OUT_TIMEOUT})
-	events, err := s.DueWebhooks(ctx, time.Now(), 9)
+	events, err := s.Webhooks.DueWebhooks(ctx, time.Now(), 9)
 	if err != nil || len(events) != 2 || events[1].Type != "player.left" {
 		t.Errorf("the events are %+v, %v", events, err)
 	}
-	if _, err := s.Archive(ctx, first.Key, 2); !errors.Is(err, store.ErrNotOver) {
+	if _, err := s.Results.Archive(ctx, first.Key, 2); !errors.Is(err, store.ErrNotOver) {
 		t.Errorf("the archive of a running round: %v", err)
 	}
-	if data, seat, err := s.SeatArchive(ctx, first.Key, 3); err != nil || seat != 3 || len(data) == 0 {
+	if data, seat, err := s.Results.SeatArchive(ctx, first.Key, 3); err != nil || seat != 3 || len(data) == 0 {
 		t.Errorf("the archive for seat %d: %v", seat, err)
 	}
-	if _, _, err := s.SeatArchive(ctx, first.Key, 9); !errors.Is(err, store.ErrNotFound) {
+	if _, _, err := s.Results.SeatArchive(ctx, first.Key, 9); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("the archive for a stranger: %v", err)
 	}
 
-	must(t, errors.Join(s.ReplaceName(ctx, 2, "rude", "player-2", nil), s.Settle(ctx, last)))
-	must(t, s.FinishMatch(ctx, "c", store.MatchResult{Match: c.id, Ended: now, Players: matchPlayers, Outs: []wirepb.Out{exit.Out, 0, 0, 0}}))
-	must(t, s.LeaveMatch(ctx, "c", exit)) // a late write by a former leader
+	must(t, errors.Join(s.ReplaceName(ctx, 2, "rude", "player-2", nil), s.Results.Settle(ctx, last)))
+	must(t, s.Matches.FinishMatch(ctx, "c", store.MatchResult{Match: c.id, Ended: now, Players: matchPlayers, Outs: []wirepb.Out{exit.Out, 0, 0, 0}}))
+	must(t, s.Matches.LeaveMatch(ctx, "c", exit)) // a late write by a former leader
 	wantLeft(nil)
-	ratings, err := s.Ratings(ctx, matchPlayers)
+	ratings, err := s.Results.Ratings(ctx, matchPlayers)
 	must(t, err)
 	for player, place := range map[game.PlayerID]uint32{1: 4, 2: 2, 3: 1} {
-		lines, err := s.History(ctx, player, 0, 9)
+		lines, err := s.Results.History(ctx, player, 0, 9)
 		if must(t, err); len(lines) != 2 || lines[1].Place != 0 || lines[1].RatingChange != nil {
 			t.Fatalf("the history of player %d is %v", player, lines)
 		}
@@ -240,11 +240,11 @@ func testHistory(t *testing.T, dsn string) {
 	}
 
 	for player, until := range map[game.PlayerID]time.Time{1: now, 2: {}} {
-		must(t, s.Register(ctx, store.Account{Player: player, Name: fmt.Sprint("p", player), Key: fmt.Sprint("p", player), Banned: true}))
-		must(t, s.Register(ctx, store.Account{Player: 10 + player, Name: fmt.Sprint("b", player), Key: fmt.Sprint("b", player), Owner: player, Banned: true}))
-		must(t, s.Ban(ctx, store.Ban{Player: player, Until: until}))
+		must(t, s.Accounts.Register(ctx, store.Account{Player: player, Name: fmt.Sprint("p", player), Key: fmt.Sprint("p", player), Banned: true}))
+		must(t, s.Accounts.Register(ctx, store.Account{Player: 10 + player, Name: fmt.Sprint("b", player), Key: fmt.Sprint("b", player), Owner: player, Banned: true}))
+		must(t, s.Accounts.Ban(ctx, store.Ban{Player: player, Until: until}))
 	}
-	if got, err := s.Suspended(ctx, []game.PlayerID{1, 2, 3, 11, 12}); err != nil || !slices.Equal(got, []game.PlayerID{1, 11}) {
+	if got, err := s.Accounts.Suspended(ctx, []game.PlayerID{1, 2, 3, 11, 12}); err != nil || !slices.Equal(got, []game.PlayerID{1, 11}) {
 		t.Errorf("a timed ban applies to %v, %v", got, err)
 	}
 }
@@ -254,9 +254,9 @@ func TestOldHistory(t *testing.T) {
 	ctx, s := t.Context(), open(t, sqliteDSN(t))
 	hand := handOf(5)
 	hand.Game, hand.Totals, hand.RoundTotals = "relay", hand.Scores, hand.Scores
-	must(t, errors.Join(s.Migrate(ctx), s.Settle(ctx, hand), s.FinishMatch(ctx, "c", store.MatchResult{Match: hand.Key.Table, Players: hand.Players})))
-	must(t, errors.Join(s.MigrateTo(ctx, 26), s.Migrate(ctx)))
-	lines, err := s.History(ctx, 4, 0, 9)
+	must(t, errors.Join(s.Schema.Migrate(ctx), s.Results.Settle(ctx, hand), s.Matches.FinishMatch(ctx, "c", store.MatchResult{Match: hand.Key.Table, Players: hand.Players})))
+	must(t, errors.Join(s.Schema.MigrateTo(ctx, 26), s.Schema.Migrate(ctx)))
+	lines, err := s.Results.History(ctx, 4, 0, 9)
 	if err != nil || len(lines) != 1 || lines[0].Game != "relay" || len(lines[0].Opponents) != 3 || lines[0].Place != 0 || lines[0].RatingChange != nil {
 		t.Errorf("the history is %v, %v", lines, err)
 	}

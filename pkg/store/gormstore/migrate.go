@@ -12,10 +12,13 @@ import (
 	"github.com/pressly/goose/v3"
 )
 
+// SchemaStore migrates, dumps and loads the database, and creates its accounts.
+type SchemaStore struct{ *connection }
+
 // Migrate brings the schema to this program's version. Several processes may call it at once. A schema that is newer is left alone.
 // Only ctx limits how long it runs or waits for another process. In MySQL it also completes an interrupted migration or rollback, and
 // repairs the tables' collations. The error wraps ErrUnreachable if a later call may succeed.
-func (s *Store) Migrate(ctx context.Context) error {
+func (s *SchemaStore) Migrate(ctx context.Context) error {
 	err := s.migrate(ctx, math.MaxInt64)
 	if err != nil || !s.Shared() {
 		return err
@@ -25,7 +28,7 @@ func (s *Store) Migrate(ctx context.Context) error {
 
 // MigrateTo brings the schema up or down to a version; 0 is an empty database. What a migration has made is gone when
 // it is taken back, with all rows: no program that needs it may run.
-func (s *Store) MigrateTo(ctx context.Context, version int64) error {
+func (s *SchemaStore) MigrateTo(ctx context.Context, version int64) error {
 	provider, err := s.provider()
 	if err != nil {
 		return err
@@ -38,7 +41,7 @@ func (s *Store) MigrateTo(ctx context.Context, version int64) error {
 }
 
 // Version returns the schema's version, and the one that this program needs.
-func (s *Store) Version(ctx context.Context) (now, needed int64, err error) {
+func (s *SchemaStore) Version(ctx context.Context) (now, needed int64, err error) {
 	provider, err := s.provider()
 	if err != nil {
 		return 0, 0, err
@@ -49,7 +52,7 @@ func (s *Store) Version(ctx context.Context) (now, needed int64, err error) {
 	return now, needed, err
 }
 
-func (s *Store) provider(options ...goose.ProviderOption) (*goose.Provider, error) {
+func (s *SchemaStore) provider(options ...goose.ProviderOption) (*goose.Provider, error) {
 	// Out of order, because builds of two branches may have used one database.
 	options = append(options, goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true))
 	if s.dialect.primary != nil {
@@ -62,7 +65,7 @@ func (s *Store) provider(options ...goose.ProviderOption) (*goose.Provider, erro
 	return provider, nil
 }
 
-func (s *Store) migrate(ctx context.Context, version int64) error {
+func (s *SchemaStore) migrate(ctx context.Context, version int64) error {
 	defer s.reportProgress(ctx)()
 	attempt := func(ctx context.Context) error {
 		provider, err := s.provider() // a new one, because a provider tries only once to create the list of migrations
@@ -87,7 +90,7 @@ func (s *Store) migrate(ctx context.Context, version int64) error {
 }
 
 // move runs the migrations between the schema's version and another, up or down.
-func (s *Store) move(ctx context.Context, provider *goose.Provider, version int64) error {
+func (s *SchemaStore) move(ctx context.Context, provider *goose.Provider, version int64) error {
 	now, err := provider.GetDBVersion(ctx)
 	if err != nil {
 		return err
@@ -108,7 +111,7 @@ func (s *Store) move(ctx context.Context, provider *goose.Provider, version int6
 }
 
 // migrateMySQL is move for a database whose schema changes are not transactions. The caller holds the migration lock.
-func (s *Store) migrateMySQL(ctx context.Context, provider *goose.Provider, version int64) error {
+func (s *SchemaStore) migrateMySQL(ctx context.Context, provider *goose.Provider, version int64) error {
 	if err := s.completeVersionTable(ctx); err != nil {
 		return err
 	}
@@ -139,7 +142,7 @@ func (s *Store) migrateMySQL(ctx context.Context, provider *goose.Provider, vers
 }
 
 // finishMigration follows the migrations of a MySQL database, under the migration lock.
-func (s *Store) finishMigration(ctx context.Context) error {
+func (s *SchemaStore) finishMigration(ctx context.Context) error {
 	if err := s.dialect.grant(ctx, s.sql); err != nil {
 		return err
 	}
@@ -148,7 +151,7 @@ func (s *Store) finishMigration(ctx context.Context) error {
 
 // completeVersionTable repairs a new MySQL database whose first migration was killed between creating the list of migrations and
 // adding its first row, without which goose refuses to work.
-func (s *Store) completeVersionTable(ctx context.Context) error {
+func (s *SchemaStore) completeVersionTable(ctx context.Context) error {
 	tables, err := existing(ctx, s.sql)
 	if err != nil || !slices.Equal(tables, []string{goose.DefaultTablename}) {
 		return err
@@ -175,7 +178,7 @@ func WithProgress(ctx context.Context, f func()) context.Context {
 	return context.WithValue(ctx, progressKey{}, f)
 }
 
-func (s *Store) reportProgress(ctx context.Context) (stop func()) {
+func (s *SchemaStore) reportProgress(ctx context.Context) (stop func()) {
 	began := time.Now()
 	return every(progressEvery, func() {
 		s.cfg.Logger.InfoContext(ctx, "schema migration still running, here or in another process", "for", time.Since(began).Round(time.Second))

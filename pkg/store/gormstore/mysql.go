@@ -63,7 +63,7 @@ func maxPacket(ctx context.Context, db *sql.DB) (size int, err error) {
 }
 
 // checkPacket warns about a server that cannot store the largest hands.
-func (s *Store) checkPacket(ctx context.Context) error {
+func (s *SchemaStore) checkPacket(ctx context.Context) error {
 	size, err := maxPacket(ctx, s.sql)
 	if err != nil {
 		return fmt.Errorf("gormstore: %w", err)

@@ -17,7 +17,6 @@ import (
 	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
-	"teahouse/pkg/store/storetest"
 )
 
 func TestMySQL(t *testing.T) {
@@ -48,7 +47,7 @@ func TestMySQL(t *testing.T) {
 	// Creating the tables and accounts takes longer than most of the contract's tests, so those share them.
 	shared := fresh(t)
 	sharedService := accounts(t, shared)[gormstore.Service]
-	storetest.Run(t, func(t *testing.T) storetest.Opener {
+	runSuite(t, func(t *testing.T) handles {
 		empty(t, look(t, shared))
 		return opener(t, sharedService)
 	})
@@ -101,7 +100,7 @@ func accountsAt(t *testing.T, dsn, host string) map[string]string {
 	folder := t.TempDir()
 	admin := open(t, dsn)
 	for range 2 { // the second call must change nothing
-		if err := admin.Accounts(t.Context(), host, folder); err != nil {
+		if err := admin.Schema.CreateAccounts(t.Context(), host, folder); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -147,16 +146,16 @@ func testDatabaseAccounts(t *testing.T, dsn string) {
 func testUpgrade(t *testing.T, by map[string]string) {
 	ctx := t.Context()
 	migration, node := open(t, by[gormstore.Migration]), open(t, by[gormstore.Service])
-	if err := migration.MigrateTo(ctx, 4); err != nil {
+	if err := migration.Schema.MigrateTo(ctx, 4); err != nil {
 		t.Fatal(err)
 	}
-	if err := node.Migrate(ctx); err == nil || !strings.Contains(err.Error(), "node database migrate") {
+	if err := node.Schema.Migrate(ctx); err == nil || !strings.Contains(err.Error(), "node database migrate") {
 		t.Errorf("a node with an old schema: %v", err)
 	}
-	if err := migration.Migrate(ctx); err != nil {
+	if err := migration.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(node.Migrate(ctx), node.Register(ctx, store.Account{Player: 9, Name: "Cy", Key: "cy"})); err != nil {
+	if err := errors.Join(node.Schema.Migrate(ctx), node.Accounts.Register(ctx, store.Account{Player: 9, Name: "Cy", Key: "cy"})); err != nil {
 		t.Error(err)
 	}
 }
@@ -165,11 +164,11 @@ func testUpgrade(t *testing.T, by map[string]string) {
 func testGivenUp(t *testing.T, dsn string) {
 	const tables, hands = 4, 60
 	s := open(t, dsn)
-	if err := s.Migrate(t.Context()); err != nil {
+	if err := s.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	began := time.Now()
-	if err := s.Settle(t.Context(), handOf(1)); err != nil {
+	if err := s.Results.Settle(t.Context(), handOf(1)); err != nil {
 		t.Fatal(err)
 	}
 	lasts := time.Since(began)
@@ -181,12 +180,12 @@ func testGivenUp(t *testing.T, dsn string) {
 				r.Key.Table, r.Players = game.MakeTableID(2, 1+table), []game.PlayerID{game.PlayerID(10 + table), 0, 0, 0}
 				for range 3 {
 					ctx, cancel := context.WithTimeout(t.Context(), rand.N(lasts))
-					s.Settle(ctx, r)
+					s.Results.Settle(ctx, r)
 					cancel()
 				}
 				var err error
 				for range 10 { // the server may need a while to learn that a connection is gone
-					if err = s.Settle(t.Context(), r); err == nil {
+					if err = s.Results.Settle(t.Context(), r); err == nil {
 						break
 					}
 				}

@@ -15,10 +15,10 @@ func numberFloor(generation uint64) int64 { return int64(generation) * numbersPe
 
 // chatFloor returns the number above which every conversation continues. An operator accepts a loss while nodes run, so that time
 // is read from the database.
-func (s *Store) chatFloor(tx *gorm.DB) (int64, error) {
+func (s *ChatStore) chatFloor(tx *gorm.DB) (int64, error) {
 	var accepted mark
 	err := ignoreNone(tx.Where("name = ?", acceptedMark).Take(&accepted).Error)
-	return numberFloor(max(s.Restores().Last().Generation, uint64(accepted.Reached))), err
+	return numberFloor(max(s.history.Restores().Last().Generation, uint64(accepted.Reached))), err
 }
 
 // skipLostIDs raises the auto-increment counters to a generation's floor. It inserts and deletes a row with that id, because a

@@ -30,29 +30,29 @@ func useNumbers(t *testing.T, s *gormstore.Store, seen map[string]uint64) map[st
 	}
 	got := make(map[string]uint64)
 
-	_, _, err := s.SayInMatch(ctx, store.MatchLine{Line: line(0), Match: match, Players: []game.PlayerID{1, 2}, Hearers: []game.PlayerID{1, 2}})
+	_, _, err := s.Matches.SayInMatch(ctx, store.MatchLine{Line: line(0), Match: match, Players: []game.PlayerID{1, 2}, Hearers: []game.PlayerID{1, 2}})
 	must(t, err)
-	got["match"] = only(s.ReadMatchLines(ctx, 2, match, seen["match"], 9))
-	_, err = s.Say(ctx, []store.Line{line(0)})
+	got["match"] = only(s.Matches.ReadMatchLines(ctx, 2, match, seen["match"], 9))
+	_, err = s.Chat.Say(ctx, []store.Line{line(0)})
 	must(t, err)
-	lines, _, err := s.Lines(ctx, 2, 0, seen["lobby"], 0, 9)
+	lines, _, err := s.Chat.Lines(ctx, 2, 0, seen["lobby"], 0, 9)
 	got["lobby"] = only(lines, err)
-	_, _, err = s.Whisper(ctx, line(2))
+	_, _, err = s.Chat.Whisper(ctx, line(2))
 	must(t, err)
-	lines, _, err = s.Lines(ctx, 2, 1, seen["private"], 0, 9)
+	lines, _, err = s.Chat.Lines(ctx, 2, 1, seen["private"], 0, 9)
 	got["private"] = only(lines, err)
 
-	news, err := s.Announce(ctx, store.Announcement{En: "tea", At: time.Now()})
+	news, err := s.People.Announce(ctx, store.Announcement{En: "tea", At: time.Now()})
 	must(t, err)
 	got["announcement"] = news.ID
-	must(t, s.Note(ctx, store.Deed{Cluster: "c", At: time.Now(), What: "hold on"}))
-	deeds, err := s.Noted(ctx, "c", 0, 1)
+	must(t, s.Audit.Note(ctx, store.Deed{Cluster: "c", At: time.Now(), What: "hold on"}))
+	deeds, err := s.Audit.Noted(ctx, "c", 0, 1)
 	must(t, err)
 	got["audit"] = deeds[0].ID
 	hand := handOf(1)
 	hand.Key.Table, hand.Finished = game.MakeTableID(2, seen["lobby"]+1), time.Now()
-	must(t, s.Settle(ctx, hand))
-	hands, err := s.Hands(ctx, 1, 0, 1)
+	must(t, s.Results.Settle(ctx, hand))
+	hands, err := s.Results.Hands(ctx, 1, 0, 1)
 	must(t, err)
 	got["hand"] = hands[0].ID
 
@@ -90,8 +90,8 @@ func TestNoNumberIsUsedAgainAfterAnAcceptedLoss(t *testing.T) {
 	seen := useNumbers(t, running.Store, nil)
 	nodes := open(t, "sqlite:"+older.file) // they keep running
 	now := time.Now()
-	must(t, open(t, "sqlite:"+older.file).AcceptLoss(t.Context(), now))
-	if at, err := nodes.LossAccepted(t.Context()); err != nil || at.UnixMilli() != now.UnixMilli() {
+	must(t, open(t, "sqlite:"+older.file).History.AcceptLoss(t.Context(), now))
+	if at, err := nodes.History.LossAccepted(t.Context()); err != nil || at.UnixMilli() != now.UnixMilli() {
 		t.Errorf("the loss was accepted at %v: %v", at, err)
 	}
 	useNumbers(t, nodes, seen)
@@ -102,7 +102,7 @@ func TestRestoreSkipsNumbers(t *testing.T) { testRestoreSkipsNumbers(t, sqliteDS
 func testRestoreSkipsNumbers(t *testing.T, dsn string) {
 	ctx, s := t.Context(), withWebhooks(t, dsn)
 	bear := func() {
-		_, err := s.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a", Level: levels.Growth.Level()}}})
+		_, err := s.History.Bear(ctx, store.Birth{Cluster: "c", Created: time.Now(), Voters: []store.Server{{Name: "a", Level: levels.Growth.Level()}}})
 		must(t, err)
 	}
 	bear()
@@ -110,7 +110,7 @@ func testRestoreSkipsNumbers(t *testing.T, dsn string) {
 	for name := range seen {
 		seen[name] += 1e9 // what the dump may lack
 	}
-	_, err := s.Renew(ctx, time.Now())
+	_, err := s.History.Renew(ctx, time.Now())
 	must(t, err)
 	bear()
 	first := useNumbers(t, s, seen)

@@ -83,21 +83,21 @@ const errDuplicate = 1062
 
 func newUpload() int64 { return 1 + rand.Int64N(1<<62) }
 
-// Object implements game.Buckets.
-func (s *Store) Object(ctx context.Context, bucket uint64, name string) (store.Object, error) {
+// Object implements store.Buckets.
+func (s *BucketStore) Object(ctx context.Context, bucket uint64, name string) (store.Object, error) {
 	return s.oneObject(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("bucket = ? AND upload = 0 AND name = ?", int64(bucket), []byte(name))
 	})
 }
 
-// OpenedUpload implements game.Buckets.
-func (s *Store) OpenedUpload(ctx context.Context, bucket, upload uint64) (store.Object, error) {
+// OpenedUpload implements store.Buckets.
+func (s *BucketStore) OpenedUpload(ctx context.Context, bucket, upload uint64) (store.Object, error) {
 	return s.oneObject(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("bucket = ? AND upload = ? AND upload > 0 AND parts AND NOT gone", int64(bucket), int64(upload))
 	})
 }
 
-func (s *Store) oneObject(ctx context.Context, where func(*gorm.DB) *gorm.DB) (store.Object, error) {
+func (s *BucketStore) oneObject(ctx context.Context, where func(*gorm.DB) *gorm.DB) (store.Object, error) {
 	var row object
 	err := s.read(ctx, func(db *gorm.DB) error { return where(db).Take(&row).Error })
 	if err != nil {
@@ -106,35 +106,35 @@ func (s *Store) oneObject(ctx context.Context, where func(*gorm.DB) *gorm.DB) (s
 	return row.object()
 }
 
-// Objects implements game.Buckets.
-func (s *Store) Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]store.Object, error) {
+// Objects implements store.Buckets.
+func (s *BucketStore) Objects(ctx context.Context, bucket uint64, prefix, from string, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return named(db.Where("bucket = ? AND upload = 0", int64(bucket)), prefix, from).Order("name").Limit(limit)
 	})
 }
 
-// OpenedUploads implements game.Buckets.
-func (s *Store) OpenedUploads(ctx context.Context, bucket uint64, prefix string, after uint64, limit int) ([]store.Object, error) {
+// OpenedUploads implements store.Buckets.
+func (s *BucketStore) OpenedUploads(ctx context.Context, bucket uint64, prefix string, after uint64, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return named(db.Where("bucket = ? AND upload > ? AND parts AND NOT gone", int64(bucket), int64(after)), prefix, "").Order("upload").Limit(limit)
 	})
 }
 
-// EndedObjects implements game.Buckets.
-func (s *Store) EndedObjects(ctx context.Context, now time.Time, limit int) ([]store.Object, error) {
+// EndedObjects implements store.Buckets.
+func (s *BucketStore) EndedObjects(ctx context.Context, now time.Time, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("ends_ms > 0 AND ends_ms <= ? AND (upload = 0 OR gone)", now.UnixMilli()).Order("ends_ms").Limit(limit)
 	})
 }
 
-// EndedUploads implements game.Buckets.
-func (s *Store) EndedUploads(ctx context.Context, now time.Time, limit int) ([]store.Object, error) {
+// EndedUploads implements store.Buckets.
+func (s *BucketStore) EndedUploads(ctx context.Context, now time.Time, limit int) ([]store.Object, error) {
 	return s.manyObjects(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Where("ends_ms > 0 AND ends_ms <= ? AND upload <> 0 AND NOT gone", now.UnixMilli()).Order("ends_ms").Limit(limit)
 	})
 }
 
-func (s *Store) manyObjects(ctx context.Context, where func(*gorm.DB) *gorm.DB) (all []store.Object, err error) {
+func (s *BucketStore) manyObjects(ctx context.Context, where func(*gorm.DB) *gorm.DB) (all []store.Object, err error) {
 	var rows []object
 	if err := s.read(ctx, func(db *gorm.DB) error { return where(db).Find(&rows).Error }); err != nil {
 		return nil, fmt.Errorf("gormstore: objects: %w", err)
@@ -173,8 +173,8 @@ func behind(prefix string) []byte {
 	return end
 }
 
-// OpenUpload implements game.Buckets.
-func (s *Store) OpenUpload(ctx context.Context, o store.Object) (store.Object, error) {
+// OpenUpload implements store.Buckets.
+func (s *BucketStore) OpenUpload(ctx context.Context, o store.Object) (store.Object, error) {
 	row, err := objectRow(o)
 	if err == nil {
 		row.Parts = true
@@ -189,8 +189,8 @@ func (s *Store) OpenUpload(ctx context.Context, o store.Object) (store.Object, e
 	return row.object()
 }
 
-// OpenWithin implements game.Buckets.
-func (s *Store) OpenWithin(ctx context.Context, o store.Object, most store.Allowance) (store.Object, error) {
+// OpenWithin implements store.Buckets.
+func (s *BucketStore) OpenWithin(ctx context.Context, o store.Object, most store.Allowance) (store.Object, error) {
 	row, err := objectRow(o)
 	if err != nil {
 		return o, err
@@ -215,8 +215,8 @@ func (s *Store) OpenWithin(ctx context.Context, o store.Object, most store.Allow
 	return row.object()
 }
 
-// refuseLateClip returns game.ErrNotFound for a clip whose uploader's account was deleted during the upload.
-func (s *Store) refuseLateClip(tx *gorm.DB, o store.Object) error {
+// refuseLateClip returns store.ErrNotFound for a clip whose uploader's account was deleted during the upload.
+func (s *BucketStore) refuseLateClip(tx *gorm.DB, o store.Object) error {
 	owner, _, _ := strings.Cut(o.Name, "-")
 	player, err := strconv.ParseUint(owner, 10, 64)
 	if err != nil {
@@ -242,8 +242,8 @@ func endClips(tx *gorm.DB, player game.PlayerID) error {
 	return named(tx.Model(&object{}).Where("bucket = ? AND upload = 0", in[0]), store.ClipsOf(player), "").Update("ends_ms", 1).Error
 }
 
-// Reserve implements game.Buckets.
-func (s *Store) Reserve(ctx context.Context, o store.Object, p store.Part, piece store.Piece) (store.Object, store.Part, error) {
+// Reserve implements store.Buckets.
+func (s *BucketStore) Reserve(ctx context.Context, o store.Object, p store.Part, piece store.Piece) (store.Object, store.Part, error) {
 	row, err := objectRow(o)
 	if err != nil {
 		return o, p, err
@@ -285,12 +285,12 @@ func (s *Store) Reserve(ctx context.Context, o store.Object, p store.Part, piece
 }
 
 // uploading locks an upload in progress. It fails if the object is published or deleted.
-func (s *Store) uploading(tx *gorm.DB, id int64) error {
+func (s *BucketStore) uploading(tx *gorm.DB, id int64) error {
 	return s.held(tx).Where("id = ? AND upload > 0 AND NOT gone", id).Take(&object{}).Error
 }
 
-// RenewUpload implements game.Buckets.
-func (s *Store) RenewUpload(ctx context.Context, id uint64, ends time.Time) error {
+// RenewUpload implements store.Buckets.
+func (s *BucketStore) RenewUpload(ctx context.Context, id uint64, ends time.Time) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		return tx.Model(&object{}).Where("id = ? AND upload > 0 AND NOT gone", int64(id)).Update("ends_ms", ends.UnixMilli()).Error
 	})
@@ -300,8 +300,8 @@ func (s *Store) RenewUpload(ctx context.Context, id uint64, ends time.Time) erro
 	return nil
 }
 
-// FinishPart implements game.Buckets.
-func (s *Store) FinishPart(ctx context.Context, into store.Object, p store.Part, gone time.Time) error {
+// FinishPart implements store.Buckets.
+func (s *BucketStore) FinishPart(ctx context.Context, into store.Object, p store.Part, gone time.Time) error {
 	from, to := int64(p.Object), int64(into.ID)
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		for _, id := range []int64{to, from} {
@@ -349,8 +349,8 @@ func discardParts(tx *gorm.DB, of int64, parts []int64, gone time.Time) error {
 	return refund(tx, rest.ID)
 }
 
-// Parts implements game.Buckets.
-func (s *Store) Parts(ctx context.Context, of uint64) (all []store.Part, err error) {
+// Parts implements store.Buckets.
+func (s *BucketStore) Parts(ctx context.Context, of uint64) (all []store.Part, err error) {
 	var rows []objectPart
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("object = ? AND sum <> ?", int64(of), []byte{}).Order("number").Find(&rows).Error
@@ -364,17 +364,17 @@ func (s *Store) Parts(ctx context.Context, of uint64) (all []store.Part, err err
 	return all, nil
 }
 
-// Publish implements game.Buckets.
-func (s *Store) Publish(ctx context.Context, o store.Object, parts []uint64, gone time.Time) error {
+// Publish implements store.Buckets.
+func (s *BucketStore) Publish(ctx context.Context, o store.Object, parts []uint64, gone time.Time) error {
 	return s.publishObject(ctx, o, parts, gone, nil)
 }
 
 // PublishOver is Publish if the name still belongs to the object with the ID previous (0 = to none). Otherwise it returns game.ErrReplaced.
-func (s *Store) PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error {
+func (s *BucketStore) PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error {
 	return s.publishObject(ctx, o, parts, gone, &previous)
 }
 
-func (s *Store) publishObject(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous *uint64) error {
+func (s *BucketStore) publishObject(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous *uint64) error {
 	row, err := objectRow(o)
 	if err != nil {
 		return err
@@ -447,15 +447,15 @@ func removeCurrent(tx *gorm.DB, id uint64, gone time.Time) error {
 }
 
 // RemoveCurrent is Remove for a published object. It returns game.ErrReplaced if another request has replaced or deleted the object.
-func (s *Store) RemoveCurrent(ctx context.Context, id uint64, gone time.Time) error {
+func (s *BucketStore) RemoveCurrent(ctx context.Context, id uint64, gone time.Time) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return removeCurrent(tx, id, gone) }); err != nil {
 		return fmt.Errorf("gormstore: object %d: %w", id, err)
 	}
 	return nil
 }
 
-// Remove implements game.Buckets.
-func (s *Store) Remove(ctx context.Context, o store.Object, gone time.Time) error {
+// Remove implements store.Buckets.
+func (s *BucketStore) Remove(ctx context.Context, o store.Object, gone time.Time) error {
 	row := object{ID: int64(o.ID), Upload: int64(o.Upload)}
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		done := remove(tx, row, gone)
@@ -470,18 +470,18 @@ func (s *Store) Remove(ctx context.Context, o store.Object, gone time.Time) erro
 	return nil
 }
 
-// Pieces implements game.Buckets.
-func (s *Store) Pieces(ctx context.Context, of uint64) (all []store.Piece, err error) {
+// Pieces implements store.Buckets.
+func (s *BucketStore) Pieces(ctx context.Context, of uint64) (all []store.Piece, err error) {
 	return s.piecesWhere(ctx, "object", of)
 }
 
 // PartPieces lists the pieces of one part in their order.
-func (s *Store) PartPieces(ctx context.Context, part uint64) ([]store.Piece, error) {
+func (s *BucketStore) PartPieces(ctx context.Context, part uint64) ([]store.Piece, error) {
 	return s.piecesWhere(ctx, "id", part)
 }
 
 // piecesWhere lists the pieces of the parts that have a value in a column of object_parts.
-func (s *Store) piecesWhere(ctx context.Context, column string, of uint64) (all []store.Piece, err error) {
+func (s *BucketStore) piecesWhere(ctx context.Context, column string, of uint64) (all []store.Piece, err error) {
 	var rows []objectPiece
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Select("object_pieces.*").Joins("JOIN object_parts ON object_parts.id = part").Where("object_parts."+column+" = ?", int64(of)).
@@ -496,8 +496,8 @@ func (s *Store) piecesWhere(ctx context.Context, column string, of uint64) (all 
 	return all, nil
 }
 
-// ForgetPieces implements game.Buckets.
-func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []store.Piece) error {
+// ForgetPieces implements store.Buckets.
+func (s *BucketStore) ForgetPieces(ctx context.Context, of uint64, pieces []store.Piece) error {
 	size, names := int64(0), make([][]byte, 0, len(pieces))
 	for _, p := range pieces {
 		size += p.Size
@@ -536,8 +536,8 @@ func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []store.Piec
 	return nil
 }
 
-// KnownPieces implements game.Buckets.
-func (s *Store) KnownPieces(ctx context.Context, after [32]byte, limit int) (pieces []store.Piece, kept []bool, err error) {
+// KnownPieces implements store.Buckets.
+func (s *BucketStore) KnownPieces(ctx context.Context, after [32]byte, limit int) (pieces []store.Piece, kept []bool, err error) {
 	var rows []struct {
 		Object []byte
 		Size   int64

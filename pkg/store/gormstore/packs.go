@@ -12,7 +12,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Packs = (*Store)(nil)
+// PackStore records which archives have moved into which packs.
+type PackStore struct{ *connection }
 
 // pack is an object in the archive store that holds hand records moved out of the database.
 type pack struct {
@@ -27,8 +28,8 @@ func (p pack) pack() store.Pack {
 	return store.Pack{Object: [32]byte(p.Object), Size: p.Size, Place: p.Place, Made: time.UnixMilli(p.MadeMs).UTC()}
 }
 
-// Unpacked implements game.Packs.
-func (s *Store) Unpacked(ctx context.Context, limit int) (hands []store.Unpacked, err error) {
+// Unpacked implements store.Packs.
+func (s *PackStore) Unpacked(ctx context.Context, limit int) (hands []store.Unpacked, err error) {
 	var rows []settlement
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var ids []int64
@@ -46,8 +47,8 @@ func (s *Store) Unpacked(ctx context.Context, limit int) (hands []store.Unpacked
 	return hands, nil
 }
 
-// Records implements game.Packs.
-func (s *Store) Records(ctx context.Context, ids []uint64) (map[uint64][]byte, error) {
+// Records implements store.Packs.
+func (s *PackStore) Records(ctx context.Context, ids []uint64) (map[uint64][]byte, error) {
 	var rows []archive
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("settlement_id IN ? AND pack + 0 = 0", signed(ids)).Find(&rows).Error
@@ -62,8 +63,8 @@ func (s *Store) Records(ctx context.Context, ids []uint64) (map[uint64][]byte, e
 	return found, nil
 }
 
-// Packed implements game.Packs.
-func (s *Store) Packed(ctx context.Context, term uint64, p store.Pack, at []store.InPack) error {
+// Packed implements store.Packs.
+func (s *PackStore) Packed(ctx context.Context, term uint64, p store.Pack, at []store.InPack) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.fenceTerm(tx, term); err != nil {
 			return err
@@ -95,8 +96,8 @@ func (s *Store) Packed(ctx context.Context, term uint64, p store.Pack, at []stor
 	return nil
 }
 
-// Packs implements game.Packs.
-func (s *Store) Packs(ctx context.Context, after [32]byte, limit int) (list []store.Pack, err error) {
+// Packs implements store.Packs.
+func (s *PackStore) Packs(ctx context.Context, after [32]byte, limit int) (list []store.Pack, err error) {
 	var rows []struct {
 		Pack pack `gorm:"embedded"`
 		Used bool
@@ -118,15 +119,15 @@ func (s *Store) Packs(ctx context.Context, after [32]byte, limit int) (list []st
 }
 
 // ArchivePlaces returns the distinct Place values of the packs.
-func (s *Store) ArchivePlaces(ctx context.Context) (places []string, err error) {
+func (s *PackStore) ArchivePlaces(ctx context.Context) (places []string, err error) {
 	if places, err = s.distinctTexts(ctx, &pack{}, "place"); err != nil {
 		return nil, fmt.Errorf("gormstore: places of packs: %w", s.unavailable(err))
 	}
 	return places, nil
 }
 
-// Forget implements game.Packs.
-func (s *Store) Forget(ctx context.Context, term uint64, object [32]byte) error {
+// Forget implements store.Packs.
+func (s *PackStore) Forget(ctx context.Context, term uint64, object [32]byte) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if err := s.fenceTerm(tx, term); err != nil {
 			return err
@@ -158,7 +159,7 @@ func ignore(err, what error) error {
 }
 
 // packed reads a hand's record from its pack.
-func (s *Store) packed(ctx context.Context, a archive, p pack) ([]byte, error) {
+func (s *PackStore) packed(ctx context.Context, a archive, p pack) ([]byte, error) {
 	if s.cfg.Packed == nil {
 		return nil, fmt.Errorf("the record is in the archive store %s, which this process cannot read; check --archive", p.Place)
 	}

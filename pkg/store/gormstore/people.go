@@ -15,10 +15,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var (
-	_ store.People = (*Store)(nil)
-	_ store.News   = (*Store)(nil)
-)
+// PeopleStore has friends, blocks and announcements.
+type PeopleStore struct{ *connection }
 
 // friend is Player's side of a friendship or friend request.
 type friend struct {
@@ -44,8 +42,8 @@ type announcement struct {
 	AtLogin bool
 }
 
-// Friends implements game.People.
-func (s *Store) Friends(ctx context.Context, player game.PlayerID) (all []store.Friendship, err error) {
+// Friends implements store.People.
+func (s *PeopleStore) Friends(ctx context.Context, player game.PlayerID) (all []store.Friendship, err error) {
 	var rows []friend
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("player = ? AND state <> ?", int64(player), store.NoFriend).Order("other").Find(&rows).Error
@@ -60,7 +58,7 @@ func (s *Store) Friends(ctx context.Context, player game.PlayerID) (all []store.
 }
 
 // FriendsOf returns the friends of several players in one query, in order of their ids and without open requests.
-func (s *Store) FriendsOf(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error) {
+func (s *PeopleStore) FriendsOf(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error) {
 	ids := make([]int64, len(players))
 	for i, p := range players {
 		ids[i] = int64(p)
@@ -123,8 +121,8 @@ func (b between) set(own, others store.FriendState) error {
 	return errors.Join(write(b.one, b.other, own), write(b.other, b.one, others))
 }
 
-// Ask implements game.People.
-func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, now time.Time) (state store.FriendState, fresh bool, err error) {
+// Ask implements store.People.
+func (s *PeopleStore) Ask(ctx context.Context, player, other game.PlayerID, most int, now time.Time) (state store.FriendState, fresh bool, err error) {
 	if other == 0 || other == player {
 		return store.NoFriend, false, fmt.Errorf("gormstore: player %d sends a friend request to %d", player, other)
 	}
@@ -210,8 +208,8 @@ func withdrawOldestRequest(tx *gorm.DB, player game.PlayerID, now int64) error {
 	return b.set(store.NoFriend, others)
 }
 
-// Drop implements game.People.
-func (s *Store) Drop(ctx context.Context, player, other game.PlayerID) error {
+// Drop implements store.People.
+func (s *PeopleStore) Drop(ctx context.Context, player, other game.PlayerID) error {
 	if other == 0 || other == player {
 		return nil
 	}
@@ -231,8 +229,8 @@ func (s *Store) Drop(ctx context.Context, player, other game.PlayerID) error {
 	return nil
 }
 
-// Block implements game.People.
-func (s *Store) Block(ctx context.Context, player, other game.PlayerID, on bool, most int, now time.Time) error {
+// Block implements store.People.
+func (s *PeopleStore) Block(ctx context.Context, player, other game.PlayerID, on bool, most int, now time.Time) error {
 	if other == 0 || other == player {
 		return fmt.Errorf("gormstore: player %d blocks %d", player, other)
 	}
@@ -268,8 +266,8 @@ func (s *Store) Block(ctx context.Context, player, other game.PlayerID, on bool,
 	return nil
 }
 
-// Blocked implements game.People.
-func (s *Store) Blocked(ctx context.Context, player game.PlayerID) ([]game.PlayerID, error) {
+// Blocked implements store.People.
+func (s *PeopleStore) Blocked(ctx context.Context, player game.PlayerID) ([]game.PlayerID, error) {
 	var others []int64
 	err := s.read(ctx, func(db *gorm.DB) error {
 		return db.Model(&block{}).Where("player = ?", int64(player)).Order("other").Pluck("other", &others).Error
@@ -285,7 +283,7 @@ func (s *Store) Blocked(ctx context.Context, player game.PlayerID) ([]game.Playe
 }
 
 // BlocksAfter returns up to limit blocks that follow after, in order of player and other.
-func (s *Store) BlocksAfter(ctx context.Context, after store.Block, limit int) ([]store.Block, error) {
+func (s *PeopleStore) BlocksAfter(ctx context.Context, after store.Block, limit int) ([]store.Block, error) {
 	var rest, later []block
 	err := s.read(ctx, func(db *gorm.DB) error { // two queries, so that each is one range of the primary key
 		err := db.Where("player = ? AND other > ?", int64(after.Player), int64(after.Other)).Order("other").Limit(limit).Find(&rest).Error
@@ -328,8 +326,8 @@ func forget(tx *gorm.DB, player int64) error {
 	)
 }
 
-// Announce implements game.News.
-func (s *Store) Announce(ctx context.Context, a store.Announcement) (store.Announcement, error) {
+// Announce implements store.News.
+func (s *PeopleStore) Announce(ctx context.Context, a store.Announcement) (store.Announcement, error) {
 	row := announcement{En: a.En, Zh: a.Zh, AtMs: a.At.UnixMilli(), UntilMs: math.MaxInt64, AtLogin: a.AtLogin}
 	if !a.Until.IsZero() {
 		row.UntilMs = a.Until.UnixMilli()
@@ -345,8 +343,8 @@ func (s *Store) Announce(ctx context.Context, a store.Announcement) (store.Annou
 	return a, nil
 }
 
-// News implements game.News.
-func (s *Store) News(ctx context.Context, now time.Time, limit int) (all []store.Announcement, err error) {
+// News implements store.News.
+func (s *PeopleStore) News(ctx context.Context, now time.Time, limit int) (all []store.Announcement, err error) {
 	var rows []announcement
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("until_ms > ?", now.UnixMilli()).Order("id DESC").Limit(limit).Find(&rows).Error

@@ -24,7 +24,7 @@ type refill struct {
 
 // Points returns a player's balance: the starting points, plus the scores of staked hands, plus refills. A balance below
 // least is refilled to the starting points, at most once per game.RefillEvery.
-func (s *Store) Points(ctx context.Context, id game.PlayerID, least int64, now time.Time) (points int64, err error) {
+func (s *ResultStore) Points(ctx context.Context, id game.PlayerID, least int64, now time.Time) (points int64, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		has, err := purseOf(db, id)
 		points = has.points()
@@ -39,7 +39,7 @@ func (s *Store) Points(ctx context.Context, id game.PlayerID, least int64, now t
 	return points, nil
 }
 
-func (s *Store) refill(ctx context.Context, id game.PlayerID, now time.Time) (points int64, err error) {
+func (s *ResultStore) refill(ctx context.Context, id game.PlayerID, now time.Time) (points int64, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		query := tx
 		if s.dialect.rowLocks { // lock the player's row, so that settlements and other refills wait

@@ -19,10 +19,10 @@ func testPoints(t *testing.T, dsn string) {
 	now := time.Unix(1_000_000, 0)
 	has := func(id game.PlayerID, least, want int64) {
 		t.Helper()
-		if got, err := db.Points(t.Context(), id, least, now); err != nil || got != want {
+		if got, err := db.Results.Points(t.Context(), id, least, now); err != nil || got != want {
 			t.Errorf("player %d has %d, %v, want %d", id, got, err, want)
 		}
-		all, err := db.Profiles(t.Context(), []game.PlayerID{id, 99})
+		all, err := db.Results.Profiles(t.Context(), []game.PlayerID{id, 99})
 		if p, played := all[id]; err != nil || len(all) > 1 || played && p.Points != want || !played && want != game.StartPoints {
 			t.Errorf("in a batch player %d has %+v, %v, want %d", id, all, err, want)
 		}
@@ -31,7 +31,7 @@ func testPoints(t *testing.T, dsn string) {
 	plays := func(score int64, practice bool) {
 		t.Helper()
 		hand++
-		err := db.Settle(t.Context(), store.HandResult{
+		err := db.Results.Settle(t.Context(), store.HandResult{
 			Key: store.HandKey{Cluster: "c", Table: 1, Hand: hand}, Players: []game.PlayerID{7, 8}, Names: []string{"", ""},
 			Scores: []int64{score, -score}, Finished: now, Practice: practice,
 		})
@@ -53,7 +53,7 @@ func testPoints(t *testing.T, dsn string) {
 	has(7, 51, game.StartPoints)
 	plays(3, false)
 	has(7, 51, game.StartPoints+3)
-	if p, err := db.Profile(t.Context(), 7); err != nil || p.Points != game.StartPoints+3 || p.Score != -2957 {
+	if p, err := db.Results.Profile(t.Context(), 7); err != nil || p.Points != game.StartPoints+3 || p.Score != -2957 {
 		t.Errorf("the profile is %+v, %v", p, err)
 	}
 }
@@ -61,7 +61,7 @@ func testPoints(t *testing.T, dsn string) {
 // A hand counts for the calendar day in the configured time zone, not in UTC.
 func TestDaysOfAZone(t *testing.T) {
 	dsn := sqliteDSN(t)
-	if err := open(t, dsn).Migrate(t.Context()); err != nil {
+	if err := open(t, dsn).Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: dsn, TimeZone: time.FixedZone("Shanghai", 8*60*60)})
@@ -70,14 +70,14 @@ func TestDaysOfAZone(t *testing.T) {
 	}
 	defer s.Close()
 	evening := time.Date(2026, 12, 22, 20, 0, 0, 0, time.UTC) // 04:00 on the next day in the store's time zone
-	err = s.Settle(t.Context(), store.HandResult{
+	err = s.Results.Settle(t.Context(), store.HandResult{
 		Key: store.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: 1}, Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"},
 		Scores: []int64{3, -3}, Finished: evening, Mode: "m",
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	standings, err := s.Standings(t.Context(), []game.PlayerID{1}, 1)
+	standings, err := s.Standings.Standings(t.Context(), []game.PlayerID{1}, 1)
 	want := int(evening.Unix()/86400) + 1
 	if err != nil || len(standings) != 1 || !slices.ContainsFunc(standings[0].Gains, func(g store.Gain) bool { return g.Day == want }) {
 		t.Errorf("%+v, %v; want a gain on day %d", standings, err, want)

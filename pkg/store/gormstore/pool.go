@@ -114,7 +114,7 @@ func (s *Store) count() error {
 }
 
 // enter takes a slot of the semaphore queue, waiting at most wait, and returns the function that releases it.
-func (s *Store) enter(ctx context.Context, queue chan struct{}, wait time.Duration) (leave func(), err error) {
+func (s *connection) enter(ctx context.Context, queue chan struct{}, wait time.Duration) (leave func(), err error) {
 	leave = func() { <-queue }
 	select {
 	case queue <- struct{}{}:

@@ -43,11 +43,11 @@ func testFullPool(t *testing.T, dsn string) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	if err := s.Migrate(ctx); err != nil {
+	if err := s.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	settle := func(table uint64) error {
-		return s.Settle(ctx, store.HandResult{
+		return s.Results.Settle(ctx, store.HandResult{
 			Key:     store.HandKey{Cluster: "c", Table: game.MakeTableID(1, table), Hand: 1},
 			Players: []game.PlayerID{1, 2}, Names: []string{"", ""}, Scores: []int64{1, -1}, Archive: []byte{1},
 		})
@@ -73,9 +73,9 @@ func testFullPool(t *testing.T, dsn string) {
 		working.Go(func() {
 			var err error
 			if i%2 == 0 {
-				_, err = s.Profile(ctx, 1)
+				_, err = s.Results.Profile(ctx, 1)
 			} else {
-				err = s.Note(ctx, store.Deed{})
+				err = s.Audit.Note(ctx, store.Deed{})
 			}
 			if game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_BUSY {
 				t.Errorf("with a full pool, a call ends with %v", err)
@@ -100,8 +100,8 @@ func testFullPool(t *testing.T, dsn string) {
 	for i := range 100 {
 		working.Go(func() {
 			for _, err := range []error{
-				s.Register(ctx, store.Account{Player: game.PlayerID(i + 1), Name: fmt.Sprint(i), Key: fmt.Sprint(i % 90)}),
-				s.Report(ctx, store.Report{Cluster: "c", By: 1, About: game.PlayerID(i)}),
+				s.Accounts.Register(ctx, store.Account{Player: game.PlayerID(i + 1), Name: fmt.Sprint(i), Key: fmt.Sprint(i % 90)}),
+				s.Moderation.Report(ctx, store.Report{Cluster: "c", By: 1, About: game.PlayerID(i)}),
 			} {
 				if err != nil && !errors.Is(err, store.ErrNameTaken) && game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_BUSY {
 					t.Errorf("in a crowd: %v", err)
@@ -117,7 +117,7 @@ func testFullPool(t *testing.T, dsn string) {
 		}
 	}
 	working.Wait()
-	if p, err := s.Profile(ctx, 1); err != nil || p.Hands != 46 {
+	if p, err := s.Results.Profile(ctx, 1); err != nil || p.Hands != 46 {
 		t.Errorf("%+v, %v; want 46 hands", p, err)
 	}
 }

@@ -22,10 +22,10 @@ func settleAsChild(dsn string) int {
 	s, err := gormstore.Open(ctx, gormstore.Config{DSN: dsn})
 	if err == nil {
 		defer s.Close()
-		err = s.Migrate(ctx)
+		err = s.Schema.Migrate(ctx)
 	}
 	for hand := uint32(1); hand <= childHands && err == nil; hand++ {
-		err = s.Settle(ctx, handOf(hand))
+		err = s.Results.Settle(ctx, handOf(hand))
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -53,7 +53,7 @@ func TestProcesses(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	p, err := open(t, dsn).Profile(t.Context(), game.PlayerID(4))
+	p, err := open(t, dsn).Results.Profile(t.Context(), game.PlayerID(4))
 	if err != nil || p.Hands != childHands || p.Score != 3*childHands {
 		t.Errorf("profile %+v, %v; want %d hands", p, err, childHands)
 	}

@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-// Archive implements game.Results.
-func (s *Store) Archive(ctx context.Context, key store.HandKey, id game.PlayerID) ([]byte, error) {
+// Archive implements store.Results.
+func (s *ResultStore) Archive(ctx context.Context, key store.HandKey, id game.PlayerID) ([]byte, error) {
 	data, _, err := s.archive(ctx, key, id, func(db *gorm.DB) error {
 		over, err := roundOver(db, key)
 		if err == nil && !over {
@@ -26,12 +26,12 @@ func (s *Store) Archive(ctx context.Context, key store.HandKey, id game.PlayerID
 }
 
 // SeatArchive is Archive with the player's seat, also while the round runs. The caller must pass on only what that seat was told.
-func (s *Store) SeatArchive(ctx context.Context, key store.HandKey, id game.PlayerID) (data []byte, seat int, err error) {
+func (s *ResultStore) SeatArchive(ctx context.Context, key store.HandKey, id game.PlayerID) (data []byte, seat int, err error) {
 	return s.archive(ctx, key, id, func(*gorm.DB) error { return nil })
 }
 
 // archive reads the record of a hand in which a player sat, unless allow returns an error.
-func (s *Store) archive(ctx context.Context, key store.HandKey, id game.PlayerID, allow func(*gorm.DB) error) (data []byte, seat int, err error) {
+func (s *ResultStore) archive(ctx context.Context, key store.HandKey, id game.PlayerID, allow func(*gorm.DB) error) (data []byte, seat int, err error) {
 	if id == 0 { // bots sit at many tables and own nothing
 		return nil, 0, fmt.Errorf("gormstore: archive %v: %w", key, store.ErrNotFound)
 	}
@@ -56,7 +56,7 @@ func (s *Store) archive(ctx context.Context, key store.HandKey, id game.PlayerID
 		return db.Take(&elsewhere, a.Pack).Error
 	})
 	if err == nil && a.Pack != 0 {
-		a.Data, err = s.packed(ctx, a, elsewhere)
+		a.Data, err = s.packs.packed(ctx, a, elsewhere)
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("gormstore: archive %v: %w", key, notFound(err))
@@ -84,7 +84,7 @@ type playedHand struct {
 	RatingChange                   *int64
 }
 
-func (s *Store) playedHands(ctx context.Context, id game.PlayerID, before uint64, limit int) (rows []playedHand, err error) {
+func (s *ResultStore) playedHands(ctx context.Context, id game.PlayerID, before uint64, limit int) (rows []playedHand, err error) {
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}
@@ -100,8 +100,8 @@ func (s *Store) playedHands(ctx context.Context, id game.PlayerID, before uint64
 	return rows, nil
 }
 
-// Hands implements game.Results.
-func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limit int) ([]store.HandLine, error) {
+// Hands implements store.Results.
+func (s *ResultStore) Hands(ctx context.Context, id game.PlayerID, before uint64, limit int) ([]store.HandLine, error) {
 	rows, err := s.playedHands(ctx, id, before, limit)
 	if err != nil {
 		return nil, err
@@ -116,8 +116,8 @@ func (s *Store) Hands(ctx context.Context, id game.PlayerID, before uint64, limi
 	return lines, nil
 }
 
-// Profile implements game.Results.
-func (s *Store) Profile(ctx context.Context, id game.PlayerID) (store.Profile, error) {
+// Profile implements store.Results.
+func (s *ResultStore) Profile(ctx context.Context, id game.PlayerID) (store.Profile, error) {
 	all, err := s.profiles(ctx, "= ?", int64(id))
 	if err == nil && len(all) == 0 {
 		err = store.ErrNotFound
@@ -129,7 +129,7 @@ func (s *Store) Profile(ctx context.Context, id game.PlayerID) (store.Profile, e
 }
 
 // Profiles reads several profiles in one query. Players without a settled hand are missing from the result.
-func (s *Store) Profiles(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]store.Profile, error) {
+func (s *ResultStore) Profiles(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]store.Profile, error) {
 	ids := make([]int64, len(players))
 	for i, id := range players {
 		ids[i] = int64(id)
@@ -142,7 +142,7 @@ func (s *Store) Profiles(ctx context.Context, players []game.PlayerID) (map[game
 }
 
 // Ratings reads the displayed ratings of several players, by mode. A mode without a rated round is missing from the result.
-func (s *Store) Ratings(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]map[string]int64, error) {
+func (s *ResultStore) Ratings(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]map[string]int64, error) {
 	ids := make([]int64, len(players))
 	for i, id := range players {
 		ids[i] = int64(id)
@@ -162,7 +162,7 @@ func (s *Store) Ratings(ctx context.Context, players []game.PlayerID) (map[game.
 	return all, nil
 }
 
-func (s *Store) profiles(ctx context.Context, condition string, ids any) (map[game.PlayerID]store.Profile, error) {
+func (s *ResultStore) profiles(ctx context.Context, condition string, ids any) (map[game.PlayerID]store.Profile, error) {
 	var rows []struct {
 		Player    int64
 		Purse     purse `gorm:"embedded"`
@@ -195,18 +195,18 @@ type Settlement struct {
 
 // Settlements lists at most limit results of cluster after id after (0 = all), in order of
 // settlement.
-func (s *Store) Settlements(ctx context.Context, cluster string, after uint64, limit int) ([]Settlement, error) {
+func (s *ResultStore) Settlements(ctx context.Context, cluster string, after uint64, limit int) ([]Settlement, error) {
 	// The plus keeps SQLite from reading and sorting the whole cluster by its index for each page.
 	return s.settlements(ctx, limit, "+cluster = ? AND id > ?", cluster, int64(after))
 }
 
 // TableSettlements lists the results of one table, in order of settlement.
-func (s *Store) TableSettlements(ctx context.Context, cluster string, table game.TableID) ([]Settlement, error) {
+func (s *ResultStore) TableSettlements(ctx context.Context, cluster string, table game.TableID) ([]Settlement, error) {
 	return s.settlements(ctx, -1, "cluster = ? AND table_id = ?", cluster, int64(table))
 }
 
 // settlements reads only columns that every released schema has, so that a swarm can audit a cluster before its upgrade.
-func (s *Store) settlements(ctx context.Context, limit int, where string, args ...any) ([]Settlement, error) {
+func (s *ResultStore) settlements(ctx context.Context, limit int, where string, args ...any) ([]Settlement, error) {
 	var rows []settlement
 	var scores []score
 	err := s.read(ctx, func(db *gorm.DB) error {
@@ -239,7 +239,7 @@ func (s *Store) settlements(ctx context.Context, limit int, where string, args .
 }
 
 // distinctTexts returns the few values of an indexed column, except "". It looks up one after the other, because DISTINCT may scan all rows.
-func (s *Store) distinctTexts(ctx context.Context, row any, column string) (values []string, err error) {
+func (s *connection) distinctTexts(ctx context.Context, row any, column string) (values []string, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		for last := ""; ; {
 			var next []string

@@ -40,7 +40,7 @@ func TestReleasedDatabaseMariaDB(t *testing.T) {
 	if *recordDatabase != "" {
 		must(t, server.CreateDatabase(t.Context(), "teahouse"))
 		s := open(t, server.DSN("teahouse"))
-		must(t, s.Migrate(t.Context()))
+		must(t, s.Schema.Migrate(t.Context()))
 		furnish(t, s)
 		dump, err := exec.Command("mariadb-dump", "--no-defaults", "--socket", server.Socket(), "--user=root", "--hex-blob", "--skip-comments", "teahouse").Output()
 		must(t, err)
@@ -64,7 +64,7 @@ func opensWhole(t *testing.T, dsn string, forNodes func() string) {
 	released := db.schema(t)
 	delete(released, versions)
 	before := db.rowsIn(t, released)
-	must(t, migrating.Migrate(ctx))
+	must(t, migrating.Schema.Migrate(ctx))
 	for table, rows := range db.rowsIn(t, released) {
 		if len(rows) == 0 || !reflect.DeepEqual(rows, before[table]) {
 			t.Errorf("%s has %q, and had %q", table, rows, before[table])
@@ -72,15 +72,15 @@ func opensWhole(t *testing.T, dsn string, forNodes func() string) {
 	}
 
 	s := open(t, forNodes())
-	must(t, s.Migrate(ctx))
-	birth, err := s.Born(ctx)
+	must(t, s.Schema.Migrate(ctx))
+	birth, err := s.History.Born(ctx)
 	if err != nil || birth.Cluster != "c" {
 		t.Errorf("the database is of cluster %q, %v", birth.Cluster, err)
 	}
 	furnished, next := handOf(5), handOf(6)
-	must(t, s.Settle(ctx, next))
+	must(t, s.Results.Settle(ctx, next))
 	for _, hand := range []store.HandResult{furnished, next} {
-		record, _, err := s.SeatArchive(ctx, hand.Key, hand.Players[0])
+		record, _, err := s.Results.SeatArchive(ctx, hand.Key, hand.Players[0])
 		if err != nil || !bytes.Equal(record, hand.Archive) {
 			t.Errorf("hand %v has the record %q, %v; want %q", hand.Key, record, err, hand.Archive)
 		}

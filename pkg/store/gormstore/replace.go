@@ -94,7 +94,7 @@ func (r *Replacement) inspectMySQL(ctx context.Context, s *Store) error {
 }
 
 // Cluster returns the ID of the database's cluster, also after Renew.
-func (s *Store) Cluster(ctx context.Context) (cluster string, err error) {
+func (s *HistoryStore) Cluster(ctx context.Context) (cluster string, err error) {
 	err = s.sql.QueryRowContext(ctx, "SELECT cluster FROM births").Scan(&cluster)
 	if err != nil {
 		return "", fmt.Errorf("found no cluster in %s: %w", s.Location(), err)
@@ -118,7 +118,7 @@ func (r *Replacement) CheckUnused(ctx context.Context, wait time.Duration) error
 		return nil
 	}
 	return r.with(ctx, r.dsn, func(s *Store) error {
-		running, err := s.RollCall(ctx, wait)
+		running, err := s.History.RollCall(ctx, wait)
 		if running {
 			return fmt.Errorf("a node is still running on %s; stop all nodes first", s.Location())
 		}
@@ -150,7 +150,7 @@ func (r *Replacement) Run(ctx context.Context, aside string, progress io.Writer)
 	return r.with(ctx, r.dsn, func(s *Store) error {
 		if r.holds {
 			previous, kept := filepath.Join(scratch, "previous.db"), filepath.Join(aside, "teahouse.db")
-			if err := s.Snapshot(ctx, previous, io.Discard); err != nil {
+			if err := s.Schema.Snapshot(ctx, previous, io.Discard); err != nil {
 				return fmt.Errorf("nothing was changed in the database, because it cannot be saved first; if it is damaged, restore into a new one: %w", err)
 			}
 			if err := errors.Join(os.Rename(previous, kept), durable.SyncFile(aside), durable.SyncFile(filepath.Dir(aside))); err != nil {
@@ -165,13 +165,13 @@ func (r *Replacement) Run(ctx context.Context, aside string, progress io.Writer)
 		if !r.saved.SQL {
 			return Copy(ctx, "sqlite:"+staged, r.dsn, io.Discard)
 		}
-		if err := s.loadDump(ctx, r.saved.File); err != nil {
+		if err := s.Schema.loadDump(ctx, r.saved.File); err != nil {
 			return fmt.Errorf("%s: %w", r.saved.File, err)
 		}
-		if _, err := s.Renew(ctx, time.Now()); err != nil {
+		if _, err := s.History.Renew(ctx, time.Now()); err != nil {
 			return err
 		}
-		return s.Migrate(ctx) // which also empties the tables that the dump lacks
+		return s.Schema.Migrate(ctx) // which also empties the tables that the dump lacks
 	})
 }
 
@@ -190,7 +190,7 @@ func (r *Replacement) stage(ctx context.Context, staged string) error {
 		return err
 	}
 	return r.with(ctx, "sqlite:"+staged, func(s *Store) error {
-		_, err := s.Renew(ctx, time.Now())
+		_, err := s.History.Renew(ctx, time.Now())
 		return err
 	})
 }

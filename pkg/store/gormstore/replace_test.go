@@ -56,13 +56,13 @@ func testRestores(t *testing.T, server *daemon.MariaDB) {
 	by := accounts(t, admin)
 	file := strings.TrimPrefix(source, "sqlite:")
 	_, err := restoreFile(t, file, by[gormstore.Service])
-	wantError(t, "the nodes' account", err, "needs the migration account")
+	wantErrorText(t, "the nodes' account", err, "needs the migration account")
 	_, err = restoreFile(t, file, by[gormstore.Migration])
 	must(t, err)
 	wantRows("into an empty database", admin)
 
 	snapshot := filepath.Join(dir, "snapshot.db")
-	must(t, open(t, by[gormstore.Service]).Snapshot(ctx, snapshot, io.Discard))
+	must(t, open(t, by[gormstore.Service]).Schema.Snapshot(ctx, snapshot, io.Discard))
 	const types = "SELECT typeof(name) FROM players UNION ALL SELECT typeof(final_view) || typeof(data) FROM matches, checkpoint_parts"
 	back := sqliteDSN(t)
 	_, err = restoreFile(t, snapshot, back)
@@ -100,10 +100,10 @@ func testRestores(t *testing.T, server *daemon.MariaDB) {
 		file := filepath.Join(dir, "bad.sql")
 		must(t, os.WriteFile(file, []byte(c.text), 0o600))
 		_, err := restoreFile(t, file, server.DSN("dumped"))
-		wantError(t, name, err, c.says)
+		wantErrorText(t, name, err, c.says)
 	}
-	_, err = open(t, server.DSN("dumped")).Born(ctx)
-	wantError(t, "a node on a half-loaded dump", err, "unfinished")
+	_, err = open(t, server.DSN("dumped")).History.Born(ctx)
+	wantErrorText(t, "a node on a half-loaded dump", err, "unfinished")
 	must(t, os.WriteFile(text, []byte("\uFEFF"+strings.ReplaceAll(string(whole), "\n", "\r\n")), 0o600))
 	_, err = restoreFile(t, text, server.DSN("dumped"))
 	must(t, err)
@@ -117,7 +117,7 @@ func testRestores(t *testing.T, server *daemon.MariaDB) {
 			_, err := restoreFile(t, file, by[gormstore.Migration])
 			must(t, err)
 			got := look(t, admin).strings(t, "SELECT COUNT(*) > 0, SUM(player = 91) FROM players")
-			if now, needed, err := open(t, by[gormstore.Service]).Version(ctx); err != nil || now != needed || fmt.Sprint(got) != "[[1 0]]" {
+			if now, needed, err := open(t, by[gormstore.Service]).Schema.Version(ctx); err != nil || now != needed || fmt.Sprint(got) != "[[1 0]]" {
 				t.Errorf("schema %d, players %v, %v", now, got, err)
 			}
 		})

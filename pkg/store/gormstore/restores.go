@@ -22,7 +22,7 @@ const (
 )
 
 // Restores returns the restores that led to this database, as of the last call of Born or Bear.
-func (s *Store) Restores() store.Restores {
+func (s *HistoryStore) Restores() store.Restores {
 	if all := s.restores.Load(); all != nil {
 		return *all
 	}
@@ -100,8 +100,8 @@ func recentEvents(tx *gorm.DB) (recent []webhook, err error) {
 }
 
 // Lost returns the restore that has lost a table: the table is older than that restore, and the database has neither a match of that id
-// nor its last hand. Otherwise the error is game.ErrNotFound. A table that has expired, or never existed, can count as lost too.
-func (s *Store) Lost(ctx context.Context, table game.TableID) (store.Restore, error) {
+// nor its last hand. Otherwise the error is store.ErrNotFound. A table that has expired, or never existed, can count as lost too.
+func (s *HistoryStore) Lost(ctx context.Context, table game.TableID) (store.Restore, error) {
 	r, older := s.Restores().After(table)
 	if !older {
 		return r, store.ErrNotFound

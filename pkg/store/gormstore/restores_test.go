@@ -25,16 +25,16 @@ type timeline struct {
 func newTimeline(t *testing.T, at time.Time) *timeline {
 	l := &timeline{t: t, file: filepath.Join(t.TempDir(), "t.db")}
 	l.Store = open(t, "sqlite:"+l.file)
-	must(t, l.Migrate(t.Context()))
+	must(t, l.Schema.Migrate(t.Context()))
 	l.bear(at)
 	return l
 }
 
 func (l *timeline) bear(at time.Time) {
 	var err error
-	l.birth, err = l.Bear(l.t.Context(), store.Birth{Cluster: "c", Created: at, Voters: []store.Server{{Name: "a", Level: levels.Growth.Level()}}})
+	l.birth, err = l.History.Bear(l.t.Context(), store.Birth{Cluster: "c", Created: at, Voters: []store.Server{{Name: "a", Level: levels.Growth.Level()}}})
 	must(l.t, err)
-	l.StoreEvents(true)
+	l.Webhooks.StoreEvents(true)
 }
 
 // dump returns a copy that no node has opened yet.
@@ -49,7 +49,7 @@ func (l *timeline) dump() *timeline {
 func (l *timeline) restore(at time.Time) *timeline {
 	next := l.dump()
 	next.Store = open(l.t, "sqlite:"+next.file)
-	_, err := next.Renew(l.t.Context(), at)
+	_, err := next.History.Renew(l.t.Context(), at)
 	must(l.t, err)
 	next.bear(at)
 	return next
@@ -58,8 +58,8 @@ func (l *timeline) restore(at time.Time) *timeline {
 func (l *timeline) finish(table game.TableID) store.Webhook {
 	hand := handOf(5)
 	hand.Key.Table, hand.Finished = table, time.Now()
-	must(l.t, l.Settle(l.t.Context(), hand))
-	e, err := l.RoundEvent(l.t.Context(), table)
+	must(l.t, l.Results.Settle(l.t.Context(), hand))
+	e, err := l.Webhooks.RoundEvent(l.t.Context(), table)
 	must(l.t, err)
 	return e
 }
@@ -68,9 +68,9 @@ func TestLogTimeRisesWithEveryRestore(t *testing.T) {
 	now := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
 	first := newTimeline(t, now)
 	waiting := first.restore(now) // a dump from between `database renew` and the start of the nodes
-	renewed, err := waiting.Renew(t.Context(), now.Add(time.Second))
+	renewed, err := waiting.History.Renew(t.Context(), now.Add(time.Second))
 	must(t, err)
-	cluster, err := waiting.Cluster(t.Context())
+	cluster, err := waiting.History.Cluster(t.Context())
 	if cluster != renewed {
 		t.Errorf("the renewed database of %q belongs to %q", renewed, cluster)
 	}
@@ -100,14 +100,14 @@ func TestResultsAfterARestore(t *testing.T) {
 	ids := []string{lost.ID}
 	for i := range 2 {
 		l := dump.restore(time.Now().Add(time.Duration(i) * time.Minute))
-		r := l.Restores().Last()
+		r := l.History.Restores().Last()
 		if !r.To.Equal(inDump.Stored) || !slices.Contains(r.Later, inDump.ID) || !r.Until.Before(inDump.Stored) {
 			t.Errorf("the restore is %+v, of a dump that ends with %+v", r, inDump)
 		}
-		if _, err := l.Lost(t.Context(), reopened); err != nil {
+		if _, err := l.History.Lost(t.Context(), reopened); err != nil {
 			t.Errorf("a table from after the dump is not lost: %v", err)
 		}
-		if _, err := l.Lost(t.Context(), kept); !errors.Is(err, store.ErrNotFound) {
+		if _, err := l.History.Lost(t.Context(), kept); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("a table in the dump is lost: %v", err)
 		}
 		if again := l.finish(kept); again.ID != inDump.ID || again.Generation != 0 {
@@ -121,9 +121,9 @@ func TestResultsAfterARestore(t *testing.T) {
 		if fresh := l.finish(game.MakeTableID(1, r.Generation)); fresh.Supersedes != nil || fresh.Generation != r.Generation {
 			t.Errorf("a new table's result is %+v", fresh)
 		}
-		_, err := l.DropWebhooks(t.Context(), time.Now(), 100)
+		_, err := l.Webhooks.DropWebhooks(t.Context(), time.Now(), 100)
 		must(t, err)
-		if due, err := l.DueWebhooks(t.Context(), time.Now(), 100); len(due) != 1 || due[0].Restores.Last().Generation != r.Generation {
+		if due, err := l.Webhooks.DueWebhooks(t.Context(), time.Now(), 100); len(due) != 1 || due[0].Restores.Last().Generation != r.Generation {
 			t.Errorf("a full backlog leaves %+v, %v; want the event of the restore", due, err)
 		}
 	}
@@ -132,11 +132,11 @@ func TestResultsAfterARestore(t *testing.T) {
 func TestARestoreKeepsResultsWhoseEventsHaveExpired(t *testing.T) {
 	l := newTimeline(t, time.Now().Add(-time.Hour))
 	expired := l.finish(game.MakeTableID(1, 1))
-	must(t, l.RecordWebhooks(t.Context(), time.Now(), []store.Webhook{expired})) // the hand's event stays
-	if n, err := l.ExpireWebhooks(t.Context(), time.Now().Add(time.Hour), 100); n != 1 {
+	must(t, l.Webhooks.RecordWebhooks(t.Context(), time.Now(), []store.Webhook{expired})) // the hand's event stays
+	if n, err := l.Webhooks.ExpireWebhooks(t.Context(), time.Now().Add(time.Hour), 100); n != 1 {
 		t.Fatalf("%d events expired, %v", n, err)
 	}
-	if r := l.restore(time.Now()).Restores().Last(); r.Until.Before(expired.Stored) {
+	if r := l.restore(time.Now()).History.Restores().Last(); r.Until.Before(expired.Stored) {
 		t.Errorf("%+v omits %+v", r, expired)
 	}
 }

@@ -22,7 +22,7 @@ type revocation struct {
 
 // SaveRevocations stores revocations whose Until is Unix time, and raises the named mark to the number of the last one. It is
 // idempotent. It skips what can be undone, namely a guest's ban and the end of a ban: Ban and Unban record those.
-func (s *Store) SaveRevocations(ctx context.Context, markName string, list []token.Revocation) error {
+func (s *AccountStore) SaveRevocations(ctx context.Context, markName string, list []token.Revocation) error {
 	if len(list) == 0 {
 		return nil
 	}
@@ -46,7 +46,7 @@ func (s *Store) SaveRevocations(ctx context.Context, markName string, list []tok
 }
 
 // RevokedFamilies returns those of a player's token families that a saved revocation covers.
-func (s *Store) RevokedFamilies(ctx context.Context, player game.PlayerID, families []uint64) ([]uint64, error) {
+func (s *AccountStore) RevokedFamilies(ctx context.Context, player game.PlayerID, families []uint64) ([]uint64, error) {
 	if len(families) == 0 {
 		return nil, nil
 	}

@@ -19,14 +19,14 @@ const (
 )
 
 // RollCall reports whether a running node calls Attest within wait.
-func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool, err error) {
+func (s *HistoryStore) RollCall(ctx context.Context, wait time.Duration) (answered bool, err error) {
 	if _, err := s.Born(ctx); err != nil {
 		return false, ignore(err, store.ErrNotFound)
 	}
-	if schema, _, err := s.Version(ctx); err != nil || schema < rollCallSchema {
+	if schema, _, err := s.schema.Version(ctx); err != nil || schema < rollCallSchema {
 		return false, err
 	}
-	if err := s.setMarks(ctx, mark{rollCallMark, 1}); err != nil {
+	if err := s.marks.setMarks(ctx, mark{rollCallMark, 1}); err != nil {
 		return false, err
 	}
 	for end := time.Now().Add(wait); time.Now().Before(end); {

@@ -150,50 +150,50 @@ const versions = "goose_db_version"
 func furnish(t *testing.T, s *gormstore.Store) {
 	t.Helper()
 	ctx, now := t.Context(), time.Unix(1_700_000_000, 0)
-	s.EnableWebhooks()
+	s.Webhooks.EnableWebhooks()
 	hand := handOf(5)
 	hand.Totals, hand.Mode, hand.Scores, hand.Finished = []int64{-2000, 0, 0, 2000}, "xuezhan", []int64{-2000, 0, 0, 2000}, now
-	_, born := s.Bear(ctx, store.Birth{Cluster: "c", Created: now})
+	_, born := s.History.Bear(ctx, store.Birth{Cluster: "c", Created: now})
 	err := errors.Join(
-		born, s.Settle(ctx, hand), s.Void(ctx, "c", game.MakeTableID(1, 2)),
-		s.Register(ctx, store.Account{Player: 2, Name: "Bo", Key: "bo", Created: now}),
-		s.Report(ctx, store.Report{Cluster: "c", Table: hand.Key.Table, By: 1, About: 4, Text: "快点", At: now}),
-		s.Note(ctx, store.Deed{Cluster: "c", At: now, Who: "op", What: "ban 3"}),
-		s.Block(ctx, 1, 4, true, 10, now), s.Mute(ctx, 9, now), s.Reign(ctx, 1),
-		s.Ban(ctx, store.Ban{Player: 9, Guest: true}), s.WithdrawName(ctx, 9, "rude", "player-9", nil), s.SetChatLimit(ctx, 5),
-		s.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 9, Place: "folder", Made: now}, nil),
+		born, s.Results.Settle(ctx, hand), s.Results.Void(ctx, "c", game.MakeTableID(1, 2)),
+		s.Accounts.Register(ctx, store.Account{Player: 2, Name: "Bo", Key: "bo", Created: now}),
+		s.Moderation.Report(ctx, store.Report{Cluster: "c", Table: hand.Key.Table, By: 1, About: 4, Text: "快点", At: now}),
+		s.Audit.Note(ctx, store.Deed{Cluster: "c", At: now, Who: "op", What: "ban 3"}),
+		s.People.Block(ctx, 1, 4, true, 10, now), s.Chat.Mute(ctx, 9, now), s.Retention.Reign(ctx, 1),
+		s.Accounts.Ban(ctx, store.Ban{Player: 9, Guest: true}), s.Accounts.WithdrawName(ctx, 9, "rude", "player-9", nil), s.Chat.SetChatLimit(ctx, 5),
+		s.Packs.Packed(ctx, 1, store.Pack{Object: [32]byte{1}, Size: 9, Place: "folder", Made: now}, nil),
 	)
-	_, carried := s.ChangeCarried(ctx, 0, []gormstore.Carried{{CarriedKey: gormstore.CarriedKey{Kind: 1}, Data: []byte("s")}})
+	_, carried := s.Carryover.ChangeCarried(ctx, 0, []gormstore.Carried{{CarriedKey: gormstore.CarriedKey{Kind: 1}, Data: []byte("s")}})
 	must(t, carried)
-	_, _, shared := s.Share(ctx, store.Link{Token: "AB", Key: hand.Key, Player: hand.Players[0], Made: now}, 9)
-	_, said := s.Say(ctx, []store.Line{{Player: 3, Text: "你好", At: now, Key: 1}})
-	_, _, asked := s.Ask(ctx, 1, 2, 10, now)
-	_, told := s.Announce(ctx, store.Announcement{En: "hello", At: now, Until: now})
-	_, dealt := s.Daily(ctx, store.Daily{Day: 20_000, Secret: []byte("s"), Game: "mahjong", Version: 1, Rules: []byte("{}")})
-	_, begun := s.Begin(ctx, store.Attempt{Day: 20_000, Player: 1, State: []byte("s")})
-	if _, err := s.Answer(ctx, store.Attempt{Day: 20_000, Player: 1, Answers: 1, State: []byte("s"), Done: true}); err != nil && !errors.Is(err, store.ErrReplaced) {
+	_, _, shared := s.Links.Share(ctx, store.Link{Token: "AB", Key: hand.Key, Player: hand.Players[0], Made: now}, 9)
+	_, said := s.Chat.Say(ctx, []store.Line{{Player: 3, Text: "你好", At: now, Key: 1}})
+	_, _, asked := s.People.Ask(ctx, 1, 2, 10, now)
+	_, told := s.People.Announce(ctx, store.Announcement{En: "hello", At: now, Until: now})
+	_, dealt := s.Dailies.Daily(ctx, store.Daily{Day: 20_000, Secret: []byte("s"), Game: "mahjong", Version: 1, Rules: []byte("{}")})
+	_, begun := s.Dailies.Begin(ctx, store.Attempt{Day: 20_000, Player: 1, State: []byte("s")})
+	if _, err := s.Dailies.Answer(ctx, store.Attempt{Day: 20_000, Player: 1, Answers: 1, State: []byte("s"), Done: true}); err != nil && !errors.Is(err, store.ErrReplaced) {
 		t.Fatal(err) // ErrReplaced is tolerated, because the attempt may have survived a migration's rollback
 	}
-	err = errors.Join(err, shared, dealt, begun, s.Hide(ctx, 3, true), said, asked, told, s.Complain(ctx, store.Complaint{By: 2, Number: 1, At: now}))
-	err = errors.Join(err, s.ChangeBucket(ctx, store.Bucket{Name: "clips", Owner: "films", Made: now}, store.BucketChange{}), s.AddBucketKey(ctx, store.BucketKey{Access: "A", Made: now}))
-	err = errors.Join(err, s.LinkExternal(ctx, 2, store.ExternalLogin{Issuer: "https://id.example", Subject: "bo"}))
-	err = errors.Join(err, s.Register(ctx, store.Account{Player: 77, Name: "Cy", Key: "cy", Created: now}), s.Delete(ctx, 77, "deleted"))
-	if err := s.Climb(ctx, store.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, store.ErrReplaced) {
+	err = errors.Join(err, shared, dealt, begun, s.Links.Hide(ctx, 3, true), said, asked, told, s.Chat.Complain(ctx, store.Complaint{By: 2, Number: 1, At: now}))
+	err = errors.Join(err, s.Buckets.ChangeBucket(ctx, store.Bucket{Name: "clips", Owner: "films", Made: now}, store.BucketChange{}), s.Buckets.AddBucketKey(ctx, store.BucketKey{Access: "A", Made: now}))
+	err = errors.Join(err, s.Accounts.LinkExternal(ctx, 2, store.ExternalLogin{Issuer: "https://id.example", Subject: "bo"}))
+	err = errors.Join(err, s.Accounts.Register(ctx, store.Account{Player: 77, Name: "Cy", Key: "cy", Created: now}), s.Accounts.Delete(ctx, 77, "deleted"))
+	if err := s.Ladder.Climb(ctx, store.Rung{Player: 2, Turn: 1, Hand: []byte("h")}); err != nil && !errors.Is(err, store.ErrReplaced) {
 		t.Fatal(err)
 	}
-	_, saved := s.SaveMatches(ctx, "c", []store.Checkpoint{{Match: 8, Table: 8, Changes: 1, Saved: now, State: []byte("s")}}, nil)
-	err = errors.Join(err, saved, s.FinishMatch(ctx, "c", store.MatchResult{Match: 9, Ended: now, Players: []game.PlayerID{1}}))
-	err = errors.Join(err, s.LeaveMatch(ctx, "c", store.MatchExit{StayEvent: store.StayEvent{Type: store.PlayerLeft, Table: 8, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}))
-	err = errors.Join(err, s.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1, Players: []game.PlayerID{1}}}))
-	err = errors.Join(err, s.SaveVisits(ctx, map[game.PlayerID]string{3: "小明"}, now), s.SaveRevocations(ctx, "saved", []token.Revocation{{Number: 1, Player: 2, Family: 3}}))
-	_, seated := s.SeatInventories(ctx, "duel", []game.PlayerID{1}, []byte(`{"hat":"斗笠"}`))
-	all, listed := s.Buckets(ctx)
+	_, saved := s.Matches.SaveMatches(ctx, "c", []store.Checkpoint{{Match: 8, Table: 8, Changes: 1, Saved: now, State: []byte("s")}}, nil)
+	err = errors.Join(err, saved, s.Matches.FinishMatch(ctx, "c", store.MatchResult{Match: 9, Ended: now, Players: []game.PlayerID{1}}))
+	err = errors.Join(err, s.Matches.LeaveMatch(ctx, "c", store.MatchExit{StayEvent: store.StayEvent{Type: store.PlayerLeft, Table: 8, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}))
+	err = errors.Join(err, s.Webhooks.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1, Players: []game.PlayerID{1}}}))
+	err = errors.Join(err, s.Accounts.SaveVisits(ctx, map[game.PlayerID]string{3: "小明"}, now), s.Accounts.SaveRevocations(ctx, "saved", []token.Revocation{{Number: 1, Player: 2, Family: 3}}))
+	_, seated := s.Inventories.SeatInventories(ctx, "duel", []game.PlayerID{1}, []byte(`{"hat":"斗笠"}`))
+	all, listed := s.Buckets.Buckets(ctx)
 	if err = errors.Join(err, seated, listed); err != nil {
 		t.Fatal(err)
 	}
-	_, _, reserved := s.Reserve(ctx, store.Object{Bucket: all[0].ID, Name: "a", Ends: now}, store.Part{Number: 1}, store.Piece{Object: [32]byte{1}, Size: 1})
+	_, _, reserved := s.Buckets.Reserve(ctx, store.Object{Bucket: all[0].ID, Name: "a", Ends: now}, store.Part{Number: 1}, store.Piece{Object: [32]byte{1}, Size: 1})
 	err = errors.Join(err, reserved)
-	if _, refill := s.Points(ctx, 1, 50, now); errors.Join(err, refill) != nil {
+	if _, refill := s.Results.Points(ctx, 1, 50, now); errors.Join(err, refill) != nil {
 		t.Fatal(err, refill)
 	}
 }
@@ -202,20 +202,20 @@ func furnish(t *testing.T, s *gormstore.Store) {
 func testUpAndDown(t *testing.T, dsn string) {
 	ctx := t.Context()
 	s, db := open(t, dsn), look(t, dsn)
-	if err := s.Migrate(ctx); err != nil {
+	if err := s.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	furnish(t, s)
-	_, last, err := s.Version(ctx)
+	_, last, err := s.Schema.Version(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
 	to := func(version int64) (schema, map[string][][]string) {
 		t.Helper()
-		if err := s.MigrateTo(ctx, version); err != nil {
+		if err := s.Schema.MigrateTo(ctx, version); err != nil {
 			t.Fatal(err)
 		}
-		if now, _, err := s.Version(ctx); err != nil || now != version {
+		if now, _, err := s.Schema.Version(ctx); err != nil || now != version {
 			t.Fatalf("the schema has version %d, %v; want %d", now, err, version)
 		}
 		return db.schema(t), db.rows(t)
@@ -243,10 +243,10 @@ func testUpAndDown(t *testing.T, dsn string) {
 		}
 		upper = lower
 	}
-	if err := s.MigrateTo(ctx, last+1); err == nil || !strings.Contains(err.Error(), fmt.Sprint(last)) {
+	if err := s.Schema.MigrateTo(ctx, last+1); err == nil || !strings.Contains(err.Error(), fmt.Sprint(last)) {
 		t.Errorf("to a version that nobody knows: %v", err)
 	}
-	if err := s.Migrate(ctx); err != nil {
+	if err := s.Schema.Migrate(ctx); err != nil {
 		t.Fatal(err)
 	}
 	furnish(t, s)
@@ -257,7 +257,7 @@ func TestUpAndDown(t *testing.T) { testUpAndDown(t, sqliteDSN(t)) }
 // testReference compares SCHEMA.md and the SQLite schema with the MySQL schema.
 func testReference(t *testing.T, dsn string) {
 	lite := sqliteDSN(t)
-	if err := errors.Join(open(t, lite).Migrate(t.Context()), open(t, dsn).Migrate(t.Context())); err != nil {
+	if err := errors.Join(open(t, lite).Schema.Migrate(t.Context()), open(t, dsn).Schema.Migrate(t.Context())); err != nil {
 		t.Fatal(err)
 	}
 	server, file := look(t, dsn).schema(t), look(t, lite).schema(t)

@@ -15,7 +15,7 @@ import (
 
 // SearchPlayers lists accounts with a present or reserved name whose key starts with key, and then other players with a
 // stored name that starts with prefix. Players whose whole name is prefix come first.
-func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int) (all []store.Listing, err error) {
+func (s *ModerationStore) SearchPlayers(ctx context.Context, key, prefix string, limit int) (all []store.Listing, err error) {
 	var byKey []int64
 	var byName []player
 	var accounts []account
@@ -100,7 +100,7 @@ func holders(db *gorm.DB, prefix string, limit int) (players []int64, err error)
 }
 
 // TableResults lists the seats of a table's settled hands, by hand and seat.
-func (s *Store) TableResults(ctx context.Context, cluster string, table game.TableID) (all []store.SeatResult, err error) {
+func (s *ModerationStore) TableResults(ctx context.Context, cluster string, table game.TableID) (all []store.SeatResult, err error) {
 	var rows []struct {
 		Hand              uint32
 		Name, Queue       string
@@ -124,7 +124,7 @@ func (s *Store) TableResults(ctx context.Context, cluster string, table game.Tab
 }
 
 // MutedUntil returns the end of a player's mute; zero = the player is not muted now.
-func (s *Store) MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (until time.Time, err error) {
+func (s *ChatStore) MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (until time.Time, err error) {
 	var rows []mute
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("player = ? AND until_ms > ?", int64(player), now.UnixMilli()).Find(&rows).Error
@@ -139,7 +139,7 @@ func (s *Store) MutedUntil(ctx context.Context, player game.PlayerID, now time.T
 }
 
 // Sanctions lists the audit log's successful actions on a player, newest first.
-func (s *Store) Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) (all []store.Deed, err error) {
+func (s *ModerationStore) Sanctions(ctx context.Context, cluster string, player game.PlayerID, limit int) (all []store.Deed, err error) {
 	var actions []string
 	for _, verb := range []string{"ban", "unban", "kick", "mute", "unmute", "reset", "remove-name", "remove-messages"} {
 		actions = append(actions, fmt.Sprint(verb, " ", uint64(player)))

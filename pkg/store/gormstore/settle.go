@@ -19,6 +19,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+// ResultStore settles hands, and has their archives and the players' totals.
+type ResultStore struct {
+	*connection
+	inventories *InventoryStore
+	packs       *PackStore
+	webhooks    *WebhookStore
+
+	settling  chan struct{} // has a token for each transaction that settles hands
+	unsettled queue
+}
+
 // settlement is one finished hand; its key is unique.
 type settlement struct {
 	ID         int64 `gorm:"primaryKey;autoIncrement"`
@@ -96,13 +107,13 @@ func valid(r store.HandResult) error {
 // settleIn settles hands in one transaction. An error is about all of them, the err of each about itself. Whoever inserts a
 // hand's key first does the work; the unique index makes other leaders settling the same hand wait for that transaction's
 // end, and then find the row.
-func (s *Store) settleIn(ctx context.Context, hands []*unsettled) error {
+func (s *ResultStore) settleIn(ctx context.Context, hands []*unsettled) error {
 	return s.settle(ctx, s.settlementOf(hands))
 }
 
 // Rehearse makes all the writes of a hand's settlement under another key, and rolls them back. It shows whether this process could
 // settle such a hand.
-func (s *Store) Rehearse(ctx context.Context, r store.HandResult) error {
+func (s *ResultStore) Rehearse(ctx context.Context, r store.HandResult) error {
 	if valid(r) != nil { // the database is not to blame
 		return nil
 	}
@@ -119,7 +130,7 @@ func (s *Store) Rehearse(ctx context.Context, r store.HandResult) error {
 }
 
 // settlementOf returns the body of the transaction that settles hands.
-func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
+func (s *ResultStore) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 	return func(tx *gorm.DB) error {
 		fresh, err := insertSettlements(tx, hands)
 		if err != nil || len(fresh) == 0 {
@@ -157,10 +168,10 @@ func (s *Store) settlementOf(hands []*unsettled) func(*gorm.DB) error {
 		if err := s.addTotals(tx, counting, who); err != nil {
 			return err
 		}
-		if err := s.changeInventories(tx, stocking, who); err != nil {
+		if err := s.inventories.changeInventories(tx, stocking, who); err != nil {
 			return err
 		}
-		if err := s.enqueueResults(tx, fresh); err != nil { // after addTotals, which computes the ratings
+		if err := s.webhooks.enqueueResults(tx, fresh); err != nil { // after addTotals, which computes the ratings
 			return err
 		}
 		return tx.Create(scoresOf(fresh, who)).Error
@@ -236,7 +247,7 @@ func scoresOf(hands []*unsettled, who identities) (scores []score) {
 }
 
 // noneVoid fails if a hand is of a void table, of which nothing new is settled.
-func (s *Store) noneVoid(tx *gorm.DB, fresh []*unsettled, together int) error {
+func (s *ResultStore) noneVoid(tx *gorm.DB, fresh []*unsettled, together int) error {
 	tables := make(map[string][]game.TableID, 1)
 	for _, h := range fresh {
 		tables[h.Key.Cluster] = append(tables[h.Key.Cluster], h.Key.Table)
@@ -257,14 +268,9 @@ func (s *Store) noneVoid(tx *gorm.DB, fresh []*unsettled, together int) error {
 
 var errVoid = game.Errorf(wirepb.Code_TABLE_GONE, "the table is void")
 
-// Void implements game.Results. It and Settle each write first and then look for what the other has written, which waits for transactions
-// under way: so of a table that was given up nothing is settled behind Void's back.
-func (s *Store) Void(ctx context.Context, cluster string, table game.TableID) error {
-	return s.VoidRound(ctx, store.VoidedRound{Cluster: cluster, Table: table})
-}
-
-// VoidRound implements game.Rounds. It also ends the stays that the table has left open.
-func (s *Store) VoidRound(ctx context.Context, r store.VoidedRound) error {
+// VoidRound implements store.Results. It also ends the stays that the table has left open. It and Settle each write first and then
+// look for what the other has written, which waits for running transactions: so no hand of a voided table is settled afterwards.
+func (s *ResultStore) VoidRound(ctx context.Context, r store.VoidedRound) error {
 	cluster, table := r.Cluster, r.Table
 	err := s.settle(ctx, func(tx *gorm.DB) error {
 		inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&voidedTable{cluster, int64(table)})
@@ -275,11 +281,11 @@ func (s *Store) VoidRound(ctx context.Context, r store.VoidedRound) error {
 			return err
 		}
 		if r.Closed == nil { // the table may be lost
-			if err := s.endStays(tx, cluster, table); err != nil {
+			if err := s.webhooks.endStays(tx, cluster, table); err != nil {
 				return err
 			}
 		}
-		return s.enqueueVoid(tx, r)
+		return s.webhooks.enqueueVoid(tx, r)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: void table %v: %w", table, err)
@@ -288,7 +294,7 @@ func (s *Store) VoidRound(ctx context.Context, r store.VoidedRound) error {
 }
 
 // listed reports whether a table of the database has rows of tables of players. It waits for whoever is about to write one.
-func (s *Store) listed(tx *gorm.DB, rows any, cluster string, tables ...game.TableID) (bool, error) {
+func (s *ResultStore) listed(tx *gorm.DB, rows any, cluster string, tables ...game.TableID) (bool, error) {
 	of := make([]int64, len(tables))
 	for i, t := range tables {
 		of[i] = int64(t)
@@ -304,7 +310,7 @@ func (s *Store) listed(tx *gorm.DB, rows any, cluster string, tables ...game.Tab
 
 // addTotals adds hands to their players' standings. Every transaction locks player rows in ascending
 // order, so no two can deadlock.
-func (s *Store) addTotals(tx *gorm.DB, hands []*unsettled, who identities) error {
+func (s *ResultStore) addTotals(tx *gorm.DB, hands []*unsettled, who identities) error {
 	won := make(map[int64]player) // what the hands bring, with the newest name
 	last := make(map[int64]int64) // settlement
 	for _, h := range hands {

@@ -18,7 +18,7 @@ import (
 
 // Snapshot writes the database, as it is at one moment, to a new SQLite file that only this user can read. Nodes may keep running, and
 // their account is sufficient. A MySQL database becomes a SQLite file of the same schema version. After an error the file is useless.
-func (s *Store) Snapshot(ctx context.Context, file string, notes io.Writer) error {
+func (s *SchemaStore) Snapshot(ctx context.Context, file string, notes io.Writer) error {
 	created, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
@@ -38,7 +38,7 @@ func (s *Store) Snapshot(ctx context.Context, file string, notes io.Writer) erro
 }
 
 // export is Snapshot for MySQL.
-func (s *Store) export(ctx context.Context, file string, notes io.Writer) (err error) {
+func (s *SchemaStore) export(ctx context.Context, file string, notes io.Writer) (err error) {
 	conn, err := s.sql.Conn(ctx)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func (s *Store) export(ctx context.Context, file string, notes io.Writer) (err e
 	}
 	defer func() { err = errors.Join(err, db.Close(), ignore(os.Remove(file+"-shm"), os.ErrNotExist)) }()
 	db.SetMaxOpenConns(1)
-	provider, err := (&Store{cfg: Config{Logger: slog.New(slog.DiscardHandler)}, dialect: newSQLite(file), sql: db}).provider()
+	provider, err := newStore(&connection{cfg: Config{Logger: slog.New(slog.DiscardHandler)}, dialect: newSQLite(file), sql: db}).Schema.provider()
 	if err != nil {
 		return err
 	}

@@ -77,7 +77,7 @@ func checkDump(dump io.Reader) (cluster string, err error) {
 }
 
 // loadDump runs the statements of a dump. The database counts as an unfinished copy until the last of them, the bootstrap record.
-func (s *Store) loadDump(ctx context.Context, file string) error {
+func (s *SchemaStore) loadDump(ctx context.Context, file string) error {
 	dump, err := os.Open(file)
 	if err != nil {
 		return err

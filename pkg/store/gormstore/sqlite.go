@@ -68,7 +68,7 @@ func sqliteTransient(err error) bool {
 const unlockedPause = 100 * time.Millisecond
 
 // UntilUnlocked repeats f while another process holds the lock of a SQLite file, until ctx ends. f must be safe to repeat.
-func (s *Store) UntilUnlocked(ctx context.Context, f func() error) error {
+func (s *SchemaStore) UntilUnlocked(ctx context.Context, f func() error) error {
 	for warned := false; ; warned = true {
 		err := f()
 		if !errors.Is(err, sqlite3.BUSY) {

@@ -15,7 +15,7 @@ const acceptedMark = "losses_accepted"
 
 // AcceptLoss makes nodes overlook the writes that the database has lost until now, and skips the numbers that they may have used.
 // It refuses a database without a usable bootstrap record, as nodes would still do.
-func (s *Store) AcceptLoss(ctx context.Context, now time.Time) error {
+func (s *HistoryStore) AcceptLoss(ctx context.Context, now time.Time) error {
 	if _, err := s.Born(ctx); err != nil {
 		return err
 	}
@@ -32,14 +32,14 @@ func (s *Store) AcceptLoss(ctx context.Context, now time.Time) error {
 }
 
 // LossAccepted returns the time of the last AcceptLoss, or the Unix epoch.
-func (s *Store) LossAccepted(ctx context.Context) (time.Time, error) {
+func (s *HistoryStore) LossAccepted(ctx context.Context) (time.Time, error) {
 	var accepted mark
 	err := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(db.Where("name = ?", acceptedMark).Take(&accepted).Error) })
 	return time.UnixMilli(accepted.Reached), s.unavailable(err)
 }
 
 // Location names the database without its credentials, as sqlite:PATH or mysql://HOST:PORT/DATABASE.
-func (s *Store) Location() string {
+func (s *connection) Location() string {
 	kind, rest, _ := strings.Cut(s.cfg.DSN, ":")
 	if s.Shared() {
 		c, _ := parseMySQL(rest) // cannot fail: Open has already parsed the DSN

@@ -45,7 +45,7 @@ type changedPlayer struct {
 func dayOf(t time.Time) int32 { return int32(t.Unix() / (24 * 60 * 60)) }
 
 // addGains adds hands to the daily and all-time scores. The caller holds the locks of the players' rows.
-func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
+func (s *ResultStore) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 	type key struct {
 		player int64
 		day    int32

@@ -15,16 +15,14 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Stays = (*Store)(nil)
-
-// RecordStays implements game.Stays. It discards the events of a void table, whose stays VoidRound has ended.
-func (s *Store) RecordStays(ctx context.Context, cluster string, events []store.StayEvent) error {
-	if !s.webhooks.Load() || len(events) == 0 {
+// RecordStays implements store.Results. It discards the events of a void table, whose stays VoidRound has ended.
+func (s *ResultStore) RecordStays(ctx context.Context, cluster string, events []store.StayEvent) error {
+	if !s.webhooks.enabled.Load() || len(events) == 0 {
 		return nil
 	}
 	table := events[0].Table
 	err := s.settle(ctx, func(tx *gorm.DB) error {
-		if err := s.enqueueStays(tx, cluster, events); err != nil {
+		if err := s.webhooks.enqueueStays(tx, cluster, events); err != nil {
 			return err
 		}
 		void, err := s.listed(tx, &voidedTable{}, cluster, table) // check after the write, as Settle does, to notice a concurrent void
@@ -43,12 +41,12 @@ func (s *Store) RecordStays(ctx context.Context, cluster string, events []store.
 //
 // Unlike a result, a departure keeps its id after a restore, and lists that id in Supersedes. A receiver that only deduplicates by id then
 // pays each stay once.
-func (s *Store) enqueueStays(tx *gorm.DB, cluster string, events []store.StayEvent) error {
+func (s *WebhookStore) enqueueStays(tx *gorm.DB, cluster string, events []store.StayEvent) error {
 	var rows []webhook
 	var begun []unpairedEvent
 	for _, e := range events {
 		row := newWebhook(e.Type, cluster, e.Table, fmt.Sprint("dep", e.Stay.Number), time.Now())
-		row.Data.Generation = s.Restores().Last().Generation
+		row.Data.Generation = s.history.Restores().Last().Generation
 		row.Data.WebhookResult = store.WebhookResult{
 			Game: e.Game, Queue: e.Queue, Hand: e.Hand, BackendKey: e.BackendKey, Players: []game.PlayerID{e.Player}, Reason: e.Reason, Stay: &e.Stay,
 		}
@@ -65,7 +63,7 @@ func (s *Store) enqueueStays(tx *gorm.DB, cluster string, events []store.StayEve
 }
 
 // endStays writes the departures that a table will never report. Each has the score of the stay's settled hands.
-func (s *Store) endStays(tx *gorm.DB, cluster string, table game.TableID) error {
+func (s *WebhookStore) endStays(tx *gorm.DB, cluster string, table game.TableID) error {
 	arrivals, err := s.arrivals(tx, table)
 	if err != nil || len(arrivals) == 0 {
 		return err
@@ -81,7 +79,7 @@ func (s *Store) endStays(tx *gorm.DB, cluster string, table game.TableID) error 
 
 // arrivals returns a table's arrivals in order: all that are unpaired, and those that are still in the outbox. Only the outbox has
 // those that a node of release 0.5.0 has written.
-func (s *Store) arrivals(tx *gorm.DB, table game.TableID) ([]store.WebhookResult, error) {
+func (s *WebhookStore) arrivals(tx *gorm.DB, table game.TableID) ([]store.WebhookResult, error) {
 	const ofKind = "event_id BETWEEN ? AND ?"
 	prefix := eventPrefix(table)
 	query := tx.Where(ofKind, prefix+"dep", prefix+"dep~")

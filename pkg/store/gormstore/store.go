@@ -3,43 +3,30 @@
 //
 //	store, err := gormstore.Open(ctx, gormstore.Config{DSN: "sqlite:/var/lib/teahouse/teahouse.db"})
 //	defer store.Close()
-//	err = store.Migrate(ctx)
-//	err = store.Settle(ctx, result) // game.Results
+//	err = store.Schema.Migrate(ctx)
+//	err = store.Results.Settle(ctx, result)
 //
 // It has no cache. With MySQL it follows a switchover of the primary. It retries only transactions
 // that had no effect: a deadlock's victim, or one that met a demoted primary. Packages that choose technologies (a node's host, tools) may
-// import it; all others use the contracts of pkg/game.
+// import it; all others use the contracts of pkg/store.
 package gormstore
 
 import (
-	"cmp"
 	"context"
-	"database/sql"
 	"database/sql/driver"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"os"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"github.com/pressly/goose/v3"
 	"gorm.io/gorm"
 	gormlogger "gorm.io/gorm/logger"
 
-	"teahouse/pkg/base/retry"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
-)
-
-var (
-	_ store.Results  = (*Store)(nil)
-	_ store.Births   = (*Store)(nil)
-	_ store.Deeds    = (*Store)(nil)
-	_ store.Accounts = (*Store)(nil)
 )
 
 // ErrUnreachable means that the database is down, overloaded, locked or read-only, so that a later call may succeed. Open, Migrate, Born and Bear wrap it.
@@ -81,53 +68,60 @@ const (
 	lockPoll = time.Second
 )
 
-// dialect is what differs between the databases.
-type dialect struct {
-	shared     bool     // several hosts may use one database
-	primary    *primary // nil = there is no server
-	maxOpen    int
-	goose      goose.Dialect
-	migrations fs.FS
-	tx         *sql.TxOptions
-	rowLocks   bool
-	// writers, if not nil, has one token: the database allows one writer at a time, and queueing
-	// here is cheaper and fairer than polling its file lock.
-	writers chan struct{}
-	// retryable reports whether the database rolled the transaction back and it may succeed when
-	// run again.
-	retryable func(error) bool
-	// transient reports whether an error may go away without a change of configuration or data.
-	transient func(error) bool
-	connect   func(Config) (*sql.DB, error)
-	gorm      func(*sql.DB) gorm.Dialector
-	// locked runs f while no other process does so. It may use a connection of db besides those
-	// that f uses.
-	locked func(ctx context.Context, db *sql.DB, f func(context.Context) error) error
-	// grant, if not nil, passes on the rights to what a migration has made.
-	grant func(context.Context, *sql.DB) error
-}
-
-// Store is safe for concurrent use.
+// Store is an open database, with a store for each subject. Its own methods are about the connection and its health.
+// All are safe for concurrent use.
 type Store struct {
-	cfg     Config
-	dialect *dialect
-	db      *gorm.DB
-	sql     *sql.DB
+	*connection
 
-	// visitors has a token for each call that is no settlement: the connections beyond its capacity are settlement's.
-	visitors                           chan struct{}
-	settling                           chan struct{} // has a token for each transaction that settles hands
-	unsettled                          queue
-	waited, waitedMS, refused, queries atomic.Int64
-	health                             health
-	webhooks                           atomic.Bool                    // see EnableWebhooks
-	turnsAfter                         atomic.Int64                   // see pendingTurns
-	restores                           atomic.Pointer[store.Restores] // see Restores
-	guard                              atomic.Pointer[Guard]          // nil = all calls may use the database
-	skipped                            atomic.Pointer[skippedChange]  // the latest; nil = none
+	Accounts    *AccountStore
+	Audit       *AuditStore
+	Buckets     *BucketStore
+	Carryover   *CarryoverStore
+	Chat        *ChatStore
+	Dailies     *DailyStore
+	History     *HistoryStore
+	Inventories *InventoryStore
+	Ladder      *LadderStore
+	Links       *LinkStore
+	Marks       *MarkStore
+	Matches     *MatchStore
+	Moderation  *ModerationStore
+	Packs       *PackStore
+	People      *PeopleStore
+	Results     *ResultStore
+	Retention   *RetentionStore
+	Schema      *SchemaStore
+	Standings   *StandingStore
+	Webhooks    *WebhookStore
 
 	stopFollowing context.CancelFunc // ends followCredentials; nil = it does not run
 	following     sync.WaitGroup
+}
+
+// newStore creates the subject stores. One that writes another's rows in its own transaction gets that store.
+func newStore(c *connection) *Store {
+	s := &Store{connection: c}
+	s.Accounts = &AccountStore{c}
+	s.Audit = &AuditStore{c}
+	s.Buckets = &BucketStore{c}
+	s.Dailies = &DailyStore{c}
+	s.Ladder = &LadderStore{c}
+	s.Links = &LinkStore{c}
+	s.Marks = &MarkStore{c}
+	s.Moderation = &ModerationStore{c}
+	s.Packs = &PackStore{c}
+	s.People = &PeopleStore{c}
+	s.Schema = &SchemaStore{c}
+	s.Standings = &StandingStore{c}
+	s.Carryover = &CarryoverStore{connection: c, marks: s.Marks}
+	s.Retention = &RetentionStore{connection: c, accounts: s.Accounts}
+	s.History = &HistoryStore{connection: c, marks: s.Marks, schema: s.Schema}
+	s.Chat = &ChatStore{connection: c, history: s.History}
+	s.Inventories = &InventoryStore{connection: c, history: s.History}
+	s.Webhooks = &WebhookStore{connection: c, history: s.History, marks: s.Marks}
+	s.Matches = &MatchStore{connection: c, chat: s.Chat, webhooks: s.Webhooks}
+	s.Results = &ResultStore{connection: c, inventories: s.Inventories, packs: s.Packs, webhooks: s.Webhooks, settling: make(chan struct{}, 1)}
+	return s
 }
 
 // Open connects. It does not migrate. The error wraps ErrUnreachable if waiting may help.
@@ -170,7 +164,7 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	if d.shared { // SQLite's connections stay open: their lock tells Copy that a node is running
 		db.SetConnMaxLifetime(cfg.Pool.MaxLifetime)
 	}
-	s := &Store{cfg: cfg, dialect: d, sql: db, visitors: make(chan struct{}, cfg.Pool.MaxOpen-max(1, cfg.Pool.MaxOpen/4)), settling: make(chan struct{}, 1)}
+	s := newStore(&connection{cfg: cfg, dialect: d, sql: db, visitors: make(chan struct{}, cfg.Pool.MaxOpen-max(1, cfg.Pool.MaxOpen/4))})
 	connect := func(ctx context.Context) (err error) {
 		ctx, cancel := context.WithTimeout(ctx, max(cfg.Pool.Timeout, connectWithin))
 		defer cancel()
@@ -190,9 +184,9 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	if d.shared {
 		err = connect(ctx)
 	} else { // the first connection may change SQLite's journal mode, so processes that start together take turns
-		stop := s.reportProgress(ctx)
+		stop := s.Schema.reportProgress(ctx)
 		err = d.locked(ctx, db, func(ctx context.Context) error {
-			return s.UntilUnlocked(ctx, func() error { return connect(ctx) })
+			return s.Schema.UntilUnlocked(ctx, func() error { return connect(ctx) })
 		})
 		stop()
 	}
@@ -230,96 +224,4 @@ func (s *Store) Close() error {
 		s.following.Wait()
 	}
 	return s.sql.Close()
-}
-
-// Shared reports whether processes on several hosts may use this database.
-func (s *Store) Shared() bool { return s.dialect.shared }
-
-// read runs f outside a transaction.
-func (s *Store) read(ctx context.Context, f func(db *gorm.DB) error) error {
-	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
-	defer cancel()
-	return s.guarded(ctx, func(still func() error) error {
-		leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
-		if err != nil {
-			return err
-		}
-		defer leave()
-		err = f(s.db.WithContext(ctx))
-		return cmp.Or(still(), err)
-	})
-}
-
-// maxTries bounds the attempts for a deadlock's victim.
-const maxTries = 8
-
-// deadlockPause lets the other transactions finish. A victim that retries at once tends to lose again.
-var deadlockPause = retry.Backoff{Min: 5 * time.Millisecond, Max: 50 * time.Millisecond}
-
-// write runs f in a transaction that takes effect as a whole or not at all (see strictly). f runs again after a deadlock, so it must
-// not read what an earlier run has assigned.
-func (s *Store) write(ctx context.Context, f func(tx *gorm.DB) error) error {
-	return s.guardedWrite(ctx, f, func(f func(tx *gorm.DB) error) error {
-		leave, err := s.enter(ctx, s.visitors, s.cfg.Pool.Wait)
-		if err != nil {
-			return err
-		}
-		defer leave()
-		err = s.transact(ctx, s.cfg.Pool.Wait, f)
-		s.health.writes.note(err, lockedOrFull(err))
-		return err
-	})
-}
-
-// settle is write for what play waits for: it has connections of its own, and is not refused while there is time.
-func (s *Store) settle(ctx context.Context, f func(tx *gorm.DB) error) error {
-	return s.guardedWrite(ctx, f, func(f func(tx *gorm.DB) error) error {
-		err := s.transact(ctx, s.cfg.Pool.Timeout, f)
-		s.health.noteSettlement(err)
-		return err
-	})
-}
-
-// transact runs a transaction that writes.
-func (s *Store) transact(ctx context.Context, wait time.Duration, f func(tx *gorm.DB) error) error {
-	began := time.Now()
-	err := s.inTransaction(ctx, wait, f)
-	if err == nil {
-		s.health.committed.Store(&began)
-	}
-	return err
-}
-
-// readPrimary runs f in a transaction, because a read outside one could reach a replica that lags. It does not wait behind clients'
-// queries, and its success is no proof that writes work.
-func (s *Store) readPrimary(ctx context.Context, f func(tx *gorm.DB) error) error {
-	return s.inTransaction(ctx, s.cfg.Pool.Wait, f)
-}
-
-func (s *Store) inTransaction(ctx context.Context, wait time.Duration, f func(tx *gorm.DB) error) error {
-	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)
-	defer cancel()
-	if w := s.dialect.writers; w != nil {
-		leave, err := s.enter(ctx, w, wait)
-		if err != nil {
-			return err
-		}
-		defer leave()
-	}
-	for try := 1; ; try++ {
-		err := s.db.WithContext(ctx).Transaction(strictly(f), s.dialect.tx)
-		// The server was demoted during the transaction, or stands behind a proxy that hides that.
-		demoted := try == 1 && refusedAsReadOnly(err) && !errors.Is(err, errReadOnly)
-		stale := demoted || Denied(err) // a session keeps its privileges on the database even after a GRANT
-		if p := s.dialect.primary; stale && p != nil {
-			p.retire(p.generation.Load(), demoted)
-		}
-		if err == nil || try == maxTries || !demoted && !s.dialect.retryable(err) || ctx.Err() != nil {
-			return err
-		}
-		s.cfg.Logger.DebugContext(ctx, "retrying transaction", "try", try, "err", err)
-		if !retry.Sleep(ctx, deadlockPause.Jittered(try)) {
-			return err
-		}
-	}
 }

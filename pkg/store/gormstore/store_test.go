@@ -21,7 +21,6 @@ import (
 	"teahouse/pkg/process/daemon"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/gormstore"
-	"teahouse/pkg/store/storetest"
 )
 
 func TestMain(m *testing.M) {
@@ -54,11 +53,11 @@ func open(t *testing.T, dsn string) *gormstore.Store {
 }
 
 // opener returns migrated handles on dsn.
-func opener(t *testing.T, dsn string) storetest.Opener {
-	if err := open(t, dsn).Migrate(t.Context()); err != nil {
+func opener(t *testing.T, dsn string) handles {
+	if err := open(t, dsn).Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	return func() storetest.Store { return open(t, dsn) }
+	return func() *gormstore.Store { return open(t, dsn) }
 }
 
 func sqliteDSN(t *testing.T) string {
@@ -69,7 +68,7 @@ func sqliteDSN(t *testing.T) string {
 func migratedSQLite(t *testing.T) func(*testing.T) string {
 	original := sqliteDSN(t)
 	s := open(t, original)
-	must(t, errors.Join(s.Migrate(t.Context()), s.Close()))
+	must(t, errors.Join(s.Schema.Migrate(t.Context()), s.Close()))
 	data, err := os.ReadFile(strings.TrimPrefix(original, "sqlite:"))
 	must(t, err)
 	return func(t *testing.T) string {
@@ -81,7 +80,7 @@ func migratedSQLite(t *testing.T) func(*testing.T) string {
 
 func TestSQLite(t *testing.T) {
 	migrated := migratedSQLite(t)
-	storetest.Run(t, func(t *testing.T) storetest.Opener { return opener(t, migrated(t)) })
+	runSuite(t, func(t *testing.T) handles { return opener(t, migrated(t)) })
 	t.Run("MigrateAtOnce", func(t *testing.T) { testMigrateAtOnce(t, sqliteDSN(t)) })
 	t.Run("Settlements", func(t *testing.T) { testSettlements(t, sqliteDSN(t)) })
 	t.Run("Existing", func(t *testing.T) {
@@ -103,16 +102,16 @@ func TestSQLite(t *testing.T) {
 // The load test (bench/load/swarm) may audit a cluster of an earlier release, whose database it must not migrate.
 func TestResultsInAReleasedSchema(t *testing.T) {
 	ctx, s, hand := t.Context(), open(t, sqliteDSN(t)), handOf(1)
-	must(t, s.Migrate(ctx))
-	must(t, s.Settle(ctx, hand))
+	must(t, s.Schema.Migrate(ctx))
+	must(t, s.Results.Settle(ctx, hand))
 	for _, version := range []int64{26, 22, 18} {
-		must(t, s.MigrateTo(ctx, version))
-		got, err := s.TableSettlements(ctx, hand.Key.Cluster, hand.Key.Table)
+		must(t, s.Schema.MigrateTo(ctx, version))
+		got, err := s.Results.TableSettlements(ctx, hand.Key.Cluster, hand.Key.Table)
 		must(t, err)
 		if len(got) != 1 || !slices.Equal(got[0].Players, hand.Players) || !slices.Equal(got[0].Scores, hand.Scores) {
 			t.Errorf("schema %d: settlements %+v, want %+v", version, got, hand)
 		}
-		record, seat, err := s.SeatArchive(ctx, hand.Key, hand.Players[3])
+		record, seat, err := s.Results.SeatArchive(ctx, hand.Key, hand.Players[3])
 		must(t, err)
 		if seat != 3 || !slices.Equal(record, hand.Archive) {
 			t.Errorf("schema %d: seat %d and record %q, want 3 and %q", version, seat, record, hand.Archive)
@@ -133,34 +132,34 @@ func testMigrateAtOnce(t *testing.T, dsn string) {
 				return
 			}
 			defer s.Close()
-			if err := s.Migrate(t.Context()); err != nil {
+			if err := s.Schema.Migrate(t.Context()); err != nil {
 				t.Error(err)
 			}
-			if _, err := s.Bear(t.Context(), store.Birth{Cluster: "c"}); err != nil {
+			if _, err := s.History.Bear(t.Context(), store.Birth{Cluster: "c"}); err != nil {
 				t.Error(err)
 			}
 		})
 	}
 	close(start)
 	wg.Wait()
-	if err := open(t, dsn).Migrate(t.Context()); err != nil {
+	if err := open(t, dsn).Schema.Migrate(t.Context()); err != nil {
 		t.Errorf("once more: %v", err)
 	}
 }
 
 func testSettlements(t *testing.T, dsn string) {
 	s := open(t, dsn)
-	if err := s.Migrate(t.Context()); err != nil {
+	if err := s.Schema.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	for hand := uint32(1); hand <= 5; hand++ {
-		if err := s.Settle(t.Context(), handOf(hand)); err != nil {
+		if err := s.Results.Settle(t.Context(), handOf(hand)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	var got []gormstore.Settlement
 	for after := uint64(0); ; after = got[len(got)-1].ID {
-		page, err := s.Settlements(t.Context(), "c", after, 2)
+		page, err := s.Results.Settlements(t.Context(), "c", after, 2)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -180,10 +179,10 @@ func testSettlements(t *testing.T, dsn string) {
 	}
 	other := handOf(1)
 	other.Key.Table++
-	if err := s.Settle(t.Context(), other); err != nil {
+	if err := s.Results.Settle(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}
-	if own, err := s.TableSettlements(t.Context(), "c", handOf(1).Key.Table); err != nil || !reflect.DeepEqual(own, got) {
+	if own, err := s.Results.TableSettlements(t.Context(), "c", handOf(1).Key.Table); err != nil || !reflect.DeepEqual(own, got) {
 		t.Errorf("the settlements of one table: %+v, %v; want %+v", own, err, got)
 	}
 }
@@ -253,7 +252,7 @@ func BenchmarkSettle(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer s.Close()
-	if err := s.Migrate(b.Context()); err != nil {
+	if err := s.Schema.Migrate(b.Context()); err != nil {
 		b.Fatal(err)
 	}
 	archive := make([]byte, 16<<10) // about what a real hand has
@@ -263,7 +262,7 @@ func BenchmarkSettle(b *testing.B) {
 		for seat := range r.Players {
 			r.Players[seat] = game.PlayerID((int(n)*4+seat)%200 + 1)
 		}
-		if err := s.Settle(b.Context(), r); err != nil {
+		if err := s.Results.Settle(b.Context(), r); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -293,7 +292,7 @@ func settleAtOnce(b *testing.B, dsn string) {
 		b.Fatal(err)
 	}
 	defer s.Close()
-	if err := s.Migrate(b.Context()); err != nil {
+	if err := s.Schema.Migrate(b.Context()); err != nil {
 		b.Fatal(err)
 	}
 	archive := make([]byte, 4<<10) // about what a real hand has
@@ -308,7 +307,7 @@ func settleAtOnce(b *testing.B, dsn string) {
 				for seat := range r.Players {
 					r.Players[seat] = game.PlayerID((int(n)*4+seat)%2000 + 1)
 				}
-				if err := s.Settle(b.Context(), r); err != nil {
+				if err := s.Results.Settle(b.Context(), r); err != nil {
 					b.Error(err)
 				}
 			}

@@ -32,7 +32,7 @@ func seatName() string {
 // WithdrawName replaces a player's name in all that players read, and leaves it to CleanUp to rewrite the player's hands, matches
 // and messages. Reports keep the name. keys are those of an account's withdrawn name; the caller renames the account. It is safe
 // to repeat.
-func (s *Store) WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
+func (s *AccountStore) WithdrawName(ctx context.Context, player game.PlayerID, withdrawn, replacement string, keys []string) error {
 	id := int64(player)
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var earlier replacedName
@@ -59,24 +59,24 @@ func (s *Store) WithdrawName(ctx context.Context, player game.PlayerID, withdraw
 }
 
 // WithdrawMessages has CleanUp delete a player's messages in the lobby and in matches. It is safe to repeat.
-func (s *Store) WithdrawMessages(ctx context.Context, player game.PlayerID) error {
+func (s *ChatStore) WithdrawMessages(ctx context.Context, player game.PlayerID) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return startCleanups(tx, int64(player), "", deleteMessages) }); err != nil {
 		return fmt.Errorf("gormstore: remove the messages of player %d: %w", player, err)
 	}
 	return nil
 }
 
-// RemoveMessage deletes a lobby message, or returns game.ErrNotFound.
-func (s *Store) RemoveMessage(ctx context.Context, number uint64) error {
+// RemoveMessage deletes a lobby message, or returns store.ErrNotFound.
+func (s *ChatStore) RemoveMessage(ctx context.Context, number uint64) error {
 	return s.removeOne(ctx, "message", &chatLine{}, "low = 0 AND high = 0 AND number = ?", number)
 }
 
-// RemoveAnnouncement deletes an announcement, or returns game.ErrNotFound.
-func (s *Store) RemoveAnnouncement(ctx context.Context, id uint64) error {
+// RemoveAnnouncement deletes an announcement, or returns store.ErrNotFound.
+func (s *PeopleStore) RemoveAnnouncement(ctx context.Context, id uint64) error {
 	return s.removeOne(ctx, "announcement", &announcement{}, "id = ?", id)
 }
 
-func (s *Store) removeOne(ctx context.Context, what string, row any, where string, key uint64) error {
+func (s *connection) removeOne(ctx context.Context, what string, row any, where string, key uint64) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		deleted := tx.Where(where, int64(key)).Delete(row)
 		if deleted.Error == nil && deleted.RowsAffected == 0 {

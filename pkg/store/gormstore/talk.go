@@ -17,7 +17,11 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Talks = (*Store)(nil)
+// ChatStore has chat messages, conversations, mutes and the limit on public chat.
+type ChatStore struct {
+	*connection
+	history *HistoryStore
+}
 
 // chatLine is a message in the lobby (low and high are 0), between two players (low is the smaller id), or in a match (see inMatch).
 type chatLine struct {
@@ -72,8 +76,8 @@ func pair(a, b game.PlayerID) (low, high int64) {
 	return min(int64(a), int64(b)), max(int64(a), int64(b))
 }
 
-// Say implements game.Talks.
-func (s *Store) Say(ctx context.Context, lines []store.Line) (said []store.Line, err error) {
+// Say implements store.Talks.
+func (s *ChatStore) Say(ctx context.Context, lines []store.Line) (said []store.Line, err error) {
 	if len(lines) == 0 {
 		return nil, nil
 	}
@@ -88,8 +92,8 @@ func (s *Store) Say(ctx context.Context, lines []store.Line) (said []store.Line,
 	return said, nil
 }
 
-// Whisper implements game.Talks.
-func (s *Store) Whisper(ctx context.Context, l store.Line) (said store.Line, heard bool, err error) {
+// Whisper implements store.Talks.
+func (s *ChatStore) Whisper(ctx context.Context, l store.Line) (said store.Line, heard bool, err error) {
 	if l.To == 0 || l.To == l.Player {
 		return l, false, fmt.Errorf("gormstore: message from player %d to %d", l.Player, l.To)
 	}
@@ -133,7 +137,7 @@ func (s *Store) Whisper(ctx context.Context, l store.Line) (said store.Line, hea
 // keep numbers and stores the messages of one conversation, except those of muted and banned players. It locks the conversation's
 // row, so that numbers become visible in order. fresh reports whether any message is new. place has the conversation's key, and
 // says who receives the messages.
-func (s *Store) keep(tx *gorm.DB, place chatLine, lines []store.Line) (fresh bool, err error) {
+func (s *ChatStore) keep(tx *gorm.DB, place chatLine, lines []store.Line) (fresh bool, err error) {
 	low, high := place.Low, place.High
 	row := chatTalk{Player: low, Other: high, AtMs: lines[0].At.UnixMilli()}
 	err = tx.Clauses(clause.OnConflict{
@@ -220,8 +224,8 @@ func (r chatLine) value(player game.PlayerID) store.Line {
 	return l
 }
 
-// Lines implements game.Talks.
-func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) (lines []store.Line, last uint64, err error) {
+// Lines implements store.Talks.
+func (s *ChatStore) Lines(ctx context.Context, player, with game.PlayerID, after, before uint64, limit int) (lines []store.Line, last uint64, err error) {
 	low, high := pair(player, with)
 	var talk chatTalk
 	var rows []chatLine
@@ -255,8 +259,8 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 	return lines, uint64(talk.Given), nil
 }
 
-// Said implements game.Talks.
-func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.Line, next uint64, err error) {
+// Said implements store.Talks.
+func (s *ChatStore) Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []store.Line, next uint64, err error) {
 	// Only lobby messages have high = 0. Adding low = 0 would let the database scan the whole lobby by its primary key.
 	rows, next, err := s.said(ctx, player, "high = 0", from, limit)
 	for _, r := range rows {
@@ -267,7 +271,7 @@ func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, lim
 
 // said returns a page of a player's messages that meet a condition, ordered by their signed keys. The cursors from and next
 // have the sign bit flipped, so that 0 is the lowest key.
-func (s *Store) said(ctx context.Context, player game.PlayerID, condition string, from uint64, limit int) (rows []chatLine, next uint64, err error) {
+func (s *ChatStore) said(ctx context.Context, player game.PlayerID, condition string, from uint64, limit int) (rows []chatLine, next uint64, err error) {
 	const sign = 1 << 63
 	const examined = 1000 // by one statement: few of the player's messages may meet the condition
 	for start, more := int64(from^sign), true; more && len(rows) <= limit; {
@@ -303,8 +307,8 @@ func (s *Store) said(ctx context.Context, player game.PlayerID, condition string
 	return rows[:limit], (uint64(boundary) ^ sign) + 1, nil
 }
 
-// Talks implements game.Talks.
-func (s *Store) Talks(ctx context.Context, player game.PlayerID, behind store.Talk, limit int) (talks []store.Talk, err error) {
+// Talks implements store.Talks.
+func (s *ChatStore) Talks(ctx context.Context, player game.PlayerID, behind store.Talk, limit int) (talks []store.Talk, err error) {
 	var rows []chatTalk
 	err = s.read(ctx, func(db *gorm.DB) error {
 		if at := behind.At.UnixMilli(); behind.With != 0 {
@@ -321,8 +325,8 @@ func (s *Store) Talks(ctx context.Context, player game.PlayerID, behind store.Ta
 	return talks, nil
 }
 
-// Read implements game.Talks.
-func (s *Store) Read(ctx context.Context, player, with game.PlayerID) error {
+// Read implements store.Talks.
+func (s *ChatStore) Read(ctx context.Context, player, with game.PlayerID) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		return tx.Model(&chatTalk{}).Where("player = ? AND other = ?", int64(player), int64(with)).Update("unread", 0).Error
 	})
@@ -332,8 +336,8 @@ func (s *Store) Read(ctx context.Context, player, with game.PlayerID) error {
 	return nil
 }
 
-// Mute implements game.Talks.
-func (s *Store) Mute(ctx context.Context, player game.PlayerID, until time.Time) error {
+// Mute implements store.Talks.
+func (s *ChatStore) Mute(ctx context.Context, player game.PlayerID, until time.Time) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if until.IsZero() {
 			return tx.Where("player = ?", int64(player)).Delete(&mute{}).Error
@@ -346,23 +350,8 @@ func (s *Store) Mute(ctx context.Context, player game.PlayerID, until time.Time)
 	return nil
 }
 
-// Muted implements game.Talks.
-func (s *Store) Muted(ctx context.Context, now time.Time, limit int) (players []game.PlayerID, err error) {
-	var rows []mute
-	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("until_ms > ?", now.UnixMilli()).Order("until_ms").Limit(limit).Find(&rows).Error
-	})
-	if err != nil {
-		return nil, fmt.Errorf("gormstore: muted players: %w", err)
-	}
-	for _, r := range rows {
-		players = append(players, game.PlayerID(r.Player))
-	}
-	return players, nil
-}
-
 // MutedAfter lists all muted players in pages of up to limit. next is after for the following page; 0 = there is none.
-func (s *Store) MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) (players []game.PlayerID, next game.PlayerID, err error) {
+func (s *ChatStore) MutedAfter(ctx context.Context, now time.Time, after game.PlayerID, limit int) (players []game.PlayerID, next game.PlayerID, err error) {
 	var rows []mute
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("player > ?", int64(after)).Order("player").Limit(limit).Find(&rows).Error
@@ -384,8 +373,8 @@ func (s *Store) MutedAfter(ctx context.Context, now time.Time, after game.Player
 // linesAround is the number of messages that a report stores before and after the reported one.
 const linesAround = 10
 
-// Complain implements game.Talks.
-func (s *Store) Complain(ctx context.Context, c store.Complaint) error {
+// Complain implements store.Talks.
+func (s *ChatStore) Complain(ctx context.Context, c store.Complaint) error {
 	low, high := pair(c.By, c.With)
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var rows []chatLine
@@ -404,7 +393,7 @@ func (s *Store) Complain(ctx context.Context, c store.Complaint) error {
 }
 
 // fileReport stores a report with the messages around the reported one, which must be among rows and another player's.
-func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) error {
+func (s *ChatStore) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) error {
 	i := slices.IndexFunc(rows, func(r chatLine) bool { return r.Number == report.Number && r.Player != report.Player })
 	if i < 0 {
 		return store.ErrNotFound
@@ -433,23 +422,4 @@ func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) erro
 	}
 	report.Around = string(text)
 	return upsert(tx, []chatReport{report})
-}
-
-// Complaints lists at most limit complaints about a player, newest first.
-func (s *Store) Complaints(ctx context.Context, about game.PlayerID, limit int) (all []store.Complaint, err error) {
-	var rows []chatReport
-	err = s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("about = ?", int64(about)).Order("at_ms DESC").Limit(limit).Find(&rows).Error
-	})
-	for _, r := range rows {
-		c := store.Complaint{
-			By: game.PlayerID(r.Player), With: game.PlayerID(r.Other), Number: uint64(r.Number), About: about, Text: r.Text, At: time.UnixMilli(r.AtMs).UTC(),
-		}
-		err = errors.Join(err, json.Unmarshal([]byte(r.Around), &c.Lines))
-		all = append(all, c)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("gormstore: complaints about player %d: %w", about, err)
-	}
-	return all, nil
 }

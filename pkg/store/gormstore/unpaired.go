@@ -54,9 +54,9 @@ func forgetUnpaired(tx *gorm.DB, ended []string) error {
 
 // EndInterrupted writes the ends of the stays and challenges that were open when the cluster was restored, except those of the
 // challenges that continue, by id. It is idempotent.
-func (s *Store) EndInterrupted(ctx context.Context, cluster string, continuing map[uint64]bool) error {
-	generation := s.Restores().Last().Generation
-	done, err := s.Mark(ctx, pairedMark)
+func (s *WebhookStore) EndInterrupted(ctx context.Context, cluster string, continuing map[uint64]bool) error {
+	generation := s.history.Restores().Last().Generation
+	done, err := s.marks.Mark(ctx, pairedMark)
 	if err != nil || uint64(done) >= generation {
 		return err
 	}
@@ -69,7 +69,7 @@ func (s *Store) EndInterrupted(ctx context.Context, cluster string, continuing m
 			return webhookError(err)
 		}
 		if len(rows) == 0 {
-			return s.RaiseMark(ctx, pairedMark, int64(generation))
+			return s.marks.RaiseMark(ctx, pairedMark, int64(generation))
 		}
 		after = rows[len(rows)-1].EventID
 		rows = slices.DeleteFunc(rows, func(e unpairedEvent) bool {
@@ -82,7 +82,7 @@ func (s *Store) EndInterrupted(ctx context.Context, cluster string, continuing m
 }
 
 // endUnpaired writes end events: for each challenge in rows, and for all stays at each table that has a stay in rows. rows is sorted.
-func (s *Store) endUnpaired(ctx context.Context, cluster string, rows []unpairedEvent) error {
+func (s *WebhookStore) endUnpaired(ctx context.Context, cluster string, rows []unpairedEvent) error {
 	var challenges []store.ChallengeEvent
 	var tables []game.TableID
 	for _, row := range rows {

@@ -22,7 +22,7 @@ type cashTable struct {
 func (c cashTable) record(kind string, player game.PlayerID, hand uint32, stay store.Stay) {
 	c.t.Helper()
 	e := store.StayEvent{Type: kind, Table: c.id, Game: "poker", BackendKey: "cash", Hand: hand, Player: player, Stay: stay}
-	must(c.t, c.s.RecordStays(c.t.Context(), "c", []store.StayEvent{e}))
+	must(c.t, c.s.Results.RecordStays(c.t.Context(), "c", []store.StayEvent{e}))
 }
 
 // settle stores a hand in which player 1 wins from player 2.
@@ -30,12 +30,12 @@ func (c cashTable) settle(hand uint32, won int64) {
 	c.t.Helper()
 	r := handOf(hand)
 	r.Key.Table, r.Players, r.Names, r.Scores, r.Last = c.id, []game.PlayerID{1, 2}, make([]string, 2), []int64{won, -won}, false
-	must(c.t, c.s.Settle(c.t.Context(), r))
+	must(c.t, c.s.Results.Settle(c.t.Context(), r))
 }
 
 func pending(t *testing.T, s *gormstore.Store, kind string) []store.Webhook {
 	t.Helper()
-	all, err := s.DueWebhooks(t.Context(), time.Now(), 10_000)
+	all, err := s.Webhooks.DueWebhooks(t.Context(), time.Now(), 10_000)
 	must(t, err)
 	return slices.DeleteFunc(all, func(e store.Webhook) bool { return e.Type != kind })
 }
@@ -43,10 +43,10 @@ func pending(t *testing.T, s *gormstore.Store, kind string) []store.Webhook {
 // expireAll delivers the outbox and lets it expire.
 func expireAll(t *testing.T, s *gormstore.Store) {
 	t.Helper()
-	all, err := s.DueWebhooks(t.Context(), time.Now(), 10_000)
+	all, err := s.Webhooks.DueWebhooks(t.Context(), time.Now(), 10_000)
 	must(t, err)
-	must(t, s.RecordWebhooks(t.Context(), time.Now(), all))
-	_, err = s.ExpireWebhooks(t.Context(), time.Now().Add(time.Hour), 10_000)
+	must(t, s.Webhooks.RecordWebhooks(t.Context(), time.Now(), all))
+	_, err = s.Webhooks.ExpireWebhooks(t.Context(), time.Now().Add(time.Hour), 10_000)
 	must(t, err)
 }
 
@@ -64,8 +64,8 @@ func wantDepartures(t *testing.T, s *gormstore.Store, want ...string) {
 
 func withWebhooks(t *testing.T, dsn string) *gormstore.Store {
 	s := open(t, dsn)
-	must(t, s.Migrate(t.Context()))
-	s.EnableWebhooks()
+	must(t, s.Schema.Migrate(t.Context()))
+	s.Webhooks.EnableWebhooks()
 	return s
 }
 
@@ -93,7 +93,7 @@ func testLostStays(t *testing.T, dsn string) {
 	lost.record(store.PlayerArrived, 5, 6, store.Stay{Number: 7, Key: "g"})
 	lost.record(store.PlayerLeft, 5, 6, store.Stay{Number: 7, Key: "own"})
 	for range 2 {
-		must(t, s.Void(t.Context(), "c", lost.id))
+		must(t, s.Results.Void(t.Context(), "c", lost.id))
 		lost.record(store.PlayerArrived, 6, 6, store.Stay{Number: 8}) // a late write by the lost shard's replicas, which must be discarded
 	}
 	wantDepartures(t, s,
@@ -118,10 +118,10 @@ func testEarlierStays(t *testing.T, dsn string) {
 		c.record(store.PlayerArrived, game.PlayerID(n+1), 0, store.Stay{Number: n + 1})
 	}
 	c.record(store.PlayerLeft, 2, 0, store.Stay{Number: 2})
-	must(t, s.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1}, {ID: 2}, {ID: 2, Outcome: "declined"}}))
+	must(t, s.Webhooks.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1}, {ID: 2}, {ID: 2, Outcome: "declined"}}))
 	want := db.rows(t)["unpaired_events"]
-	must(t, s.MigrateTo(ctx, 29))
-	must(t, s.Migrate(ctx))
+	must(t, s.Schema.MigrateTo(ctx, 29))
+	must(t, s.Schema.Migrate(ctx))
 	if got := db.rows(t)["unpaired_events"]; len(got) != 3 || !slices.EqualFunc(got, want, slices.Equal) {
 		t.Errorf("the migration finds %q, want %q", got, want)
 	}
@@ -137,7 +137,7 @@ func testEarlierStays(t *testing.T, dsn string) {
 	byEarlierNode(func() { c.record(store.PlayerLeft, 3, 0, store.Stay{Number: 3}) })
 	expireAll(t, s)
 	byEarlierNode(func() { c.record(store.PlayerArrived, 4, 0, store.Stay{Number: 4}) })
-	must(t, s.Void(ctx, "c", c.id))
+	must(t, s.Results.Void(ctx, "c", c.id))
 	wantDepartures(t, s, "stay 1 of 1 : 0, total 0, hand 0", "stay 4 of 4 : 0, total 0, hand 0")
 }
 
@@ -150,27 +150,27 @@ func TestStaysAndChallengesAfterARestore(t *testing.T) {
 	for i := range challenges {
 		challenges[i].ID = uint64(i + 1)
 	}
-	must(t, first.SaveChallengeEvents(ctx, "c", append(challenges, store.ChallengeEvent{ID: 1, Outcome: "declined"})))
-	must(t, first.EndInterrupted(ctx, "c", nil))
+	must(t, first.Webhooks.SaveChallengeEvents(ctx, "c", append(challenges, store.ChallengeEvent{ID: 1, Outcome: "declined"})))
+	must(t, first.Webhooks.EndInterrupted(ctx, "c", nil))
 	dump := first.dump()
 	c.settle(2, 50)
 	c.record(store.PlayerLeft, 1, 2, store.Stay{Number: 1, Score: 55, Total: 55})
 	paid := pending(t, first.Store, store.PlayerLeft)[0]
 
 	l := dump.restore(time.Now())
-	r := l.Restores().Last()
+	r := l.History.Restores().Last()
 	if arrival := pending(t, l.Store, store.PlayerArrived)[0]; arrival.Stored.After(r.Until) && !slices.Contains(r.Later, arrival.ID) {
 		t.Errorf("%+v omits %+v", r, arrival)
 	}
 	cashTable{t, l.Store, game.MakeTableID(1, r.Generation)}.record(store.PlayerArrived, 2, 0, store.Stay{Number: 1})
-	must(t, l.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1000}}))
+	must(t, l.Webhooks.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 1000}}))
 	for range 2 {
-		must(t, l.EndInterrupted(ctx, "c", map[uint64]bool{7: true}))
+		must(t, l.Webhooks.EndInterrupted(ctx, "c", map[uint64]bool{7: true}))
 	}
 	if n := len(pending(t, l.Store, store.ChallengeEnded)); n != len(challenges)-1 {
 		t.Fatalf("%d challenges have ended, although one continues", n)
 	}
-	must(t, l.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 7, Outcome: "failed"}}))
+	must(t, l.Webhooks.SaveChallengeEvents(ctx, "c", []store.ChallengeEvent{{ID: 7, Outcome: "failed"}}))
 	wantDepartures(t, l.Store, "stay 1 of 1 : 5, total 5, hand 1")
 	left := pending(t, l.Store, store.PlayerLeft)[0]
 	if left.ID != paid.ID || left.Generation != r.Generation || !slices.Equal(left.Supersedes, []string{paid.ID}) || paid.Supersedes != nil {
@@ -200,7 +200,7 @@ func testArrivalDuringVoid(t *testing.T, dsn string) {
 	must(t, err)
 	committed := make(chan error, 1)
 	time.AfterFunc(300*time.Millisecond, func() { committed <- tx.Commit() })
-	must(t, s.Void(t.Context(), "c", 1))
+	must(t, s.Results.Void(t.Context(), "c", 1))
 	must(t, <-committed)
 	wantDepartures(t, s, "stay 1 of 1 : 0, total 0, hand 0")
 }

@@ -13,10 +13,8 @@ import (
 	"teahouse/pkg/store"
 )
 
-var _ store.Uploads = (*Store)(nil)
-
-// Upload implements game.Uploads. Two concurrent calls may both take the last free place; the next call removes the excess.
-func (s *Store) Upload(ctx context.Context, r store.HandResult, often, most int) error {
+// Upload implements store.Uploads. Two concurrent calls may both take the last free place; the next call removes the excess.
+func (s *ResultStore) Upload(ctx context.Context, r store.HandResult, often, most int) error {
 	earlier, err := s.uploads(ctx, r.Players[0])
 	if err != nil {
 		return err
@@ -49,7 +47,7 @@ func (s *Store) Upload(ctx context.Context, r store.HandResult, often, most int)
 }
 
 // settleOver settles a hand, and in the same transaction deletes those of the older hands that have no share link.
-func (s *Store) settleOver(ctx context.Context, r store.HandResult, older []int64) error {
+func (s *ResultStore) settleOver(ctx context.Context, r store.HandResult, older []int64) error {
 	if err := valid(r); err != nil {
 		return err
 	}
@@ -70,7 +68,7 @@ func (s *Store) settleOver(ctx context.Context, r store.HandResult, older []int6
 }
 
 // uploads returns a player's uploaded hands, newest first. No index has them, so it pages through the player's history.
-func (s *Store) uploads(ctx context.Context, player game.PlayerID) (all []playedHand, err error) {
+func (s *ResultStore) uploads(ctx context.Context, player game.PlayerID) (all []playedHand, err error) {
 	const pageRows = 1000
 	for before := uint64(0); ; {
 		hands, err := s.playedHands(ctx, player, before, pageRows)

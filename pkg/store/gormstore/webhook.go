@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"gorm.io/gorm"
@@ -19,10 +20,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-var (
-	_ store.Webhooks = (*Store)(nil)
-	_ store.Rounds   = (*Store)(nil)
-)
+// WebhookStore is the outbox of webhook events.
+type WebhookStore struct {
+	*connection
+	history *HistoryStore
+	marks   *MarkStore
+
+	enabled    atomic.Bool  // see EnableWebhooks
+	turnsAfter atomic.Int64 // see pendingTurns
+}
 
 // webhook is an event in the outbox.
 type webhook struct {
@@ -79,8 +85,8 @@ func eventID(cluster string, table game.TableID, which string) string {
 
 // newResult makes the event of a hand or a round. A table that is older than the last restore may have had that result before, in a
 // generation that the database has lost. Its event therefore gets another id, and lists the original ids in Supersedes.
-func (s *Store) newResult(kind, cluster string, table game.TableID, which string, at time.Time, r store.WebhookResult) webhook {
-	data := webhookData{WebhookResult: r, StoredMs: time.Now().UnixMilli(), Generation: s.Restores().Last().Generation}
+func (s *WebhookStore) newResult(kind, cluster string, table game.TableID, which string, at time.Time, r store.WebhookResult) webhook {
+	data := webhookData{WebhookResult: r, StoredMs: time.Now().UnixMilli(), Generation: s.history.Restores().Last().Generation}
 	if table.Seq() < data.Generation {
 		data.Supersedes = []string{eventID(cluster, table, which)}
 		if kind != store.HandSettled {
@@ -93,14 +99,14 @@ func (s *Store) newResult(kind, cluster string, table game.TableID, which string
 	return e
 }
 
-// EnableWebhooks implements game.Webhooks.
-func (s *Store) EnableWebhooks() { s.StoreEvents(true) }
+// EnableWebhooks implements store.Webhooks.
+func (s *WebhookStore) EnableWebhooks() { s.StoreEvents(true) }
 
 // StoreEvents turns the outbox on or off, for a node that follows the cluster's setting.
-func (s *Store) StoreEvents(on bool) { s.webhooks.Store(on) }
+func (s *WebhookStore) StoreEvents(on bool) { s.enabled.Store(on) }
 
 // conclude adds the round's ending and final view to its last event.
-func (s *Store) conclude(e *webhook, ending wirepb.Ending, view []byte, isJSON bool) {
+func (s *WebhookStore) conclude(e *webhook, ending wirepb.Ending, view []byte, isJSON bool) {
 	if ending != wirepb.Ending_ENDING_UNSPECIFIED {
 		e.Data.Ending = strings.ToLower(strings.TrimPrefix(ending.String(), "ENDING_"))
 	}
@@ -109,15 +115,15 @@ func (s *Store) conclude(e *webhook, ending wirepb.Ending, view []byte, isJSON b
 			e.Data.ViewFormat = store.ViewJSON
 		}
 	}
-	if !s.webhooks.Load() {
+	if !s.enabled.Load() {
 		e.State, e.DueMs = store.WebhookKept, e.CreatedMs
 	}
 }
 
 // enqueueResults writes the events of hands that tx settles for the first time.
-func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
+func (s *WebhookStore) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 	var rows []webhook
-	largest, enabled := 4<<10, s.webhooks.Load()
+	largest, enabled := 4<<10, s.enabled.Load()
 	for _, h := range hands {
 		if !enabled && h.BackendKey == "" {
 			continue
@@ -148,8 +154,8 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 
 // enqueueVoid writes the event of a table that tx voids or closes. It writes none if the round's last hand is already settled, which
 // can happen because the loss of a shard voids its finished tables too.
-func (s *Store) enqueueVoid(tx *gorm.DB, r store.VoidedRound) error {
-	if !s.webhooks.Load() && r.BackendKey == "" {
+func (s *WebhookStore) enqueueVoid(tx *gorm.DB, r store.VoidedRound) error {
+	if !s.enabled.Load() && r.BackendKey == "" {
 		return nil
 	}
 	var ended int64
@@ -168,8 +174,8 @@ func (s *Store) enqueueVoid(tx *gorm.DB, r store.VoidedRound) error {
 
 // enqueueTurns writes the events of turns, unless they exist. An event's id begins with the match's id and sorts before that of the
 // round's last event. It also includes a hash of the table's id, because prompt numbers may repeat at a restored match's new table.
-func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []store.Turn) error {
-	if !s.webhooks.Load() {
+func (s *WebhookStore) enqueueTurns(tx *gorm.DB, cluster string, turns []store.Turn) error {
+	if !s.enabled.Load() {
 		return nil
 	}
 	for some := range slices.Chunk(turns, statementRows) {
@@ -183,7 +189,7 @@ func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []store.Turn) er
 				kind, which, data.Players = store.DrawOffered, which+"-draw", append(data.Players, t.OfferedBy)
 			}
 			rows[i] = newWebhook(kind, fmt.Sprintf("%s/%d", cluster, t.Table), t.Match, which, time.Now())
-			rows[i].Data.Generation = s.Restores().Last().Generation
+			rows[i].Data.Generation = s.history.Restores().Last().Generation
 			rows[i].Data.WebhookResult = data
 		}
 		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error; err != nil {
@@ -193,8 +199,8 @@ func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []store.Turn) er
 	return nil
 }
 
-// RoundEvent implements game.Rounds.
-func (s *Store) RoundEvent(ctx context.Context, table game.TableID) (store.Webhook, error) {
+// RoundEvent implements store.Webhooks.
+func (s *WebhookStore) RoundEvent(ctx context.Context, table game.TableID) (store.Webhook, error) {
 	all, err := s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB { // the IDs of hand and turn events sort before "end" and "void"
 		return db.Where("event_id BETWEEN ? AND ?", eventPrefix(table)+"end", eventPrefix(table)+"~").Order("event_id").Limit(1)
 	})
@@ -204,7 +210,7 @@ func (s *Store) RoundEvent(ctx context.Context, table game.TableID) (store.Webho
 	return all[0], err
 }
 
-func (s *Store) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB) (all []store.Webhook, err error) {
+func (s *WebhookStore) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB) (all []store.Webhook, err error) {
 	var rows []webhook
 	err = s.read(ctx, func(db *gorm.DB) error { return query(db).Find(&rows).Error })
 	for _, r := range rows {
@@ -214,22 +220,22 @@ func (s *Store) findWebhooks(ctx context.Context, query func(*gorm.DB) *gorm.DB)
 			Stored: time.UnixMilli(r.storedMs()).UTC(), Generation: r.Data.Generation, Supersedes: r.Data.Supersedes,
 		}
 		if r.Type == store.ClusterRestored {
-			e.Restores = slices.DeleteFunc(slices.Clone(s.Restores()), func(r store.Restore) bool { return r.Generation > e.Generation })
+			e.Restores = slices.DeleteFunc(slices.Clone(s.history.Restores()), func(r store.Restore) bool { return r.Generation > e.Generation })
 		}
 		all = append(all, e)
 	}
 	return all, webhookError(err)
 }
 
-// DueWebhooks implements game.Webhooks.
-func (s *Store) DueWebhooks(ctx context.Context, now time.Time, limit int) ([]store.Webhook, error) {
+// DueWebhooks implements store.Webhooks.
+func (s *WebhookStore) DueWebhooks(ctx context.Context, now time.Time, limit int) ([]store.Webhook, error) {
 	return s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB {
 		return db.Omit("final_view").Where("state = ? AND due_ms <= ?", store.WebhookPending, now.UnixMilli()).Order("due_ms, id").Limit(limit)
 	})
 }
 
-// ListWebhooks implements game.Webhooks.
-func (s *Store) ListWebhooks(ctx context.Context, state store.WebhookState, before uint64, limit int) ([]store.Webhook, error) {
+// ListWebhooks implements store.Webhooks.
+func (s *WebhookStore) ListWebhooks(ctx context.Context, state store.WebhookState, before uint64, limit int) ([]store.Webhook, error) {
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}
@@ -238,8 +244,8 @@ func (s *Store) ListWebhooks(ctx context.Context, state store.WebhookState, befo
 	})
 }
 
-// RecordWebhooks implements game.Webhooks.
-func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []store.Webhook) error {
+// RecordWebhooks implements store.Webhooks.
+func (s *WebhookStore) RecordWebhooks(ctx context.Context, now time.Time, attempts []store.Webhook) error {
 	var delivered []int64
 	var failed []store.Webhook
 	for _, a := range attempts {
@@ -274,8 +280,8 @@ func (s *Store) RecordWebhooks(ctx context.Context, now time.Time, attempts []st
 	}))
 }
 
-// WebhookBacklog implements game.Webhooks.
-func (s *Store) WebhookBacklog(ctx context.Context) (b store.WebhookBacklog, err error) {
+// WebhookBacklog implements store.Webhooks.
+func (s *WebhookStore) WebhookBacklog(ctx context.Context) (b store.WebhookBacklog, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var oldest []int64
 		if err := inState(db, store.WebhookPending).Order("id").Limit(1).Pluck("created_ms", &oldest).Error; err != nil {
@@ -297,8 +303,8 @@ func inState(db *gorm.DB, state store.WebhookState) *gorm.DB {
 	return db.Model(&webhook{}).Where("state = ?", state)
 }
 
-// DropWebhooks implements game.Webhooks. It never drops the event of a restore.
-func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error) {
+// DropWebhooks implements store.Webhooks. It never drops the event of a restore.
+func (s *WebhookStore) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error) {
 	var ids []int64
 	err = s.read(ctx, func(db *gorm.DB) (err error) {
 		if ids, err = s.pendingTurns(db, min(n, webhookBatch)); err != nil || len(ids) > 0 {
@@ -324,7 +330,7 @@ func isReminder(kind string) bool {
 
 // pendingTurns returns up to limit of the oldest pending reminders (see isReminder). No index has the type, so it scans in pages, and
 // s.turnsAfter skips the ids known to hold none. A reminder that is redelivered among those is missed, and dropped by age like a result.
-func (s *Store) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
+func (s *WebhookStore) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
 	for {
 		var rows []webhook
 		err := inState(db, store.WebhookPending).Select("id, type").Where("id > ?", s.turnsAfter.Load()).Order("id").Limit(webhookBatch).Find(&rows).Error
@@ -341,8 +347,8 @@ func (s *Store) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
 	}
 }
 
-// ExpireWebhooks implements game.Webhooks.
-func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) (deleted int, err error) {
+// ExpireWebhooks implements store.Webhooks.
+func (s *WebhookStore) ExpireWebhooks(ctx context.Context, before time.Time, keep int) (deleted int, err error) {
 	var ids []int64
 	err = s.read(ctx, func(db *gorm.DB) error {
 		var newest []int64
@@ -387,8 +393,8 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 	return deleted, webhookError(err)
 }
 
-// RedeliverWebhooks implements game.Webhooks.
-func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f store.WebhookFilter, after uint64) (queued int, next uint64, err error) {
+// RedeliverWebhooks implements store.Webhooks.
+func (s *WebhookStore) RedeliverWebhooks(ctx context.Context, now time.Time, f store.WebhookFilter, after uint64) (queued int, next uint64, err error) {
 	limit := min(cmp.Or(f.Limit, webhookBatch), webhookBatch)
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		query, id := tx.Select("id, created_ms"), "id"

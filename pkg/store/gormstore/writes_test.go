@@ -39,7 +39,7 @@ func writes() []call {
 		return store.HandResult{Key: key, Players: ids{2}, Names: []string{"bo"}, Scores: []int64{0}, Finished: now}
 	}
 	inventory := lookUp(func(ctx context.Context, s *gormstore.Store) any {
-		v, _ := s.Inventory(ctx, 2, "duel")
+		v, _ := s.Inventories.Inventory(ctx, 2, "duel")
 		v.JSON = append(v.JSON, ' ')
 		return v
 	})
@@ -125,7 +125,7 @@ func writes() []call {
 		{"FinishMatch", "c", store.MatchResult{Match: 8, Ended: now, Players: ids{1, 2}}},
 		{"SeeMatch", 1, 8},
 		{"FenceTable", "c", 9, true},
-		{"Void", "c", 10},
+		{"VoidRound", store.VoidedRound{Cluster: "c", Table: 10}},
 		{"RecordStays", "c", arrival(11)},
 		{"VoidRound", store.VoidedRound{Cluster: "c", Table: 11}},
 		{"RecordStays", "c", arrival(12)},

@@ -36,7 +36,7 @@ func weigh(value int64, reached time.Time) float64 {
 // valueOf extracts the value from a result of weigh.
 func valueOf(weight float64) int64 { return int64(math.Floor(weight)) }
 
-// Mark implements game.Boards.
+// Mark implements store.Boards.
 func (s *connection) Mark(ctx context.Context) (string, error) {
 	mark, err := s.client().Get(ctx, s.prefix+markKey).Result()
 	if err != nil && !errors.Is(err, redis.Nil) {
@@ -45,7 +45,7 @@ func (s *connection) Mark(ctx context.Context) (string, error) {
 	return mark, nil
 }
 
-// Write implements game.Boards.
+// Write implements store.Boards.
 func (s *connection) Write(ctx context.Context, was, mark string, updates []store.BoardUpdate) error {
 	type board struct {
 		until   time.Time
@@ -106,7 +106,7 @@ func (s *connection) Write(ctx context.Context, was, mark string, updates []stor
 	return nil
 }
 
-// Clear implements game.Boards.
+// Clear implements store.Boards.
 func (s *connection) Clear(ctx context.Context, mark string) error {
 	names, err := s.client().ZRange(ctx, s.prefix+namesKey, 0, -1).Result()
 	if err == nil {
@@ -126,7 +126,7 @@ func (s *connection) Clear(ctx context.Context, mark string) error {
 	return nil
 }
 
-// Page implements game.Boards.
+// Page implements store.Boards.
 func (s *connection) Page(ctx context.Context, board string, player game.PlayerID, from, limit, around int64) (page store.BoardPage, err error) {
 	key, member := s.prefix+boardKey+board, strconv.FormatUint(uint64(player), 10)
 	var mark *redis.StringCmd
@@ -166,7 +166,7 @@ func (s *connection) Page(ctx context.Context, board string, player game.PlayerI
 	return page, nil
 }
 
-// Among implements game.Boards.
+// Among implements store.Boards.
 func (s *connection) Among(ctx context.Context, board string, players []game.PlayerID) (places []store.Place, err error) {
 	key := s.prefix + boardKey + board
 	ranks, weights := make([]*redis.IntCmd, len(players)), make([]*redis.FloatCmd, len(players))

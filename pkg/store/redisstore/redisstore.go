@@ -3,7 +3,7 @@
 //	store, err := redisstore.Open(redisstore.Config{URL: "redis://127.0.0.1:6379", PasswordFile: file, Cluster: id})
 //	defer store.Close()
 //	store.Monitor(log) // follows a switchover, and reports problems in Stats
-//	err = store.Write(ctx, was, mark, updates) // game.Boards
+//	err = store.Write(ctx, was, mark, updates) // store.Boards
 //
 // Open does not connect. While the server is down, calls fail within their timeout; reconnection is automatic. All keys of one
 // Teahouse cluster carry its ID in braces, so they share a hash slot and one transaction can write them. Packages that choose
@@ -68,7 +68,6 @@ type commands interface {
 	Close() error
 	Stats() Stats
 	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
-	Try(ctx context.Context, key string, within time.Duration) (int64, error)
 	Forget(ctx context.Context, key string) error
 }
 

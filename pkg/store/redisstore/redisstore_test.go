@@ -106,19 +106,6 @@ func TestRedisCluster(t *testing.T) {
 
 func testBoards(t *testing.T, s *Store) {
 	ctx := t.Context()
-	for i, want := range []int64{1, 2, 1} {
-		if i == 2 {
-			if err := s.Forget(ctx, "ann"); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if n, err := s.Try(ctx, "ann", time.Hour); err != nil || n != want {
-			t.Errorf("try %d is the %dth, %v", i+1, n, err)
-		}
-	}
-	if left := inner(s).client().TTL(ctx, inner(s).prefix+triesKey+"ann").Val(); left <= 0 || left > time.Hour {
-		t.Errorf("tries are forgotten after %v", left)
-	}
 	at := time.Unix(1_800_000_000, 0)
 	page := func(board string, player game.PlayerID, from, limit, around int64) (numbers []int64, players []game.PlayerID, p store.BoardPage) {
 		t.Helper()

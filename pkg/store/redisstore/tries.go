@@ -7,10 +7,7 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-const (
-	triesKey  = "tries:"
-	bucketKey = "bucket:"
-)
+const bucketKey = "bucket:"
 
 // take is a token bucket whose only state is the key's time to live: the time until the bucket is full again.
 // It therefore depends on no node's clock.
@@ -29,23 +26,9 @@ func (s *connection) Take(ctx context.Context, key string, burst int, interval t
 	return ok, nil
 }
 
-// Try increments the counter key and returns its new value. The counter expires within after its first increment.
-func (s *connection) Try(ctx context.Context, key string, within time.Duration) (int64, error) {
-	var n *redis.IntCmd
-	_, err := s.client().TxPipelined(ctx, func(p redis.Pipeliner) error {
-		p.SetNX(ctx, s.prefix+triesKey+key, 0, within)
-		n = p.Incr(ctx, s.prefix+triesKey+key)
-		return nil
-	})
-	if err != nil {
-		return 0, s.failed(err)
-	}
-	return n.Val(), nil
-}
-
-// Forget resets key's counter and token bucket.
+// Forget resets key's token bucket.
 func (s *connection) Forget(ctx context.Context, key string) error {
-	if err := s.client().Del(ctx, s.prefix+triesKey+key, s.prefix+bucketKey+key).Err(); err != nil {
+	if err := s.client().Del(ctx, s.prefix+bucketKey+key).Err(); err != nil {
 		return s.failed(err)
 	}
 	return nil

@@ -273,8 +273,8 @@ func (c *Crowd) Audit(dsn string) (repeats int) {
 	defer store.Close()
 	var settled, purchases, resignations, exits int
 	for _, p := range c.players {
-		hands, listed := store.Hands(ctx, p.Player(), 0, 1000)
-		stored, read := store.Inventory(ctx, p.Player(), "duel")
+		hands, listed := store.Results.Hands(ctx, p.Player(), 0, 1000)
+		stored, read := store.Inventories.Inventory(ctx, p.Player(), "duel")
 		var own Wallet
 		if err := errors.Join(listed, read, json.Unmarshal(stored.JSON, &own)); err != nil {
 			t.Fatal(err)

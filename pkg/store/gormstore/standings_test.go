@@ -1,4 +1,4 @@
-package storetest
+package gormstore_test
 
 import (
 	"errors"
@@ -13,7 +13,7 @@ import (
 )
 
 // testStandings: each hand updates the standings, and Changed lists an affected player until Shown acknowledges the change.
-func testStandings(t *testing.T, open Opener) {
+func testStandings(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	const day = 24 * time.Hour
 	today := int(finished.Unix() / int64(day/time.Second))
@@ -40,7 +40,7 @@ func testStandings(t *testing.T, open Opener) {
 	play("b", finished.Add(time.Minute), true, false)
 	play("b", finished.Add(time.Hour), false, true)
 
-	changed, err := s.Changed(ctx, 2)
+	changed, err := s.Standings.Changed(ctx, 2)
 	if err != nil || len(changed) != 2 || changed[0].Player != 1 || changed[1].Player != 2 {
 		t.Fatalf("changed %+v, %v", changed, err)
 	}
@@ -48,20 +48,20 @@ func testStandings(t *testing.T, open Opener) {
 	even = true
 	play("b", finished.Add(2*time.Minute), false, false) // a score of 0 keeps the time at which the total was reached
 	even = false
-	if err := s.Shown(ctx, changed); err != nil {
+	if err := s.Standings.Shown(ctx, changed); err != nil {
 		t.Fatal(err)
 	}
-	if changed, err = s.Changed(ctx, 9); err != nil || len(changed) != 3 {
+	if changed, err = s.Standings.Changed(ctx, 9); err != nil || len(changed) != 3 {
 		t.Errorf("who plays while he is shown is forgotten: %+v, %v", changed, err)
 	}
-	if err := s.Shown(ctx, changed[1:]); err != nil {
+	if err := s.Standings.Shown(ctx, changed[1:]); err != nil {
 		t.Fatal(err)
 	}
-	if changed, err = s.Changed(ctx, 9); err != nil || len(changed) != 1 || changed[0].Player != 1 {
+	if changed, err = s.Standings.Changed(ctx, 9); err != nil || len(changed) != 1 || changed[0].Player != 1 {
 		t.Errorf("left: %+v, %v", changed, err)
 	}
 
-	all, err := open().Standings(ctx, []game.PlayerID{1, 99}, today-1)
+	all, err := open().Standings.Standings(ctx, []game.PlayerID{1, 99}, today-1)
 	if err != nil || len(all) != 1 || all[0].Player != 1 {
 		t.Fatalf("standings %+v, %v", all, err)
 	}
@@ -81,11 +81,11 @@ func testStandings(t *testing.T, open Opener) {
 		t.Errorf("got\n%q, want\n%q", got, want)
 	}
 
-	players, err := s.Ranked(ctx, 1, 1)
+	players, err := s.Standings.Ranked(ctx, 1, 1)
 	if err != nil || !slices.Equal(players, []game.PlayerID{2}) {
 		t.Errorf("ranked %v, %v", players, err)
 	}
-	names, err := s.Names(ctx, []game.PlayerID{2, 99})
+	names, err := s.Standings.Names(ctx, []game.PlayerID{2, 99})
 	if err != nil || len(names) != 1 || names[2] != "player 2" {
 		t.Errorf("names %v, %v", names, err)
 	}
@@ -93,7 +93,7 @@ func testStandings(t *testing.T, open Opener) {
 
 // testLoadTestStandings: a load test's hand is stored once. It counts for the test's guests if they are among themselves, and never
 // for another player.
-func testLoadTestStandings(t *testing.T, open Opener) {
+func testLoadTestStandings(t *testing.T, open handles) {
 	s := open()
 	for i, c := range []struct {
 		queue         string
@@ -113,7 +113,7 @@ func testLoadTestStandings(t *testing.T, open Opener) {
 		mustSettle(t, s, r)
 		mustSettle(t, s, r)
 		for seat, id := range players {
-			p, err := s.Profile(t.Context(), id)
+			p, err := s.Results.Profile(t.Context(), id)
 			if errors.Is(err, store.ErrNotFound) && c.hands == 0 {
 				continue
 			}
@@ -122,10 +122,10 @@ func testLoadTestStandings(t *testing.T, open Opener) {
 				t.Errorf("%+v: seat %d has the profile %+v, %v", c, seat, p, err)
 			}
 		}
-		if all, err := s.Standings(t.Context(), players, 0); err != nil || len(all) != c.listed {
+		if all, err := s.Standings.Standings(t.Context(), players, 0); err != nil || len(all) != c.listed {
 			t.Errorf("%+v: standings %+v, %v", c, all, err)
 		}
-		if _, err := s.Archive(t.Context(), r.Key, first); err != nil {
+		if _, err := s.Results.Archive(t.Context(), r.Key, first); err != nil {
 			t.Errorf("%+v: the record: %v", c, err)
 		}
 	}

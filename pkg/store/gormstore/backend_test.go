@@ -1,8 +1,7 @@
-package storetest
+package gormstore_test
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -18,18 +17,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// optional asserts s to an interface that Store does not include, and skips the test if s lacks it.
-func optional[Contract any](t *testing.T, s Store) Contract {
-	c, ok := s.(Contract)
-	if !ok {
-		t.Skipf("the store does not implement %v", reflect.TypeFor[Contract]())
-	}
-	return c
-}
-
-func testExternalLogins(t *testing.T, open Opener) {
+func testExternalLogins(t *testing.T, open handles) {
 	ctx, s := t.Context(), open()
-	logins := optional[store.ExternalLogins](t, s)
+	logins := s.Accounts
 	user := func(subject string) store.ExternalLogin {
 		return store.ExternalLogin{Issuer: "https://id.example", Subject: subject}
 	}
@@ -53,7 +43,7 @@ func testExternalLogins(t *testing.T, open Opener) {
 	}
 
 	expect("a second account for a subject", logins.RegisterExternal(ctx, account(5), user("ann")), store.ErrLinked)
-	_, err := s.Account(ctx, 5)
+	_, err := s.Accounts.Account(ctx, 5)
 	expect("the account of a failed registration", err, store.ErrNotFound)
 	taken := account(5)
 	taken.Key = "p1"
@@ -62,43 +52,34 @@ func testExternalLogins(t *testing.T, open Opener) {
 	expect("a second subject for an account", logins.LinkExternal(ctx, 1, user("bo")), store.ErrLinked)
 	expect("a subject of another issuer", logins.LinkExternal(ctx, 4, user("bo")), nil)
 
-	expect("delete", s.Delete(ctx, 2, "deleted"), nil)
+	expect("delete", s.Accounts.Delete(ctx, 2, "deleted"), nil)
 	subjects, err := logins.Subjects(ctx, "https://id.example", []game.PlayerID{0, 1, 2, 4, 9})
 	if want := map[game.PlayerID]string{1: "ann", 4: "bo"}; err != nil || !maps.Equal(subjects, want) {
 		t.Errorf("subjects %v, %v; want %v", subjects, err, want)
 	}
 	expect("registering after deletion", logins.RegisterExternal(ctx, account(6), user("Ann")), nil)
 
-	if guests, ok := logins.(interface {
-		ExternalGuest(context.Context, store.ExternalLogin) (store.Account, error)
-		LinkGuest(context.Context, game.PlayerID, store.ExternalLogin) error
-	}); ok {
-		expect("linking a guest", guests.LinkGuest(ctx, 7, user("anonymous")), nil)
-		expect("a second guest for a subject", guests.LinkGuest(ctx, 8, user("anonymous")), store.ErrLinked)
-		if a, err := guests.ExternalGuest(ctx, user("anonymous")); err != nil || a.Player != 7 {
-			t.Errorf("the guest is %d, %v", a.Player, err)
-		}
-		expect("the guest's account", logins.RegisterExternal(ctx, account(7), user("anonymous")), nil)
-		_, err := guests.ExternalGuest(ctx, user("anonymous"))
-		expect("the guest of a user with an account", err, store.ErrNotFound)
-		expect("a second account for a player", logins.RegisterExternal(ctx, account(7), user("other")), store.ErrHasAccount)
-		_, err = logins.External(ctx, user("anonymous"))
-		expect("the first subject after that", err, nil)
-		expect("an alias, which is no issuer", logins.LinkExternal(ctx, 7, store.ExternalLogin{Subject: "https://id.example#oid"}), nil)
+	expect("linking a guest", logins.LinkGuest(ctx, 7, user("anonymous")), nil)
+	expect("a second guest for a subject", logins.LinkGuest(ctx, 8, user("anonymous")), store.ErrLinked)
+	if a, err := logins.ExternalGuest(ctx, user("anonymous")); err != nil || a.Player != 7 {
+		t.Errorf("the guest is %d, %v", a.Player, err)
 	}
+	expect("the guest's account", logins.RegisterExternal(ctx, account(7), user("anonymous")), nil)
+	_, err = logins.ExternalGuest(ctx, user("anonymous"))
+	expect("the guest of a user with an account", err, store.ErrNotFound)
+	expect("a second account for a player", logins.RegisterExternal(ctx, account(7), user("other")), store.ErrHasAccount)
+	_, err = logins.External(ctx, user("anonymous"))
+	expect("the first subject after that", err, nil)
+	expect("an alias, which is no issuer", logins.LinkExternal(ctx, 7, store.ExternalLogin{Subject: "https://id.example#oid"}), nil)
 
-	if lister, ok := logins.(interface {
-		Issuers(context.Context) ([]string, error)
-	}); ok {
-		if got, err := lister.Issuers(ctx); err != nil || !slices.Equal(got, []string{"https://id.example", "https://id.examplea"}) {
-			t.Errorf("issuers %q, %v", got, err)
-		}
+	if got, err := logins.Issuers(ctx); err != nil || !slices.Equal(got, []string{"https://id.example", "https://id.examplea"}) {
+		t.Errorf("issuers %q, %v", got, err)
 	}
 
 	var racing sync.WaitGroup
 	errs := make([]error, 4)
 	for i := range errs {
-		other := optional[store.ExternalLogins](t, open())
+		other := open().Accounts
 		racing.Go(func() { errs[i] = other.RegisterExternal(ctx, account(game.PlayerID(10+i)), user("cy")) })
 	}
 	racing.Wait()
@@ -120,21 +101,21 @@ func eventsIn(t *testing.T, outbox store.Webhooks, state store.WebhookState) (al
 	return all
 }
 
-func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
+func testWebhooksAreWrittenOnce(t *testing.T, open handles) {
 	ctx, s := t.Context(), open()
-	outbox := optional[store.Webhooks](t, s)
-	if err := s.Settle(ctx, result(9, 1, 1, 2, 0, 4)); err != nil { // writes no event, because webhooks are not enabled yet
+	outbox := s.Webhooks
+	if err := s.Results.Settle(ctx, result(9, 1, 1, 2, 0, 4)); err != nil { // writes no event, because webhooks are not enabled yet
 		t.Fatal(err)
 	}
 	outbox.EnableWebhooks()
 	first, last := result(1, 1, 1, 2, 0, 4), result(1, 2, 1, 2, 0, 4)
 	last.Last, last.Practice, last.RoundTotals = true, true, []int64{12, -2, -4, -6}
 	for range 2 {
-		if err := errors.Join(s.Settle(ctx, first), s.Settle(ctx, last), s.Void(ctx, "c1", 1), s.Void(ctx, "c1", 2)); err != nil {
+		if err := errors.Join(s.Results.Settle(ctx, first), s.Results.Settle(ctx, last), s.Results.Void(ctx, "c1", 1), s.Results.Void(ctx, "c1", 2)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if s.Settle(ctx, result(2, 1, 1, 2, 0, 4)) == nil {
+	if s.Results.Settle(ctx, result(2, 1, 1, 2, 0, 4)) == nil {
 		t.Fatal("a hand of a void table was settled")
 	}
 	if got, want := eventsIn(t, outbox, store.WebhookPending), []string{"hand.settled 1/1", "hand.settled 1/2", "round.ended 1/2", "round.voided 2/0"}; !slices.Equal(got, want) {
@@ -154,9 +135,8 @@ func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
 }
 
 // A round's ratings are in its own pool, and reach its event and a leader that settles the round again.
-func testRatingChanges(t *testing.T, open Opener) {
+func testRatingChanges(t *testing.T, open handles) {
 	ctx, s := t.Context(), open()
-	history, rounds, standings := optional[store.RatingHistory](t, s), optional[store.Rounds](t, s), optional[store.Standings](t, s)
 	var all []store.HandResult
 	for i, pool := range []string{"", "blitz", "blitz", "blitz"} {
 		r := result(game.TableID(10+i), 1, 1, 2, 0, 4)
@@ -170,8 +150,8 @@ func testRatingChanges(t *testing.T, open Opener) {
 	}
 	var first []*store.RatingChange
 	for _, r := range all {
-		changes, err := history.RatingChanges(ctx, r.Key)
-		e, eventErr := rounds.RoundEvent(ctx, r.Key.Table)
+		changes, err := s.Results.RatingChanges(ctx, r.Key)
+		e, eventErr := s.Webhooks.RoundEvent(ctx, r.Key.Table)
 		if err != nil || eventErr != nil || changes[2] != nil {
 			t.Fatalf("table %d: %v, %v, %v", r.Key.Table, changes, err, eventErr)
 		}
@@ -187,7 +167,7 @@ func testRatingChanges(t *testing.T, open Opener) {
 	if first[0].Before != newcomer || *first[1] != *first[0] || first[2].Before != first[1].After || first[2].After <= first[2].Before || first[3] != nil {
 		t.Errorf("the winner's ratings are %v, %v, %v and %v", first[0], first[1], first[2], first[3])
 	}
-	found, err := standings.Standings(ctx, []game.PlayerID{1}, 0)
+	found, err := s.Standings.Standings(ctx, []game.PlayerID{1}, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -198,9 +178,9 @@ func testRatingChanges(t *testing.T, open Opener) {
 	}
 }
 
-func testRoundEvents(t *testing.T, open Opener) {
+func testRoundEvents(t *testing.T, open handles) {
 	ctx, s := t.Context(), open()
-	outbox, rounds := optional[store.Webhooks](t, s), optional[store.Rounds](t, s)
+	outbox := s.Webhooks
 	view := bytes.Repeat([]byte{0xff}, budget.View)
 	end := func(table game.TableID, key string) {
 		t.Helper()
@@ -209,7 +189,7 @@ func testRoundEvents(t *testing.T, open Opener) {
 		r.BackendKey, r.Ending, r.View = key, wirepb.Ending_ENDING_TIMEOUT, view
 		r.Unrated, r.LostOnTime = true, []int{2}
 		voided := store.VoidedRound{Cluster: "c1", Table: table + 1, BackendKey: key, Reason: "rain", View: []byte("{}"), JSON: true}
-		if err := errors.Join(s.Settle(ctx, r), rounds.VoidRound(ctx, voided)); err != nil {
+		if err := errors.Join(s.Results.Settle(ctx, r), s.Results.VoidRound(ctx, voided)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -217,18 +197,18 @@ func testRoundEvents(t *testing.T, open Opener) {
 	end(20, "match-7")
 	outbox.EnableWebhooks()
 	end(30, "match-7")
-	if _, err := rounds.RoundEvent(ctx, 10); !errors.Is(err, store.ErrNotFound) {
+	if _, err := s.Webhooks.RoundEvent(ctx, 10); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a table without a backend: %v", err)
 	}
 	for _, table := range []game.TableID{20, 30} {
-		e, err := rounds.RoundEvent(ctx, table)
+		e, err := s.Webhooks.RoundEvent(ctx, table)
 		if r := e.Result; err != nil || r.BackendKey != "match-7" || r.Ending != "timeout" || r.ViewFormat != store.ViewBinary || len(r.Teams) != 4 || !bytes.Equal(e.View, view) {
 			t.Errorf("table %d: %+v with a view of %d bytes, %v", table, r, len(e.View), err)
 		}
 		if e.Result.Rated || !slices.Equal(e.Result.LostOnTime, []int{2}) {
 			t.Errorf("table %d: %+v, want an unrated round that seat 2 has lost on time", table, e.Result)
 		}
-		e, err = rounds.RoundEvent(ctx, table+1)
+		e, err = s.Webhooks.RoundEvent(ctx, table+1)
 		want := store.WebhookResult{BackendKey: "match-7", Ending: "voided", Reason: "rain", ViewFormat: store.ViewJSON}
 		if err != nil || !reflect.DeepEqual(e.Result, want) || string(e.View) != "{}" {
 			t.Errorf("table %d: %+v, %v", table+1, e, err)
@@ -243,9 +223,9 @@ func testRoundEvents(t *testing.T, open Opener) {
 	}
 }
 
-func testOpenTableEvents(t *testing.T, open Opener) {
+func testOpenTableEvents(t *testing.T, open handles) {
 	ctx, s := t.Context(), open()
-	outbox, rounds, stays := optional[store.Webhooks](t, s), optional[store.Rounds](t, s), optional[store.Stays](t, s)
+	outbox := s.Webhooks
 	outbox.EnableWebhooks()
 	hand := result(10, 1, 1, 2, 3, 4)
 	hand.Drawn = true
@@ -257,7 +237,7 @@ func testOpenTableEvents(t *testing.T, open Opener) {
 	closed := store.VoidedRound{Cluster: "c1", Table: 10, Ending: wirepb.Ending_ENDING_PLAYED, Closed: &store.WebhookResult{Hand: 1}}
 	for range 2 {
 		aborted := store.VoidedRound{Cluster: "c1", Table: 11, Aborted: true}
-		if err := errors.Join(stays.RecordStays(ctx, "c1", events), rounds.VoidRound(ctx, closed), rounds.VoidRound(ctx, aborted)); err != nil {
+		if err := errors.Join(s.Results.RecordStays(ctx, "c1", events), s.Results.VoidRound(ctx, closed), s.Results.VoidRound(ctx, aborted)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -268,22 +248,22 @@ func testOpenTableEvents(t *testing.T, open Opener) {
 	if left := due[2].Result; !due[0].Result.Drawn || left.Reason != game.LeftAbsent || left.Stay.Score != -3 || !due[4].Result.Aborted {
 		t.Errorf("the events are %+v", due)
 	}
-	if e, err := rounds.RoundEvent(ctx, 10); err != nil || e.Type != store.RoundEnded || e.Result.Ending != "played" {
+	if e, err := s.Webhooks.RoundEvent(ctx, 10); err != nil || e.Type != store.RoundEnded || e.Result.Ending != "played" {
 		t.Errorf("the closed table's last event is %+v, %v", e, err)
 	}
-	if _, err := s.Archive(ctx, hand.Key, 1); err != nil {
+	if _, err := s.Results.Archive(ctx, hand.Key, 1); err != nil {
 		t.Errorf("the closed table's hand cannot be read: %v", err)
 	}
 }
 
-func testWebhookDelivery(t *testing.T, open Opener) {
+func testWebhookDelivery(t *testing.T, open handles) {
 	ctx, s := t.Context(), open()
-	outbox := optional[store.Webhooks](t, s)
+	outbox := s.Webhooks
 	outbox.EnableWebhooks()
 	for i, table := range []game.TableID{1, 10, 2, 3} {
 		r := result(table, 1, 1, 2, 3, 4)
 		r.Finished = finished.Add(time.Duration(i) * time.Second)
-		if err := s.Settle(ctx, r); err != nil {
+		if err := s.Results.Settle(ctx, r); err != nil {
 			t.Fatal(err)
 		}
 	}

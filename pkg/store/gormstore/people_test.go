@@ -1,7 +1,6 @@
-package storetest
+package gormstore_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,18 +10,13 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/pkg/store/gormstore"
 )
 
-func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...store.Friendship) {
+func wantFriends(t *testing.T, s *gormstore.Store, player game.PlayerID, want ...store.Friendship) {
 	t.Helper()
-	if got, err := s.Friends(t.Context(), player); err != nil || !slices.Equal(got, want) {
+	if got, err := s.People.Friends(t.Context(), player); err != nil || !slices.Equal(got, want) {
 		t.Errorf("friends of %d: %v, %v; want %v", player, got, err, want)
-	}
-	bulk, ok := s.(interface {
-		FriendsOf(context.Context, []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
-	})
-	if !ok {
-		return
 	}
 	var accepted []game.PlayerID
 	for _, f := range want {
@@ -30,27 +24,27 @@ func wantFriends(t *testing.T, s Store, player game.PlayerID, want ...store.Frie
 			accepted = append(accepted, f.Player)
 		}
 	}
-	if got, err := bulk.FriendsOf(t.Context(), []game.PlayerID{1, 2, player}); err != nil || !slices.Equal(got[player], accepted) {
+	if got, err := s.People.FriendsOf(t.Context(), []game.PlayerID{1, 2, player}); err != nil || !slices.Equal(got[player], accepted) {
 		t.Errorf("friends of %d, read in bulk: %v, %v; want %v", player, got[player], err, accepted)
 	}
 }
 
-func ask(t *testing.T, s Store, player, other game.PlayerID, state store.FriendState, fresh bool) {
+func ask(t *testing.T, s *gormstore.Store, player, other game.PlayerID, state store.FriendState, fresh bool) {
 	t.Helper()
-	got, news, err := s.Ask(t.Context(), player, other, 20, finished)
+	got, news, err := s.People.Ask(t.Context(), player, other, 20, finished)
 	if err != nil || got != state || news != fresh {
 		t.Errorf("%d asks %d: %v, fresh %v, %v; want %v, %v", player, other, got, news, err, state, fresh)
 	}
 }
 
-func drop(t *testing.T, s Store, player, other game.PlayerID) {
+func drop(t *testing.T, s *gormstore.Store, player, other game.PlayerID) {
 	t.Helper()
-	if err := s.Drop(t.Context(), player, other); err != nil {
+	if err := s.People.Drop(t.Context(), player, other); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func testFriends(t *testing.T, open Opener) {
+func testFriends(t *testing.T, open handles) {
 	s := open()
 	const a, b, c = 5, 2, 9
 	ask(t, s, a, b, store.AskedFriend, true)
@@ -75,13 +69,13 @@ func testFriends(t *testing.T, open Opener) {
 	wantFriends(t, s, a)
 	wantFriends(t, s, b)
 	for _, other := range []game.PlayerID{0, a} {
-		if _, _, err := s.Ask(t.Context(), a, other, 20, finished); err == nil {
+		if _, _, err := s.People.Ask(t.Context(), a, other, 20, finished); err == nil {
 			t.Errorf("%d asks %d", a, other)
 		}
 	}
 }
 
-func testFriendsFull(t *testing.T, open Opener) {
+func testFriendsFull(t *testing.T, open handles) {
 	s := open()
 	for other := range game.PlayerID(20) {
 		ask(t, s, 1, 100+other, store.AskedFriend, true)
@@ -96,10 +90,10 @@ func testFriendsFull(t *testing.T, open Opener) {
 		ask(t, s, 101+other, 1, store.Friends, true)
 	}
 	ask(t, s, 200, 1, store.Friends, true)
-	if friends, err := s.Friends(t.Context(), 1); err != nil || len(friends) != 20 {
+	if friends, err := s.People.Friends(t.Context(), 1); err != nil || len(friends) != 20 {
 		t.Errorf("%d friends, %v", len(friends), err)
 	}
-	if _, _, err := s.Ask(t.Context(), 1, 201, 20, finished); !errors.Is(err, store.ErrFull) {
+	if _, _, err := s.People.Ask(t.Context(), 1, 201, 20, finished); !errors.Is(err, store.ErrFull) {
 		t.Errorf("one too many: %v", err)
 	}
 
@@ -107,20 +101,20 @@ func testFriendsFull(t *testing.T, open Opener) {
 	for other := range game.PlayerID(8) {
 		ask(t, s, 300+other, 2, store.AskedFriend, other < 5)
 	}
-	if friends, err := s.Friends(t.Context(), 2); err != nil || len(friends) != 5 {
+	if friends, err := s.People.Friends(t.Context(), 2); err != nil || len(friends) != 5 {
 		t.Errorf("%v, %v", friends, err)
 	}
 }
 
 // Two players repeatedly ask each other at the same time. Both end up as friends.
-func testFriendsAtOnce(t *testing.T, open Opener) {
+func testFriendsAtOnce(t *testing.T, open handles) {
 	s := open()
 	for round := range game.PlayerID(8) {
 		a, b := 2*round+1, 2*round+2
 		var both sync.WaitGroup
 		for _, p := range [][2]game.PlayerID{{a, b}, {b, a}} {
 			both.Go(func() {
-				if _, _, err := s.Ask(t.Context(), p[0], p[1], 20, finished); err != nil {
+				if _, _, err := s.People.Ask(t.Context(), p[0], p[1], 20, finished); err != nil {
 					t.Error(err)
 				}
 			})
@@ -131,11 +125,11 @@ func testFriendsAtOnce(t *testing.T, open Opener) {
 	}
 }
 
-func testBlocks(t *testing.T, open Opener) {
+func testBlocks(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	block := func(player, other game.PlayerID, on bool) {
 		t.Helper()
-		if err := s.Block(ctx, player, other, on, 2, finished); err != nil {
+		if err := s.People.Block(ctx, player, other, on, 2, finished); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -146,78 +140,74 @@ func testBlocks(t *testing.T, open Opener) {
 	wantFriends(t, s, 1)
 	wantFriends(t, s, 2)
 	ask(t, s, 2, 1, store.AskedFriend, false)
-	if _, _, err := s.Ask(ctx, 1, 2, 9, finished); !errors.Is(err, store.ErrBlocked) {
+	if _, _, err := s.People.Ask(ctx, 1, 2, 9, finished); !errors.Is(err, store.ErrBlocked) {
 		t.Errorf("a request to a blocked player: %v", err)
 	}
 	wantFriends(t, s, 1)
 	wantFriends(t, s, 2, store.Friendship{Player: 1, State: store.AskedFriend})
 
 	block(1, 3, true)
-	if err := s.Block(ctx, 1, 4, true, 2, finished); !errors.Is(err, store.ErrFull) {
+	if err := s.People.Block(ctx, 1, 4, true, 2, finished); !errors.Is(err, store.ErrFull) {
 		t.Errorf("one too many: %v", err)
 	}
-	if got, err := s.Blocked(ctx, 1); err != nil || fmt.Sprint(got) != "[2 3]" {
+	if got, err := s.People.Blocked(ctx, 1); err != nil || fmt.Sprint(got) != "[2 3]" {
 		t.Errorf("blocked: %v, %v", got, err)
 	}
-	if paged, ok := s.(interface {
-		BlocksAfter(context.Context, store.Block, int) ([]store.Block, error)
-	}); ok {
-		block(5, 1, true)
-		block(6, 1, true)
-		for after, want := range map[store.Block]string{store.FirstBlock: "[{1 2} {1 3}]", {Player: 1, Other: 2}: "[{1 3} {5 1}]", {Player: 6, Other: 1}: "[]"} {
-			if got, err := paged.BlocksAfter(ctx, after, 2); err != nil || fmt.Sprint(got) != want {
-				t.Errorf("after %v: %v, %v", after, got, err)
-			}
+	block(5, 1, true)
+	block(6, 1, true)
+	for after, want := range map[store.Block]string{store.FirstBlock: "[{1 2} {1 3}]", {Player: 1, Other: 2}: "[{1 3} {5 1}]", {Player: 6, Other: 1}: "[]"} {
+		if got, err := s.People.BlocksAfter(ctx, after, 2); err != nil || fmt.Sprint(got) != want {
+			t.Errorf("after %v: %v, %v", after, got, err)
 		}
 	}
 	block(1, 2, false)
 	ask(t, s, 1, 2, store.Friends, true) // 2's earlier request is still open
-	if err := s.Block(ctx, 1, 1, true, 9, finished); err == nil {
+	if err := s.People.Block(ctx, 1, 1, true, 9, finished); err == nil {
 		t.Error("1 blocks himself")
 	}
 }
 
-func testForgottenPeople(t *testing.T, open Opener) {
+func testForgottenPeople(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	account := store.Account{Player: 1, Name: "gone", Key: "gone", Created: finished}
-	if err := s.Register(ctx, account); err != nil {
+	if err := s.Accounts.Register(ctx, account); err != nil {
 		t.Fatal(err)
 	}
 	ask(t, s, 1, 2, store.AskedFriend, true)
 	ask(t, s, 2, 1, store.Friends, true)
 	ask(t, s, 2, 3, store.AskedFriend, true)
 	for _, p := range [][2]game.PlayerID{{1, 4}, {4, 1}, {4, 5}} {
-		if err := s.Block(ctx, p[0], p[1], true, 9, finished); err != nil {
+		if err := s.People.Block(ctx, p[0], p[1], true, 9, finished); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := s.Say(ctx, []store.Line{line(1, 0, 1, "a"), line(2, 0, 1, "b")}); err != nil {
+	if _, err := s.Chat.Say(ctx, []store.Line{line(1, 0, 1, "a"), line(2, 0, 1, "b")}); err != nil {
 		t.Fatal(err)
 	}
-	if names, err := s.Names(ctx, []game.PlayerID{1, 2}); err != nil || len(names) != 1 || names[1] != "gone" {
+	if names, err := s.Standings.Names(ctx, []game.PlayerID{1, 2}); err != nil || len(names) != 1 || names[1] != "gone" {
 		t.Errorf("names: %v, %v", names, err)
 	}
-	if err := s.Delete(ctx, 1, "deleted"); err != nil {
+	if err := s.Accounts.Delete(ctx, 1, "deleted"); err != nil {
 		t.Fatal(err)
 	}
 	wantFriends(t, s, 1)
 	wantFriends(t, s, 2, store.Friendship{Player: 3, State: store.AskedFriend})
-	if got, err := s.Blocked(ctx, 4); err != nil || fmt.Sprint(got) != "[5]" {
+	if got, err := s.People.Blocked(ctx, 4); err != nil || fmt.Sprint(got) != "[5]" {
 		t.Errorf("blocked: %v, %v", got, err)
 	}
-	lines, _, err := s.Lines(ctx, 2, 0, 0, 0, 9)
+	lines, _, err := s.Chat.Lines(ctx, 2, 0, 0, 0, 9)
 	if err != nil || len(lines) != 2 || lines[0].Name != "deleted" || lines[1].Name != "player 2" {
 		t.Errorf("%+v, %v", lines, err)
 	}
 }
 
-func testNews(t *testing.T, open Opener) {
+func testNews(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	first := store.Announcement{En: "tea is ready", Zh: "茶好了", At: finished, AtLogin: true}
 	second := store.Announcement{En: "short", At: finished, Until: finished.Add(time.Minute)}
 	for _, a := range []*store.Announcement{&first, &second} {
 		var err error
-		if *a, err = s.Announce(ctx, *a); err != nil || a.ID == 0 {
+		if *a, err = s.People.Announce(ctx, *a); err != nil || a.ID == 0 {
 			t.Fatalf("%+v, %v", a, err)
 		}
 	}
@@ -230,7 +220,7 @@ func testNews(t *testing.T, open Opener) {
 		{0, 1, []store.Announcement{second}},
 		{time.Minute, 9, []store.Announcement{first}},
 	} {
-		if got, err := s.News(ctx, finished.Add(c.after), c.limit); err != nil || !slices.Equal(got, c.want) {
+		if got, err := s.People.News(ctx, finished.Add(c.after), c.limit); err != nil || !slices.Equal(got, c.want) {
 			t.Errorf("after %v: %+v, %v", c.after, got, err)
 		}
 	}

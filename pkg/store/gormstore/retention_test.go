@@ -1,4 +1,4 @@
-package storetest
+package gormstore_test
 
 import (
 	"errors"
@@ -12,7 +12,7 @@ import (
 )
 
 // testRetention lets a hundred days pass. Expired data is deleted in batches, repetition is harmless, and other players' data stays.
-func testRetention(t *testing.T, open Opener) {
+func testRetention(t *testing.T, open handles) {
 	const day = 24 * time.Hour
 	s, ctx := open(), t.Context()
 	late := finished.Add(100 * day)
@@ -28,35 +28,35 @@ func testRetention(t *testing.T, open Opener) {
 	recent := play(3, late, 1, 3, 0, 0)
 	account := someone(1, "Ann")
 	account.Logins = []store.Login{{Family: 7, Since: finished}, {Family: 8, Since: late}}
-	_, _, asked := s.Ask(ctx, 5, 1, 10, finished)
-	_, said := s.Say(ctx, []store.Line{{Player: 4, Text: "old", At: finished, Key: 1}, {Player: 4, Text: "same moment", At: finished, Key: 2}, {Player: 3, Text: "new", At: late, Key: 3}})
-	_, gone := s.Announce(ctx, store.Announcement{En: "old", At: finished, Until: finished.Add(day)})
-	_, stays := s.Announce(ctx, store.Announcement{En: "for good", At: finished})
+	_, _, asked := s.People.Ask(ctx, 5, 1, 10, finished)
+	_, said := s.Chat.Say(ctx, []store.Line{{Player: 4, Text: "old", At: finished, Key: 1}, {Player: 4, Text: "same moment", At: finished, Key: 2}, {Player: 3, Text: "new", At: late, Key: 3}})
+	_, gone := s.People.Announce(ctx, store.Announcement{En: "old", At: finished, Until: finished.Add(day)})
+	_, stays := s.People.Announce(ctx, store.Announcement{En: "for good", At: finished})
 	err := errors.Join(
-		s.Register(ctx, account), asked, said, gone, stays, s.Mute(ctx, 4, finished), s.Mute(ctx, 3, late.Add(day)),
-		s.Report(ctx, store.Report{Cluster: "c1", By: 1, About: 3, At: finished}), s.Report(ctx, store.Report{Cluster: "c1", By: 2, About: 3, At: late}),
-		s.Note(ctx, store.Deed{Cluster: "c1", At: finished}), s.Note(ctx, store.Deed{Cluster: "c1", At: late}),
-		s.Complain(ctx, store.Complaint{By: 1, Number: 1, At: finished}), s.Complain(ctx, store.Complaint{By: 1, Number: 3, At: late}),
+		s.Accounts.Register(ctx, account), asked, said, gone, stays, s.Chat.Mute(ctx, 4, finished), s.Chat.Mute(ctx, 3, late.Add(day)),
+		s.Moderation.Report(ctx, store.Report{Cluster: "c1", By: 1, About: 3, At: finished}), s.Moderation.Report(ctx, store.Report{Cluster: "c1", By: 2, About: 3, At: late}),
+		s.Audit.Note(ctx, store.Deed{Cluster: "c1", At: finished}), s.Audit.Note(ctx, store.Deed{Cluster: "c1", At: late}),
+		s.Chat.Complain(ctx, store.Complaint{By: 1, Number: 1, At: finished}), s.Chat.Complain(ctx, store.Complaint{By: 1, Number: 3, At: late}),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Change(ctx, 1, finished.Add(-store.NameKept), func(a *store.Account) error { a.Name, a.Key = "Bo", "bo"; return nil }); err != nil {
+	if _, err := s.Accounts.Change(ctx, 1, finished.Add(-store.NameKept), func(a *store.Account) error { a.Name, a.Key = "Bo", "bo"; return nil }); err != nil {
 		t.Fatal(err)
 	}
-	changed, err := s.Changed(ctx, 9)
-	if err := errors.Join(err, s.Shown(ctx, changed)); err != nil {
+	changed, err := s.Standings.Changed(ctx, 9)
+	if err := errors.Join(err, s.Standings.Shown(ctx, changed)); err != nil {
 		t.Fatal(err)
 	}
 	seen := func() (all []any) {
 		for _, player := range []game.PlayerID{1, 2, 3} {
-			p, err := s.Profile(ctx, player)
+			p, err := s.Results.Profile(ctx, player)
 			if err != nil {
 				t.Fatal(err)
 			}
 			all = append(all, p)
 		}
-		standings, err := s.Standings(ctx, []game.PlayerID{1, 2, 3}, int(late.Unix()/int64(day/time.Second))-40)
+		standings, err := s.Standings.Standings(ctx, []game.PlayerID{1, 2, 3}, int(late.Unix()/int64(day/time.Second))-40)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -78,7 +78,7 @@ func testRetention(t *testing.T, open Opener) {
 	for _, what := range order {
 		for i, n := range []int64{want[what], want[what], 0} {
 			e := store.Expiry{What: what, Before: late.Add(-50 * day), Limit: 1, DryRun: i == 0, Known: func(id game.PlayerID) bool { return id == 2 }}
-			if got := expire(t, s, e); got != n {
+			if got := expire(t, s.Retention, e); got != n {
 				t.Errorf("%s, time %d: %d go, want %d", what, i, got, n)
 			}
 		}
@@ -87,33 +87,33 @@ func testRetention(t *testing.T, open Opener) {
 		t.Errorf("others have %+v, had %+v", after, before)
 	}
 
-	left, _, err := s.Lines(ctx, 1, 0, 0, 0, 9)
+	left, _, err := s.Chat.Lines(ctx, 1, 0, 0, 0, 9)
 	if err != nil || len(left) != 1 || left[0].Text != "new" || left[0].Number != 3 {
 		t.Errorf("lines %+v, %v", left, err)
 	}
 	for what, got := range map[string]any{
-		"archive of an old hand": second(s.Archive(ctx, old.Key, 1)), "guest": second(s.Profile(ctx, 4)), "guest with friends": second(s.Profile(ctx, 5)),
+		"archive of an old hand": second(s.Results.Archive(ctx, old.Key, 1)), "guest": second(s.Results.Profile(ctx, 4)), "guest with friends": second(s.Results.Profile(ctx, 5)),
 	} {
 		if err, _ := got.(error); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("%s is there: %v", what, err)
 		}
 	}
-	friends, err1 := s.Friends(ctx, 1)
-	_, err2 := s.Archive(ctx, recent.Key, 1)
-	hands, err3 := s.Hands(ctx, 1, 0, 9)
-	a, err4 := s.Account(ctx, 1)
-	deeds, err5 := s.Noted(ctx, "c1", 0, 9)
-	reports, err6 := s.Reported(ctx, 3)
-	news, err7 := s.News(ctx, finished, 9)
+	friends, err1 := s.People.Friends(ctx, 1)
+	_, err2 := s.Results.Archive(ctx, recent.Key, 1)
+	hands, err3 := s.Results.Hands(ctx, 1, 0, 9)
+	a, err4 := s.Accounts.Account(ctx, 1)
+	deeds, err5 := s.Audit.Noted(ctx, "c1", 0, 9)
+	reports, err6 := s.Moderation.Reported(ctx, 3)
+	news, err7 := s.People.News(ctx, finished, 9)
 	got := fmt.Sprint(len(friends), len(hands), a.Logins, len(deeds), len(reports), len(news), errors.Join(err1, err2, err3, err4, err5, err6, err7))
 	if wanted := fmt.Sprint(0, 1, account.Logins[1:], 1, 1, 1, nil); got != wanted {
 		t.Errorf("left: %s, want %s", got, wanted)
 	}
 	// The deleted guests are queued for removal from the leaderboards.
-	if changed, err := s.Changed(ctx, 9); err != nil || !reflect.DeepEqual(changed, []store.Changed{{Player: 4}, {Player: 5}}) {
+	if changed, err := s.Standings.Changed(ctx, 9); err != nil || !reflect.DeepEqual(changed, []store.Changed{{Player: 4}, {Player: 5}}) {
 		t.Errorf("changed: %+v, %v", changed, err)
 	}
-	if err := s.Register(ctx, someone(8, "Ann")); err != nil {
+	if err := s.Accounts.Register(ctx, someone(8, "Ann")); err != nil {
 		t.Errorf("a name that was kept back: %v", err)
 	}
 }
@@ -121,26 +121,26 @@ func testRetention(t *testing.T, open Opener) {
 func second[A, B any](_ A, b B) B { return b }
 
 // A replaced leader can delete nothing, and an unknown kind of data is never deleted.
-func testReplaced(t *testing.T, open Opener) {
+func testReplaced(t *testing.T, open handles) {
 	s, other, ctx := open(), open(), t.Context()
-	if err := s.Note(ctx, store.Deed{Cluster: "c1", At: finished}); err != nil {
+	if err := s.Audit.Note(ctx, store.Deed{Cluster: "c1", At: finished}); err != nil {
 		t.Fatal(err)
 	}
 	e := store.Expiry{What: store.OldDeeds, Before: finished.Add(time.Hour), Limit: 9, Term: 3}
-	if err := errors.Join(s.Reign(ctx, 3), other.Reign(ctx, 4)); err != nil {
+	if err := errors.Join(s.Retention.Reign(ctx, 3), other.Retention.Reign(ctx, 4)); err != nil {
 		t.Fatal(err)
 	}
-	_, err := s.Expire(ctx, e)
+	_, err := s.Retention.Expire(ctx, e)
 	wantError(t, "an old term deletes", err, store.ErrReplaced)
-	wantError(t, "an old term again", s.Reign(ctx, 3), store.ErrReplaced)
-	if deeds, err := s.Noted(ctx, "c1", 0, 9); err != nil || len(deeds) != 1 {
+	wantError(t, "an old term again", s.Retention.Reign(ctx, 3), store.ErrReplaced)
+	if deeds, err := s.Audit.Noted(ctx, "c1", 0, 9); err != nil || len(deeds) != 1 {
 		t.Errorf("left: %+v, %v", deeds, err)
 	}
 	e.Term = 4
-	if out, err := other.Expire(ctx, e); err != nil || out.Gone != 1 {
+	if out, err := other.Retention.Expire(ctx, e); err != nil || out.Gone != 1 {
 		t.Errorf("the new one: %+v, %v", out, err)
 	}
-	if e.What = "players"; second(s.Expire(ctx, e)) == nil {
+	if e.What = "players"; second(s.Retention.Expire(ctx, e)) == nil {
 		t.Error("players are deleted")
 	}
 }
@@ -161,10 +161,10 @@ func expire(t *testing.T, s store.Retention, e store.Expiry) (n int64) {
 }
 
 // A conversation expires once both players are inactive and its messages are gone. It can then start again.
-func testOldTalks(t *testing.T, open Opener) {
+func testOldTalks(t *testing.T, open handles) {
 	s, ctx, late := open(), t.Context(), finished.Add(time.Hour)
 	whisper := func(from, to game.PlayerID, at time.Time) uint64 {
-		l, _, err := s.Whisper(ctx, store.Line{Player: from, To: to, Text: "hi", At: at, Key: uint64(at.Unix())})
+		l, _, err := s.Chat.Whisper(ctx, store.Line{Player: from, To: to, Text: "hi", At: at, Key: uint64(at.Unix())})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -172,30 +172,30 @@ func testOldTalks(t *testing.T, open Opener) {
 	}
 	whisper(2, 1, finished)
 	whisper(1, 3, finished)
-	if err := errors.Join(s.Block(ctx, 1, 3, true, 9, late), second(s.Say(ctx, []store.Line{{Player: 1, Text: "hi", At: finished}}))); err != nil {
+	if err := errors.Join(s.People.Block(ctx, 1, 3, true, 9, late), second(s.Chat.Say(ctx, []store.Line{{Player: 1, Text: "hi", At: finished}}))); err != nil {
 		t.Fatal(err)
 	}
 	whisper(3, 1, late) // 1 has blocked 3, so only 3's side of the conversation records this
 	talks := store.Expiry{What: store.OldTalks, Before: late, Limit: 1}
-	if n := expire(t, s, talks); n != 0 {
+	if n := expire(t, s.Retention, talks); n != 0 {
 		t.Errorf("%d talks go that have lines", n)
 	}
-	expire(t, s, store.Expiry{What: store.OldLines, Before: late.Add(time.Hour), Limit: 9})
+	expire(t, s.Retention, store.Expiry{What: store.OldLines, Before: late.Add(time.Hour), Limit: 9})
 	for i, want := range []int64{1, 1, 0} {
 		talks.DryRun = i == 0
-		if n := expire(t, s, talks); n != want {
+		if n := expire(t, s.Retention, talks); n != want {
 			t.Errorf("time %d: %d go, want %d", i, n, want)
 		}
 	}
 	for player, want := range map[game.PlayerID]int{1: 1, 2: 0, 3: 1} {
-		if left, err := s.Talks(ctx, player, store.Talk{}, 9); err != nil || len(left) != want {
+		if left, err := s.Chat.Talks(ctx, player, store.Talk{}, 9); err != nil || len(left) != want {
 			t.Errorf("player %d has %+v, %v", player, left, err)
 		}
 	}
-	if _, last, err := s.Lines(ctx, 1, 0, 0, 0, 9); err != nil || last != 1 {
+	if _, last, err := s.Chat.Lines(ctx, 1, 0, 0, 0, 9); err != nil || last != 1 {
 		t.Errorf("the lobby is at %d, %v", last, err)
 	}
-	if err := s.Block(ctx, 1, 3, false, 9, late); err != nil {
+	if err := s.People.Block(ctx, 1, 3, false, 9, late); err != nil {
 		t.Fatal(err)
 	}
 	if anew, on := whisper(1, 2, late), whisper(1, 3, late); anew != 1 || on != 3 {
@@ -204,17 +204,17 @@ func testOldTalks(t *testing.T, open Opener) {
 }
 
 // An account with very many messages is still deleted at once, and its name is erased in batches.
-func testErasure(t *testing.T, open Opener) {
+func testErasure(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	lines := []store.Line{{Player: 2, Name: "Bo", At: finished}}
 	for i := range uint64(1100) {
 		lines = append(lines, store.Line{Player: 1, Name: "Ann", At: finished, Key: 1<<63 - 550 + i}) // clients may choose any key
 	}
-	if err := errors.Join(s.Register(ctx, someone(1, "Ann")), second(s.Say(ctx, lines)), s.Delete(ctx, 1, "deleted")); err != nil {
+	if err := errors.Join(s.Accounts.Register(ctx, someone(1, "Ann")), second(s.Chat.Say(ctx, lines)), s.Accounts.Delete(ctx, 1, "deleted")); err != nil {
 		t.Fatal(err)
 	}
 	named := func() map[string]int {
-		all, _, err := s.Lines(ctx, 2, 0, 0, 0, len(lines))
+		all, _, err := s.Chat.Lines(ctx, 2, 0, 0, 0, len(lines))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -228,7 +228,7 @@ func testErasure(t *testing.T, open Opener) {
 		t.Errorf("at once: %v", names)
 	}
 	for i, want := range []int64{1, 1, 0} {
-		if n := expire(t, s, store.Expiry{What: store.OldAccounts, Limit: 300, DryRun: i == 0}); n != want {
+		if n := expire(t, s.Retention, store.Expiry{What: store.OldAccounts, Limit: 300, DryRun: i == 0}); n != want {
 			t.Errorf("time %d: %d are done, want %d", i, n, want)
 		}
 	}

@@ -1,11 +1,4 @@
-// Package storetest is the conformance suite for the store interfaces of pkg/game, such as game.Results and
-// game.Births. Every implementation runs it:
-//
-//	storetest.Run(t, func(t *testing.T) storetest.Opener { … })
-//
-// It knows nothing of how a store works; faults that only one database can have are tested next to
-// its adapter. Only tests and simulations import it.
-package storetest
+package gormstore_test
 
 import (
 	"context"
@@ -18,41 +11,17 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/pkg/store/gormstore"
 )
 
-// Store is what the suite tests.
-type Store interface {
-	store.Results
-	store.Births
-	Renew(ctx context.Context, now time.Time) (string, error)
-	store.Reports
-	store.Deeds
-	store.Standings
-	store.Accounts
-	store.Talks
-	store.People
-	store.News
-	store.Retention
-	store.Packs
-	store.Links
-	store.Uploads
-	store.Dailies
-	store.Ladder
-	store.Buckets
-	// Reported lists the reports about a player, oldest first.
-	Reported(context.Context, game.PlayerID) ([]store.Report, error)
-	// Complaints lists at most limit complaints about a player, newest first.
-	Complaints(ctx context.Context, about game.PlayerID, limit int) ([]store.Complaint, error)
-}
+// handles returns another handle on the same database. The handles live until the test ends.
+type handles func() *gormstore.Store
 
-// Opener returns another handle on the same database. The handles live until the test ends.
-type Opener func() Store
-
-// Run tests the implementation; fresh makes an empty database.
-func Run(t *testing.T, fresh func(*testing.T) Opener) {
+// runSuite runs the tests that every kind of database must pass; fresh makes an empty database.
+func runSuite(t *testing.T, fresh func(*testing.T) handles) {
 	for _, c := range []struct {
 		name string
-		test func(*testing.T, Opener)
+		test func(*testing.T, handles)
 	}{
 		{"SettleOnce", testSettleOnce},
 		{"SettleConflict", testSettleConflict},
@@ -83,8 +52,8 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 		{"RatingChanges", testRatingChanges},
 		{"OpenTableEvents", testOpenTableEvents},
 		{"WebhookDelivery", testWebhookDelivery},
-		{"Checkpoints", func(t *testing.T, open Opener) { testCheckpoints(t, optional[matchStore](t, open())) }},
-		{"MatchResults", func(t *testing.T, open Opener) { testMatchResults(t, optional[matchStore](t, open())) }},
+		{"Checkpoints", func(t *testing.T, open handles) { testCheckpoints(t, open().Matches) }},
+		{"MatchResults", func(t *testing.T, open handles) { testMatchResults(t, open().Matches) }},
 		{"SaveAndFinishAtOnce", testSaveAndFinishAtOnce},
 		{"Departed", testDeparted},
 		{"TurnEvents", testTurnEvents},
@@ -145,14 +114,14 @@ func result(table game.TableID, hand uint32, players ...game.PlayerID) store.Han
 	return r
 }
 
-func mustSettle(t *testing.T, s Store, r store.HandResult) {
+func mustSettle(t *testing.T, s *gormstore.Store, r store.HandResult) {
 	t.Helper()
-	if err := s.Settle(t.Context(), r); err != nil {
+	if err := s.Results.Settle(t.Context(), r); err != nil {
 		t.Fatalf("Settle(%v): %v", r.Key, err)
 	}
 }
 
-func wantProfile(t *testing.T, s Store, want store.Profile) {
+func wantProfile(t *testing.T, s *gormstore.Store, want store.Profile) {
 	t.Helper()
 	if want.Name == "" {
 		want.Name = fmt.Sprintf("player %d", want.Player)
@@ -161,7 +130,7 @@ func wantProfile(t *testing.T, s Store, want store.Profile) {
 	if want.Rating == 0 {
 		want.Rating = newcomer
 	}
-	got, err := s.Profile(t.Context(), want.Player)
+	got, err := s.Results.Profile(t.Context(), want.Player)
 	if err != nil || got != want {
 		t.Errorf("Profile(%d) = %+v, %v; want %+v", want.Player, got, err, want)
 	}
@@ -174,9 +143,9 @@ func wantError(t *testing.T, what string, got, want error) {
 	}
 }
 
-func testSettleOnce(t *testing.T, open Opener) {
+func testSettleOnce(t *testing.T, open handles) {
 	a, b := open(), open()
-	_, err := a.Profile(t.Context(), 1)
+	_, err := a.Results.Profile(t.Context(), 1)
 	wantError(t, "Profile before the first hand", err, store.ErrNotFound)
 
 	r := result(game.MakeTableID(1, 1), 1, 4, 3, 0, 1) // seats need not be in player order
@@ -185,11 +154,11 @@ func testSettleOnce(t *testing.T, open Opener) {
 	again := r
 	again.Finished = finished.Add(time.Hour) // another leader's clock: not part of the hash
 	mustSettle(t, b, again)
-	for _, s := range []Store{a, b} {
+	for _, s := range []*gormstore.Store{a, b} {
 		wantProfile(t, s, store.Profile{Player: 4, Score: 6, Hands: 1})
 		wantProfile(t, s, store.Profile{Player: 3, Score: -1, Hands: 1})
 		wantProfile(t, s, store.Profile{Player: 1, Score: -3, Hands: 1})
-		_, err := s.Profile(t.Context(), 0)
+		_, err := s.Results.Profile(t.Context(), 0)
 		wantError(t, "Profile of a player made of code", err, store.ErrNotFound)
 	}
 
@@ -199,14 +168,14 @@ func testSettleOnce(t *testing.T, open Opener) {
 	wantProfile(t, a, store.Profile{Player: 4, Name: "renamed", Score: 12, Hands: 2})
 }
 
-func testSettleConflict(t *testing.T, open Opener) {
+func testSettleConflict(t *testing.T, open handles) {
 	s := open()
 	r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 	mustSettle(t, s, r)
 	other := r
 	other.Hash[0]++
 	other.Scores = []int64{-6, 1, 2, 3}
-	wantError(t, "another result", s.Settle(t.Context(), other), store.ErrResultConflict)
+	wantError(t, "another result", s.Results.Settle(t.Context(), other), store.ErrResultConflict)
 	wantProfile(t, s, store.Profile{Player: 1, Score: 6, Hands: 1})
 
 	elsewhere := other
@@ -215,7 +184,7 @@ func testSettleConflict(t *testing.T, open Opener) {
 	wantProfile(t, s, store.Profile{Player: 1, Score: 0, Hands: 2})
 }
 
-func testSettleRefused(t *testing.T, open Opener) {
+func testSettleRefused(t *testing.T, open handles) {
 	s := open()
 	for name, spoil := range map[string]func(*store.HandResult){
 		"no seats":      func(r *store.HandResult) { r.Players, r.Names, r.Scores = nil, nil, nil },
@@ -228,27 +197,27 @@ func testSettleRefused(t *testing.T, open Opener) {
 	} {
 		r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 		spoil(&r)
-		if err := s.Settle(t.Context(), r); err == nil || errors.Is(err, store.ErrResultConflict) {
+		if err := s.Results.Settle(t.Context(), r); err == nil || errors.Is(err, store.ErrResultConflict) {
 			t.Errorf("%s: %v, want an error", name, err)
 		}
 	}
-	_, err := s.Profile(t.Context(), 1)
+	_, err := s.Results.Profile(t.Context(), 1)
 	wantError(t, "Profile after refused hands", err, store.ErrNotFound)
 }
 
-func testSettleCancelled(t *testing.T, open Opener) {
+func testSettleCancelled(t *testing.T, open handles) {
 	s := open()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
-	if err := s.Settle(ctx, r); err == nil {
+	if err := s.Results.Settle(ctx, r); err == nil {
 		t.Error("Settle with a cancelled context reported success")
 	}
 	mustSettle(t, s, r) // the retry must succeed, and count the hand once
 	wantProfile(t, s, store.Profile{Player: 1, Score: 6, Hands: 1})
 }
 
-func testArchive(t *testing.T, open Opener) {
+func testArchive(t *testing.T, open handles) {
 	s, table := open(), game.MakeTableID(1, 1)
 	first, last := result(table, 1, 1, 2, 3, 0), result(table, 2, 1, 2, 3, 0)
 	last.Last = true
@@ -259,7 +228,7 @@ func testArchive(t *testing.T, open Opener) {
 
 	read := func(key store.HandKey, p game.PlayerID, want []byte, wantErr error) {
 		t.Helper()
-		got, err := s.Archive(t.Context(), key, p)
+		got, err := s.Results.Archive(t.Context(), key, p)
 		if string(got) != string(want) || !errors.Is(err, wantErr) {
 			t.Errorf("Archive(%v, %d) = %q, %v; want %q, %v", key, p, got, err, want, wantErr)
 		}
@@ -277,31 +246,31 @@ func testArchive(t *testing.T, open Opener) {
 }
 
 // The archives of a voided table become readable, although its round has no last hand.
-func testArchiveOfVoidTable(t *testing.T, open Opener) {
+func testArchiveOfVoidTable(t *testing.T, open handles) {
 	s := open()
 	void, running := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4), result(game.MakeTableID(1, 2), 1, 1, 2, 3, 4)
 	mustSettle(t, s, void)
 	mustSettle(t, s, running)
 	for range 2 {
-		if err := open().Void(t.Context(), void.Key.Cluster, void.Key.Table); err != nil {
+		if err := open().Results.Void(t.Context(), void.Key.Cluster, void.Key.Table); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := s.Void(t.Context(), "another", running.Key.Table); err != nil {
+	if err := s.Results.Void(t.Context(), "another", running.Key.Table); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := s.Archive(t.Context(), void.Key, 2); err != nil || string(got) != string(void.Archive) {
+	if got, err := s.Results.Archive(t.Context(), void.Key, 2); err != nil || string(got) != string(void.Archive) {
 		t.Errorf("of the void table: %q, %v", got, err)
 	}
-	if _, err := s.Archive(t.Context(), void.Key, 9); !errors.Is(err, store.ErrNotFound) {
+	if _, err := s.Results.Archive(t.Context(), void.Key, 9); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("for a stranger: %v", err)
 	}
-	if _, err := s.Archive(t.Context(), running.Key, 2); !errors.Is(err, store.ErrNotOver) {
+	if _, err := s.Results.Archive(t.Context(), running.Key, 2); !errors.Is(err, store.ErrNotOver) {
 		t.Errorf("of the running table: %v", err)
 	}
 	mustSettle(t, s, void) // a retry of an earlier settlement succeeds although the table is void
 	late := result(void.Key.Table, 2, 1, 2, 3, 4)
-	if err := s.Settle(t.Context(), late); err == nil {
+	if err := s.Results.Settle(t.Context(), late); err == nil {
 		t.Error("a hand is settled behind the end of its table")
 	}
 	late.Key.Table = running.Key.Table
@@ -309,7 +278,7 @@ func testArchiveOfVoidTable(t *testing.T, open Opener) {
 	wantProfile(t, s, store.Profile{Player: 1, Score: 18, Hands: 3})
 }
 
-func testHands(t *testing.T, open Opener) {
+func testHands(t *testing.T, open handles) {
 	s := open()
 	for hand := uint32(1); hand <= 5; hand++ {
 		mustSettle(t, s, result(game.MakeTableID(1, 1), hand, 9, 1, 2, 3))
@@ -318,7 +287,7 @@ func testHands(t *testing.T, open Opener) {
 	var got []uint32
 	before := uint64(0)
 	for {
-		lines, err := s.Hands(t.Context(), 2, before, 2)
+		lines, err := s.Results.Hands(t.Context(), 2, before, 2)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -340,27 +309,27 @@ func testHands(t *testing.T, open Opener) {
 	if fmt.Sprint(got) != "[5 4 3 2 1]" {
 		t.Errorf("hands %v, want 5 to 1", got)
 	}
-	if lines, err := s.Hands(t.Context(), 77, 0, 10); err != nil || len(lines) != 0 {
+	if lines, err := s.Results.Hands(t.Context(), 77, 0, 10); err != nil || len(lines) != 0 {
 		t.Errorf("hands of a stranger: %v, %v; want none", lines, err)
 	}
 }
 
 // A practice hand is stored like any other, but changes no standing.
-func testPractice(t *testing.T, open Opener) {
+func testPractice(t *testing.T, open handles) {
 	s := open()
 	r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 	r.Practice, r.Queue, r.Last = true, "practice", true
 	mustSettle(t, s, r)
-	_, err := s.Profile(t.Context(), 1)
+	_, err := s.Results.Profile(t.Context(), 1)
 	wantError(t, "the standing after practice", err, store.ErrNotFound)
 	mustSettle(t, s, result(game.MakeTableID(1, 2), 1, 1, 2, 3, 4))
 	mustSettle(t, s, r)
 	wantProfile(t, s, store.Profile{Player: 1, Score: 6, Hands: 1})
-	lines, err := s.Hands(t.Context(), 1, 0, 10)
+	lines, err := s.Results.Hands(t.Context(), 1, 0, 10)
 	if err != nil || len(lines) != 2 || lines[1].Table != r.Key.Table || lines[1].Score != 6 || lines[1].Queue != "practice" {
 		t.Errorf("hands %+v, %v", lines, err)
 	}
-	if data, err := s.Archive(t.Context(), r.Key, 1); err != nil || string(data) != string(r.Archive) {
+	if data, err := s.Results.Archive(t.Context(), r.Key, 1); err != nil || string(data) != string(r.Archive) {
 		t.Errorf("Archive = %q, %v", data, err)
 	}
 }
@@ -369,14 +338,14 @@ func testPractice(t *testing.T, open Opener) {
 const newcomer = 1000
 
 // A round is rated once, with its last hand, by its seats' totals. Practice and rounds without a last hand are not rated.
-func testRatings(t *testing.T, open Opener) {
+func testRatings(t *testing.T, open handles) {
 	s := open()
 	first, last := result(game.MakeTableID(1, 1), 1, 1, 2, 0, 4), result(game.MakeTableID(1, 1), 2, 1, 2, 0, 4)
 	last.Last, last.Mode, last.Bots, last.Totals = true, "tiny", game.Middle, []int64{-5, 20, 5, -20} // the totals differ from this hand's scores
 	mustSettle(t, s, last)                                                                            // hands may be settled in any order
 	ratings := func() (all []int64) {
 		for _, p := range []game.PlayerID{2, 1, 4} {
-			profile, err := s.Profile(t.Context(), p)
+			profile, err := s.Results.Profile(t.Context(), p)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -393,7 +362,7 @@ func testRatings(t *testing.T, open Opener) {
 	practice := result(game.MakeTableID(1, 2), 1, 4, 2, 1, 0)
 	practice.Last, practice.Practice = true, true
 	mustSettle(t, s, practice)
-	if err := s.Void(t.Context(), "c1", game.MakeTableID(1, 3)); err != nil {
+	if err := s.Results.Void(t.Context(), "c1", game.MakeTableID(1, 3)); err != nil {
 		t.Fatal(err)
 	}
 	if again := ratings(); fmt.Sprint(again) != fmt.Sprint(once) {
@@ -408,8 +377,8 @@ func testRatings(t *testing.T, open Opener) {
 		first.Totals = []int64{3, -1, -1, -1}
 		mustSettle(t, s, first)
 	}
-	weak, err1 := s.Profile(t.Context(), 21)
-	strong, err2 := s.Profile(t.Context(), 22)
+	weak, err1 := s.Results.Profile(t.Context(), 21)
+	strong, err2 := s.Results.Profile(t.Context(), 22)
 	if err1 != nil || err2 != nil || strong.Rating <= weak.Rating {
 		t.Errorf("who beats strong bots is rated %d, who beats weak ones %d, %v, %v", strong.Rating, weak.Rating, err1, err2)
 	}
@@ -418,7 +387,7 @@ func testRatings(t *testing.T, open Opener) {
 	}
 }
 
-func testLargeIDs(t *testing.T, open Opener) {
+func testLargeIDs(t *testing.T, open handles) {
 	s := open()
 	const p = game.PlayerID(1<<64 - 1)
 	r := result(game.MakeTableID(1<<24-1, 1<<40-1), 1<<32-1, p, 1<<63, 2, 3)
@@ -427,41 +396,41 @@ func testLargeIDs(t *testing.T, open Opener) {
 	mustSettle(t, s, r)
 	wantProfile(t, s, store.Profile{Player: p, Score: 6, Hands: 1})
 	wantProfile(t, s, store.Profile{Player: 1 << 63, Score: -1, Hands: 1})
-	lines, err := s.Hands(t.Context(), p, 1<<64-1, 10)
+	lines, err := s.Results.Hands(t.Context(), p, 1<<64-1, 10)
 	if err != nil || len(lines) != 1 || lines[0].Table != r.Key.Table || lines[0].Hand != r.Key.Hand {
 		t.Errorf("hands %+v, %v; want one of %v", lines, err, r.Key)
 	}
-	if data, err := s.Archive(t.Context(), r.Key, p); err != nil || string(data) != string(r.Archive) {
+	if data, err := s.Results.Archive(t.Context(), r.Key, p); err != nil || string(data) != string(r.Archive) {
 		t.Errorf("Archive = %q, %v", data, err)
 	}
 }
 
-func testBirth(t *testing.T, open Opener) {
+func testBirth(t *testing.T, open handles) {
 	s := open()
-	_, err := s.Born(t.Context())
+	_, err := s.History.Born(t.Context())
 	wantError(t, "Born before birth", err, store.ErrNotFound)
 	first := store.Birth{Cluster: "c1", Created: finished, Voters: []store.Server{{Name: "a", ID: "a-1", Zone: "z", Level: 2}, {Name: "b", ID: "b-2"}}}
 	for _, proposal := range []store.Birth{first, {Cluster: "c2", Created: finished}} {
-		got, err := s.Bear(t.Context(), proposal)
+		got, err := s.History.Bear(t.Context(), proposal)
 		if err != nil || fmt.Sprint(got) != fmt.Sprint(first) {
 			t.Errorf("Bear = %v, %v; want %v", got, err, first)
 		}
 	}
-	if got, err := open().Born(t.Context()); err != nil || fmt.Sprint(got) != fmt.Sprint(first) {
+	if got, err := open().History.Born(t.Context()); err != nil || fmt.Sprint(got) != fmt.Sprint(first) {
 		t.Errorf("Born = %v, %v; want %v", got, err, first)
 	}
 	// The cluster's disks are lost: new nodes bootstrap it again, at a log time later than any before.
 	later := finished.Add(time.Hour)
 	for range 2 { // repeating the call changes nothing
-		if id, err := s.Renew(t.Context(), later); err != nil || id != "c1" {
+		if id, err := s.History.Renew(t.Context(), later); err != nil || id != "c1" {
 			t.Fatalf("Renew = %q, %v", id, err)
 		}
 	}
-	_, err = open().Born(t.Context())
+	_, err = open().History.Born(t.Context())
 	wantError(t, "Born after Renew", err, store.ErrNotFound)
 	second := store.Birth{Cluster: "c1", Created: later, Voters: []store.Server{{Name: "a", ID: "a-3"}}}
 	for _, proposal := range []store.Birth{second, first} {
-		got, err := s.Bear(t.Context(), proposal)
+		got, err := s.History.Bear(t.Context(), proposal)
 		if got.Log < uint64(time.Hour/time.Millisecond) || err != nil {
 			t.Errorf("Bear = %v, %v", got, err)
 		}
@@ -471,27 +440,27 @@ func testBirth(t *testing.T, open Opener) {
 	}
 }
 
-func testReports(t *testing.T, open Opener) {
+func testReports(t *testing.T, open handles) {
 	s := open()
 	first := store.Report{Cluster: "c1", Table: 1<<40 | 7, Hand: 2, By: 11, About: 12, Text: "says nothing 慢", At: finished}
 	again, other := first, first
 	again.Hand, again.Text, again.At = 3, "plays slowly", finished.Add(time.Minute)
 	other.By, other.At = 13, finished.Add(2*time.Minute)
 	for _, r := range []store.Report{first, again, again, other} {
-		if err := s.Report(t.Context(), r); err != nil {
+		if err := s.Moderation.Report(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
 	}
-	got, err := open().Reported(t.Context(), 12)
+	got, err := open().Moderation.Reported(t.Context(), 12)
 	if err != nil || len(got) != 2 || got[0] != again || got[1] != other {
 		t.Errorf("%+v, %v", got, err)
 	}
-	if got, err := s.Reported(t.Context(), 11); err != nil || len(got) != 0 {
+	if got, err := s.Moderation.Reported(t.Context(), 11); err != nil || len(got) != 0 {
 		t.Errorf("about who reported: %+v, %v", got, err)
 	}
 }
 
-func testDeeds(t *testing.T, open Opener) {
+func testDeeds(t *testing.T, open handles) {
 	s := open()
 	note := func(cluster string, n int) store.Deed {
 		t.Helper()
@@ -502,7 +471,7 @@ func testDeeds(t *testing.T, open Opener) {
 		once := d
 		once.Nonce = int64(cluster[1])<<32 + int64(n)
 		for range 2 {
-			if err := s.Note(t.Context(), once); err != nil {
+			if err := s.Audit.Note(t.Context(), once); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -515,7 +484,7 @@ func testDeeds(t *testing.T, open Opener) {
 	}
 	listed := func(cluster string, before uint64, limit int, want ...store.Deed) (last uint64) {
 		t.Helper()
-		got, err := open().Noted(t.Context(), cluster, before, limit)
+		got, err := open().Audit.Noted(t.Context(), cluster, before, limit)
 		if err != nil || len(got) != len(want) {
 			t.Fatalf("%+v, %v, want %+v", got, err, want)
 		}
@@ -534,7 +503,7 @@ func testDeeds(t *testing.T, open Opener) {
 	listed("c1", before, 9, all[2:]...)
 	listed("c2", 0, 9, other)
 	long := store.Deed{Cluster: "c3", At: finished, Who: strings.Repeat("慢", 9999), From: strings.Repeat("a", 9999), What: strings.Repeat("b", 9999), Detail: strings.Repeat("c", 9999)}
-	if err := s.Note(t.Context(), long); err != nil {
+	if err := s.Audit.Note(t.Context(), long); err != nil {
 		t.Error(err)
 	}
 }

@@ -1,4 +1,4 @@
-package storetest
+package gormstore_test
 
 import (
 	"fmt"
@@ -10,18 +10,18 @@ import (
 )
 
 // testUploadedHands: an uploaded hand is stored like a played one, but affects no standing and is visible only to its uploader.
-func testUploadedHands(t *testing.T, open Opener) {
+func testUploadedHands(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	played := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 	mustSettle(t, s, played)
-	before, err := s.Profile(ctx, 1)
+	before, err := s.Results.Profile(ctx, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
 	upload := func(n uint64, late time.Duration) (store.HandKey, error) {
 		r := result(game.UploadedTable(n), 1, 1)
 		r.Finished = finished.Add(late)
-		return r.Key, s.Upload(ctx, r, 3, 2)
+		return r.Key, s.Results.Upload(ctx, r, 3, 2)
 	}
 	var keys []store.HandKey
 	for n := range uint64(3) {
@@ -30,7 +30,7 @@ func testUploadedHands(t *testing.T, open Opener) {
 			t.Fatal(err)
 		}
 		if keys = append(keys, key); n == 0 {
-			if _, _, err := s.Share(ctx, store.Link{Token: "up", Key: key, Player: 1, Made: finished}, 9); err != nil {
+			if _, _, err := s.Links.Share(ctx, store.Link{Token: "up", Key: key, Player: 1, Made: finished}, 9); err != nil {
 				t.Error("an uploaded hand cannot be shared:", err)
 			}
 		}
@@ -40,15 +40,15 @@ func testUploadedHands(t *testing.T, open Opener) {
 	}
 	_, err = upload(3, 4*time.Second)
 	wantError(t, "the fourth in an hour", err, store.ErrTooOften)
-	if after, err := s.Profile(ctx, 1); err != nil || after != before {
+	if after, err := s.Results.Profile(ctx, 1); err != nil || after != before {
 		t.Errorf("the uploader stands at %+v, %v, before at %+v", after, err, before)
 	}
-	if _, err := s.Archive(ctx, keys[0], 1); err != nil {
+	if _, err := s.Results.Archive(ctx, keys[0], 1); err != nil {
 		t.Error(err)
 	}
-	_, err = s.Archive(ctx, keys[0], 2)
+	_, err = s.Results.Archive(ctx, keys[0], 2)
 	wantError(t, "somebody else's", err, store.ErrNotFound)
-	if hands, err := s.Hands(ctx, 2, 0, 9); err != nil || len(hands) != 1 {
+	if hands, err := s.Results.Hands(ctx, 2, 0, 9); err != nil || len(hands) != 1 {
 		t.Errorf("another player has %v, %v", hands, err)
 	}
 
@@ -58,7 +58,7 @@ func testUploadedHands(t *testing.T, open Opener) {
 			t.Fatal(err)
 		}
 	}
-	hands, err := s.Hands(ctx, 1, 0, 9)
+	hands, err := s.Results.Hands(ctx, 1, 0, 9)
 	got := ""
 	for _, h := range hands {
 		got += fmt.Sprint(h.Table, " ")

@@ -1,4 +1,4 @@
-package storetest
+package gormstore_test
 
 import (
 	"errors"
@@ -9,14 +9,15 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/pkg/store/gormstore"
 )
 
 // workers is how many goroutines use a store at once.
 const workers = 16
 
 // together runs f in all workers, which share two handles, and waits.
-func together(open Opener, f func(worker int, s Store)) {
-	handles := []Store{open(), open()}
+func together(open handles, f func(worker int, s *gormstore.Store)) {
+	handles := []*gormstore.Store{open(), open()}
 	start := make(chan struct{})
 	var wg sync.WaitGroup
 	for w := range workers {
@@ -29,10 +30,10 @@ func together(open Opener, f func(worker int, s Store)) {
 	wg.Wait()
 }
 
-func testSameHandAtOnce(t *testing.T, open Opener) {
+func testSameHandAtOnce(t *testing.T, open handles) {
 	r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
-	together(open, func(w int, s Store) {
-		if err := s.Settle(t.Context(), r); err != nil {
+	together(open, func(w int, s *gormstore.Store) {
+		if err := s.Results.Settle(t.Context(), r); err != nil {
 			t.Errorf("worker %d: %v", w, err)
 		}
 	})
@@ -42,10 +43,10 @@ func testSameHandAtOnce(t *testing.T, open Opener) {
 }
 
 // testSettleAndVoidAtOnce voids tables whose hands are being settled. Once Void has returned, no more of their hands are settled.
-func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
+func testSettleAndVoidAtOnce(t *testing.T, open handles) {
 	const tables = 8
-	hands := func(s Store) (at [tables + 1]int) {
-		lines, err := s.Hands(t.Context(), 1, 0, 1000)
+	hands := func(s *gormstore.Store) (at [tables + 1]int) {
+		lines, err := s.Results.Hands(t.Context(), 1, 0, 1000)
 		if err != nil {
 			t.Error(err)
 		}
@@ -55,14 +56,14 @@ func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
 		return at
 	}
 	var settled [tables + 1]int // hands of each table that were settled when Void returned
-	together(open, func(w int, s Store) {
+	together(open, func(w int, s *gormstore.Store) {
 		for n := 1; n <= tables; n++ {
 			id := game.MakeTableID(1, uint64(n))
 			if w != n {
-				s.Settle(t.Context(), result(id, uint32(w+1), 1, 2, 3, 4)) // fails if the table has already been voided
+				s.Results.Settle(t.Context(), result(id, uint32(w+1), 1, 2, 3, 4)) // fails if the table has already been voided
 				continue
 			}
-			if err := s.Void(t.Context(), "c1", id); err != nil {
+			if err := s.Results.Void(t.Context(), "c1", id); err != nil {
 				t.Errorf("table %d: %v", n, err)
 			}
 			settled[n] = hands(s)[n]
@@ -73,16 +74,16 @@ func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
 	}
 }
 
-func testTwoResultsAtOnce(t *testing.T, open Opener) {
+func testTwoResultsAtOnce(t *testing.T, open handles) {
 	results := [2]store.HandResult{}
 	for i := range results {
 		results[i] = result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
 		results[i].Hash[0] = byte(i)
 	}
 	var settled, refused [2]atomic.Int32
-	together(open, func(w int, s Store) {
+	together(open, func(w int, s *gormstore.Store) {
 		which := w / 2 % 2
-		switch err := s.Settle(t.Context(), results[which]); {
+		switch err := s.Results.Settle(t.Context(), results[which]); {
 		case err == nil:
 			settled[which].Add(1)
 		case errors.Is(err, store.ErrResultConflict):
@@ -104,7 +105,7 @@ func testTwoResultsAtOnce(t *testing.T, open Opener) {
 
 // testOverlappingHands settles hands of few players in many seatings, each by two workers: a lost
 // update would show in the totals, a wrong lock order as a deadlock.
-func testOverlappingHands(t *testing.T, open Opener) {
+func testOverlappingHands(t *testing.T, open handles) {
 	const players, rounds = 6, 8
 	seating := func(n int) []game.PlayerID {
 		seats := make([]game.PlayerID, 4)
@@ -113,10 +114,10 @@ func testOverlappingHands(t *testing.T, open Opener) {
 		}
 		return seats
 	}
-	together(open, func(w int, s Store) {
+	together(open, func(w int, s *gormstore.Store) {
 		for round := range rounds {
 			n := w/2*rounds + round
-			if err := s.Settle(t.Context(), result(game.MakeTableID(1, uint64(n+1)), 1, seating(n)...)); err != nil {
+			if err := s.Results.Settle(t.Context(), result(game.MakeTableID(1, uint64(n+1)), 1, seating(n)...)); err != nil {
 				t.Errorf("worker %d, hand %d: %v", w, n, err)
 			}
 		}
@@ -138,12 +139,12 @@ func testOverlappingHands(t *testing.T, open Opener) {
 	}
 }
 
-func testBirthAtOnce(t *testing.T, open Opener) {
+func testBirthAtOnce(t *testing.T, open handles) {
 	var inForce [workers]store.Birth
-	together(open, func(w int, s Store) {
+	together(open, func(w int, s *gormstore.Store) {
 		var err error
 		proposal := store.Birth{Cluster: fmt.Sprintf("cluster %d", w), Created: finished}
-		if inForce[w], err = s.Bear(t.Context(), proposal); err != nil {
+		if inForce[w], err = s.History.Bear(t.Context(), proposal); err != nil {
 			t.Errorf("worker %d: %v", w, err)
 		}
 	})
