@@ -18,8 +18,8 @@ const (
 )
 
 // lacksTimeout reports whether a player's timed-out prompt must stay unanswered, because the game's timeout would be a bot's move.
-func (t *Table) lacksTimeout() bool {
-	return t.policy.NoStandIn && t.policy.Late == tablepb.Clock_LATE_RESIGN
+func (c *clocks) lacksTimeout() bool {
+	return c.policy.NoStandIn && c.policy.Late == tablepb.Clock_LATE_RESIGN
 }
 
 // blocked reports whether a seat's prompt has no legal answer. Its timeout is then left to the rules, and is not the player's fault.
@@ -32,7 +32,7 @@ func (t *Table) resignsLate(i int) bool { return t.clock.Resigns(i) && !t.blocke
 // A late player has resigned by now, unless the seat has finished.
 func (t *Table) leaveUnanswered(i int) bool {
 	s := t.seats[i]
-	if !t.lacksTimeout() || s.Bot || !s.Gone() && t.blocked(i) {
+	if !t.clock.lacksTimeout() || s.Bot || !s.Gone() && t.blocked(i) {
 		return false
 	}
 	if !s.Gone() {
@@ -45,7 +45,7 @@ func (t *Table) leaveUnanswered(i int) bool {
 // passAbsent handles a hand that waits for a player who has resigned or departed. A timed phase closes such a prompt, early if no
 // other seat has one. Without such a phase the hand cannot continue, and is cut short against the seats that are out.
 func (t *Table) passAbsent() {
-	if !t.lacksTimeout() || t.phase != tablepb.Phase_PLAYING || t.Waiting() || !slices.ContainsFunc(t.seats, (*seat).Gone) {
+	if !t.clock.lacksTimeout() || t.phase != tablepb.Phase_PLAYING || t.Waiting() || !slices.ContainsFunc(t.seats, (*seat).Gone) {
 		return
 	}
 	if t.handOver() {

@@ -5,7 +5,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/table/tablepb"
+	"teahouse/node/table/policy"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -19,21 +19,21 @@ import (
 const strandedAfter = 5000
 
 // updateAttendance recomputes the attendance. Call it after the other changes to the roster.
-func (t *Table) updateAttendance() {
-	state := t.roster.state
-	if !t.policy.TracksPresence || t.queue == privateQueue {
+func (r *roster) updateAttendance() {
+	state := r.state
+	if !r.policy.TracksPresence || r.queue == privateQueue {
 		return
 	}
-	t.runWhile(state.TooFew, &state.StrandedDueMs, strandedAfter)
+	r.cmd.runWhile(state.TooFew, &state.StrandedDueMs, strandedAfter)
 	last := state.GetAttendance()
-	next := &linkpb.Attendance{Revision: last.GetRevision(), Stranded: t.passed(state.StrandedDueMs)}
+	next := &linkpb.Attendance{Revision: last.GetRevision(), Stranded: r.cmd.passed(state.StrandedDueMs)}
 	next.Offered = next.Stranded && last.GetOffered()
-	for _, s := range t.members {
+	for _, s := range r.members {
 		switch {
 		case s.Bot, s.released != 0, s.stay.ExpectedDueMs != 0:
-		case !t.dealsIn(s):
+		case !r.dealsIn(s):
 			next.Idle = append(next.Idle, s.stay.Ticket)
-		case next.Stranded && t.losesNothing(s):
+		case next.Stranded && r.losesNothing(s):
 			next.Movable = append(next.Movable, s.stay.Ticket)
 		}
 	}
@@ -47,8 +47,8 @@ func (t *Table) updateAttendance() {
 }
 
 // losesNothing reports whether a player can change tables without losing a total, a buy-in or a share of the value carried between hands.
-func (t *Table) losesNothing(s *seat) bool {
-	carries := s.stay.Played && len(t.memory.carried) > 0
+func (r *roster) losesNothing(s *seat) bool {
+	carries := s.stay.Played && len(r.memory.carried) > 0
 	noTotal := s.total == 0 || planted.Is(planted.MoveLosesTotal)
 	return noTotal && len(s.data) == 0 && !carries && !s.stay.Heir
 }
@@ -73,7 +73,7 @@ func (t *Table) regroup(m *linkpb.Regroup) {
 	if now.Offered != m.GetOffers() {
 		now.Offered = m.GetOffers()
 		now.Revision++
-		t.tellSeating(false)
+		t.events.tellSeating(false)
 	}
 }
 
@@ -98,16 +98,9 @@ func (t *Table) Attendance() *linkpb.TableEnded {
 	return &linkpb.TableEnded{Table: uint64(t.id), Continues: true, Attendance: proto.CloneOf(state.Attendance)}
 }
 
-// attendanceReported applies a Reported command.
-func (r *roster) attendanceReported(m *tablepb.Reported) {
-	if r != nil {
-		r.state.AttendanceReported = max(r.state.AttendanceReported, m.GetAttendance())
-	}
-}
-
 // whyReleased says why a player has lost the chair at an open table. It is nil at other tables, and without policy.TracksPresence.
-func (t *Table) whyReleased(s *seat) *wirepb.Released {
-	if s.stay == nil || !t.policy.TracksPresence {
+func (s *seat) whyReleased(p *policy.Behaviour) *wirepb.Released {
+	if s.stay == nil || !p.TracksPresence {
 		return nil
 	}
 	m := &wirepb.Released{Reason: s.stay.Reason}
@@ -118,8 +111,8 @@ func (t *Table) whyReleased(s *seat) *wirepb.Released {
 }
 
 // emitReleased sends Released, the last event of a player's stream, and returns its number.
-func (t *Table) emitReleased(i int, s *seat) uint64 {
-	return t.emitTo(i, s, encodeReleased(t.whyReleased(s)))
+func (ev *events) emitReleased(i int, s *seat) uint64 {
+	return ev.emitTo(i, s, encodeReleased(s.whyReleased(ev.policy)))
 }
 
 func encodeReleased(m *wirepb.Released) []byte {

@@ -3,9 +3,12 @@ package table
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 )
@@ -25,14 +28,37 @@ const (
 	measureEvery = 32
 )
 
+// meter enforces the limits of package budget, and counts what the open hand and each of its seats have used of them.
+type meter struct {
+	facts
+	record *record      // only read
+	clock  *clock.Clock // only read
+	handUse
+}
+
 // handUse is what the open hand has used of its limits.
 type handUse struct {
 	events, idleSteps uint32
 	shares            shares
+	script            scriptUse
 
 	// The sizes of the last step's events and of the last measured state. They are not replicated: only the leader's
 	// proposals depend on them.
 	stepBytes, stateBytes int
+}
+
+func loadUse(m *tablepb.Table) handUse {
+	return handUse{
+		events: m.GetEvents(), idleSteps: m.GetIdleSteps(), script: scriptUse{m.GetScriptFailures(), m.GetScriptRecorded(), m.GetScriptStreamed()},
+		shares: shares{slices.Clone(m.GetShareBytes()), slices.Clone(m.GetShareEvents()), m.GetSharePayer()},
+	}
+}
+
+// save is the inverse of loadUse.
+func (u *handUse) save(m *tablepb.Table) {
+	m.Events, m.IdleSteps = u.events, u.idleSteps
+	m.ShareBytes, m.ShareEvents, m.SharePayer = slices.Clone(u.shares.bytes), slices.Clone(u.shares.events), u.shares.payer
+	m.ScriptFailures, m.ScriptRecorded, m.ScriptStreamed = u.script.failures, u.script.recorded, u.script.streamed
 }
 
 // overLimit is the panic value for an exceeded limit; guard recovers it. Its text is shown to players.
@@ -42,9 +68,9 @@ type overLimit string
 type tooLong string
 
 // Budgeted reports whether the limits of package budget apply to the table.
-func (t *Table) Budgeted() bool { return t.timing.GetBudgeted() }
+func (t *terms) Budgeted() bool { return t.timing.GetBudgeted() }
 
-func (t *Table) enforced() bool { return t.Budgeted() && t.secret != nil }
+func (t *terms) enforced() bool { return t.Budgeted() && t.secret != nil }
 
 // adoptBudget applies a Budget command. An open hand of a typed game keeps the size limits of its deal.
 func (t *Table) adoptBudget() {
@@ -53,58 +79,57 @@ func (t *Table) adoptBudget() {
 }
 
 // limit panics with overLimit if size is above most and limits are enforced. guard then voids or quarantines the table.
-func (t *Table) limit(what string, size, most int) { t.voidIfExceeded(budget.Check(what, size, most)) }
+func (m *meter) limit(what string, size, most int) { m.voidIfExceeded(budget.Check(what, size, most)) }
 
 // voidIfExceeded panics with overLimit if err reports an exceeded limit and limits are enforced. guard recovers the panic.
-func (t *Table) voidIfExceeded(err error) {
-	if e, is := errors.AsType[*budget.Exceeded](err); is && t.enforced() {
+func (m *meter) voidIfExceeded(err error) {
+	if e, is := errors.AsType[*budget.Exceeded](err); is && m.enforced() {
 		panic(overLimit(e.Error()))
 	}
 }
 
 // countStep counts a step of the game against the hand's limits.
-func (t *Table) countStep(step game.Step) {
-	pending := t.Scripted() && t.cmd.outcome == nil // the action counts when its outcome arrives
-	if pending || !t.enforced() {
+func (m *meter) countStep(step game.Step, o *tablepb.Outcome) {
+	pending := m.Scripted() && o == nil // the action counts when its outcome arrives
+	if pending || !m.enforced() {
 		return
 	}
-	used := &t.supervision.used
-	used.stepBytes = 0
+	m.stepBytes = 0
 	var sizes [game.MaxSeats]int
 	for _, e := range step.Events {
-		t.limit("an event", len(e.Public), budget.View)
+		m.limit("an event", len(e.Public), budget.View)
 		for i, payload := range e.Seats {
 			sizes[i] += len(payload)
-			used.stepBytes += len(payload)
-			t.limit("a step's output for one seat", sizes[i], budget.View)
+			m.stepBytes += len(payload)
+			m.limit("a step's output for one seat", sizes[i], budget.View)
 		}
 	}
-	used.events += uint32(max(len(step.Events), 1))
-	if used.events > budget.Events {
+	m.events += uint32(max(len(step.Events), 1))
+	if m.events > budget.Events {
 		panic(tooLong(fmt.Sprintf("the hand has more than %d events", budget.Events)))
 	}
-	used.idleSteps++
-	if used.idleSteps > budget.IdleSteps {
+	m.idleSteps++
+	if m.idleSteps > budget.IdleSteps {
 		panic(tooLong(fmt.Sprintf("no player has moved for %d steps", budget.IdleSteps)))
 	}
 }
 
 // measure checks the open hand after a recorded command. A third-party Go game's state and views may grow without large
 // events, so they are sampled.
-func (t *Table) measure() {
-	if !t.enforced() || t.record.deal == nil {
+func (m *meter) measure(h game.Hand) {
+	if !m.enforced() || m.record.deal == nil {
 		return
 	}
-	if err := budget.Check("the hand's record", t.record.size(), budget.Record); err != nil {
+	if err := budget.Check("the hand's record", m.record.size(), budget.Record); err != nil {
 		panic(tooLong(err.Error()))
 	}
-	if !t.Checked() || t.record.count()%measureEvery != 0 {
+	if !m.Checked() || m.record.count()%measureEvery != 0 {
 		return
 	}
-	t.supervision.used.stateBytes = len(t.play.Snapshot())
-	t.limit("the hand's snapshot", t.supervision.used.stateBytes, budget.RawState)
-	for seat := game.Public; seat < len(t.seats); seat++ {
-		t.limit("a view", len(t.play.View(seat)), budget.View)
+	m.stateBytes = len(h.Snapshot())
+	m.limit("the hand's snapshot", m.stateBytes, budget.RawState)
+	for seat := game.Public; seat < len(m.seats); seat++ {
+		m.limit("a view", len(h.View(seat)), budget.View)
 	}
 }
 
@@ -114,34 +139,22 @@ func (t *Table) Backlog() int {
 	if t.policy.Sleeps {
 		return 0
 	}
-	n := len(t.pending)
+	n := len(t.pending.list)
 	if t.Budgeted() {
-		for _, p := range t.pending {
+		for _, p := range t.pending.list {
 			n += len(p.GetArchive()) / backlogUnit
 		}
 	}
 	return n
 }
 
-// mayDeal reports whether the shard and the table have room for another unsettled hand.
-func (t *Table) mayDeal() bool {
-	size := 0
-	for _, p := range t.pending {
-		size += len(p.GetArchive())
-	}
-	exempt := t.policy.Sleeps && t.secret != nil
-	shardHasRoom := t.cmd.room > 0 || exempt
-	tableHasRoom := size < budget.Record || !t.enforced()
-	return shardHasRoom && tableHasRoom
-}
-
-// shrinkStreams drops the oldest events of streams that exceed their byte limit. A client that lacks them gets a snapshot.
-func (t *Table) shrinkStreams() {
+// shrink drops the oldest events of streams that exceed their byte limit. A client that lacks them gets a snapshot.
+func (ev *events) shrink() {
 	most := streamBytes
-	if t.opened.GetJson() {
+	if ev.opened.GetJson() {
 		most = wholeStreamBytes
 	}
-	for _, s := range t.members {
+	for _, s := range ev.members {
 		s.stream.shrink(most)
 	}
 }

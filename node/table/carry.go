@@ -29,10 +29,10 @@ func (t *Table) setup(seed [32]byte) game.Setup {
 		setup.Data, setup.Untimed, setup.Late = t.data, t.policy.Untimed, t.policy.GameRule()
 		for _, s := range t.seats {
 			setup.Players = append(setup.Players, game.Player{
-				ID: s.player, Name: s.name, Team: int(s.team), Data: s.data, Chair: int(s.stay.GetChair()), Inventory: t.inventoryOf(s),
+				ID: s.player, Name: s.name, Team: int(s.team), Data: s.data, Chair: int(s.stay.GetChair()), Inventory: t.inventories.of(s),
 			})
 		}
-		setup.Origin = game.Origin(t.inventoryTerms().GetOrigin())
+		setup.Origin = game.Origin(t.inventories.declared().GetOrigin())
 	}
 	if t.policy.Remembers {
 		setup.Endings, setup.StrictMoves = t.policy.Endings, t.policy.StrictMoves
@@ -46,18 +46,14 @@ func (t *Table) remember(r game.Result) (last bool) {
 	if !t.policy.Remembers {
 		return false
 	}
-	t.limit("the carried value", len(r.Carry), budget.Carry)
+	t.meter.limit("the carried value", len(r.Carry), budget.Carry)
 	t.memory.carried = append([]byte(nil), r.Carry...)
-	if t.unattended() {
+	attends := func(s *seat) bool { return s.Attached && !s.Auto }
+	mayIdle := t.policy.OpenEnded && t.policy.Open == nil && t.clock.People() > 0 // an open table deals to no absent player
+	if mayIdle && !slices.ContainsFunc(t.seats, attends) {
 		t.memory.idleHands++
 	} else {
 		t.memory.idleHands = 0
 	}
 	return r.EndsRound || t.memory.idleHands >= maxIdleHands
-}
-
-// unattended reports whether an open-ended round has players, but none that is connected and plays. An open table deals to no absent player.
-func (t *Table) unattended() bool {
-	attends := func(s *seat) bool { return s.Attached && !s.Auto }
-	return t.policy.OpenEnded && t.policy.Open == nil && t.clock.People() > 0 && !slices.ContainsFunc(t.seats, attends)
 }

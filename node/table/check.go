@@ -16,7 +16,7 @@ import (
 const maxShownState = 32 << 10
 
 // Checked reports whether the replicas compare checksums of this table.
-func (t *Table) Checked() bool { return t.timing.GetChecked() }
+func (t *terms) Checked() bool { return t.timing.GetChecked() }
 
 // Changed reports whether a checked table has had commands since its last Check.
 func (t *Table) Changed() bool {
@@ -28,7 +28,7 @@ func (t *Table) Confirmed(hand uint32) bool { return !t.Checked() || hand <= t.s
 
 // Unconfirmed reports whether a settlement is waiting for a Check.
 func (t *Table) Unconfirmed() bool {
-	return !t.Confirmed(t.lastPending())
+	return !t.Confirmed(t.pending.last())
 }
 
 // Doubted reports whether the last Check had the format of cluster level 10 and did not match, possibly only because the builds differ.
@@ -66,11 +66,11 @@ func (t *Table) Dispute(hand uint32) {
 // verify compares the table with the leader's.
 func (t *Table) verify(c *tablepb.Check) {
 	if t.supervision.following() {
-		t.blameForCheck(c)
+		t.supervision.blameForCheck(c, t.cmd.leader)
 		t.followCheck(c)
 		return
 	}
-	defer t.blameForCheck(c)
+	defer t.supervision.blameForCheck(c, t.cmd.leader)
 	if t.Quarantined() {
 		t.diverge("the leader continues a table that this replica has quarantined: " + string(t.supervision.quarantine.GetWhy()))
 		return
@@ -90,14 +90,14 @@ func (t *Table) verify(c *tablepb.Check) {
 		if sameBuild {
 			own.agreed = t.cmd.term
 		}
-		t.supervision.accept(t.lastPending())
+		t.supervision.accept(t.pending.last())
 	case anonymous && t.game.Version() > t.GameVersion():
 		own.doubted = true
 	case anonymous, sameOrigin:
 		t.diverge(fmt.Sprintf("hand %d has the checksum %016x on this replica and %016x on the leader: "+
 			"the game is not deterministic, or it was changed without raising its version", t.hand, sum, c.GetSum()))
 	case outcome == c.GetOutcome():
-		t.supervision.accept(t.lastPending())
+		t.supervision.accept(t.pending.last())
 		t.adoptState(c)
 	default:
 		t.diverge(fmt.Sprintf("hand %d of a version %d table has other turns or scores on this replica (version %d) than on the leader (version %d): "+
@@ -112,7 +112,7 @@ func (t *Table) checksums() (outcome, sum uint64, play []byte) {
 	for _, s := range t.seats {
 		numbers = append(numbers, uint64(s.total), s.stream.last(), s.Prompt.Number)
 	}
-	for _, p := range t.pending {
+	for _, p := range t.pending.list {
 		for _, score := range p.GetScores() {
 			numbers = append(numbers, uint64(score))
 		}

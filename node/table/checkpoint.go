@@ -38,8 +38,8 @@ func (t *Table) Checkpoint() (encode func() store.Checkpoint, ok bool) {
 		return nil, false
 	}
 	m := t.Message()
+	dropEvents(m)
 	for _, s := range m.Seats {
-		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
 		s.Gateway, s.Session = "", 0
 	}
 	m.Correspondence.Turns = nil

@@ -9,13 +9,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Over reports whether the round will deal no further hand: it has played its last one, was voided, or has closed.
-func (t *Table) Over() bool { return t.phase >= tablepb.Phase_SETTLING }
-
 // voidWithReason voids the round and gives the players a reason. It needs cluster level 11.
 func (t *Table) voidWithReason(reason string) {
 	t.reason, t.cmd.out.Ended = reason, reason
-	t.keepFinalView()
+	t.results.keepFinalView(t.play)
 	t.void("")
 }
 
@@ -34,32 +31,36 @@ func (t *Table) applyEnd(e *tablepb.End) error {
 }
 
 // keepFinalView stores the public view, because a replica may have to settle the round without its game.
-func (t *Table) keepFinalView() {
-	if t.play == nil || !t.policy.FullContract {
+func (rs *results) keepFinalView(h game.Hand) {
+	if h == nil || !rs.policy.FullContract {
 		return
 	}
-	if view := t.play.View(game.Public); len(view) <= budget.View {
-		t.finalView = slices.Clone(view) // copy, so that a script's view does not keep its whole frame in memory
+	if view := h.View(game.Public); len(view) <= budget.View {
+		rs.finalView = slices.Clone(view) // copy, so that a script's view does not keep its whole frame in memory
 	}
 }
 
 // Conclusion returns why the round is over, the game's last public view, and the idempotency key with which a backend created the table.
 // The first two are empty until the round is over, and at a table that is not Declared. A round that a fault has voided has no view.
 func (t *Table) Conclusion() (ending wirepb.Ending, view []byte, key string) {
+	return t.results.conclusion()
+}
+
+func (rs *results) conclusion() (ending wirepb.Ending, view []byte, key string) {
 	switch {
-	case !t.Over() || !t.policy.FullContract:
-		return wirepb.Ending_ENDING_UNSPECIFIED, nil, t.key
-	case t.voided:
-		return wirepb.Ending_ENDING_VOIDED, t.finalView, t.key
+	case !rs.Over() || !rs.policy.FullContract:
+		return wirepb.Ending_ENDING_UNSPECIFIED, nil, rs.key
+	case rs.voided:
+		return wirepb.Ending_ENDING_VOIDED, rs.finalView, rs.key
 	}
-	return t.ending, t.finalView, t.key
+	return rs.ending, rs.finalView, rs.key
 }
 
 // conclude adds the round's ending, final view, places and rating status to a view, if the table has a policy (see Declared).
-func (t *Table) conclude(v *wirepb.TableView) {
-	if t.policy.FullContract {
-		v.Ending, v.FinalView, _ = t.Conclusion()
-		v.Places, v.LostOnTime, v.SeatResults = t.places(), t.lostOnTime(), t.seatResults()
-		v.Unrated, v.UnratedReason = t.showsUnrated(), t.shownUnratedReason()
+func (rs *results) conclude(v *wirepb.TableView) {
+	if rs.policy.FullContract {
+		v.Ending, v.FinalView, _ = rs.conclusion()
+		v.Places, v.LostOnTime, v.SeatResults = rs.places(), rs.lostOnTime(), rs.seatResults()
+		v.Unrated, v.UnratedReason = rs.showsUnrated(), rs.shownUnratedReason()
 	}
 }

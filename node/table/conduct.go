@@ -38,24 +38,31 @@ func (s *seat) quitter() bool { return s.Resigned != 0 || s.quitsOnTime() }
 // quitsOnTime reports whether missed moves have made the player a quitter.
 func (s *seat) quitsOnTime() bool { return s.part.forfeited || s.part.lapsed }
 
-// noteOwnMove is called for each move that a player makes in person, before the clock learns of it.
-func (t *Table) noteOwnMove(s *seat) {
-	if t.policy.OwnPlay {
+// noteOwnMove is called for each move that a player makes in person, before the clock learns of it. phase is the serial of the game's phase.
+func (rs *results) noteOwnMove(s *seat, phase uint32) {
+	rs.answered = rs.policy.FairResults
+	if rs.policy.WatchesQuitters {
+		rs.playedPast = uint32(rs.seats.resignations())
+	}
+	if rs.countsPrompt(s) {
+		s.part.moves.Own++
+	}
+	if rs.policy.OwnPlay {
 		s.part.surplus++
-		s.part.missed, s.part.movedIn = tablepb.Conduct_NOTHING, t.clock.Phase.Serial
+		s.part.missed, s.part.movedIn = tablepb.Conduct_NOTHING, phase
 	}
 }
 
 // noteTimeout is called after a timeout or auto-play has answered a seat's prompt.
-func (t *Table) noteTimeout(s *seat) {
-	if !t.policy.OwnPlay {
+func (rs *results) noteTimeout(s *seat, h game.Hand) {
+	if !rs.policy.OwnPlay {
 		return
 	}
-	result, over := t.play.Result()
-	opaque := !t.policy.WholeViews && !s.Auto // the Timeout of a game with its own payload format may be anything
+	result, over := h.Result()
+	opaque := !rs.policy.WholeViews && !s.Auto // the Timeout of a game with its own payload format may be anything
 	switch {
 	case opaque && s.Prompt.Secret && !result.TimedOut: // the player has let a chance pass, such as a claim
-	case t.policy.TimeoutDecides, result.TimedOut, opaque && over && !t.policy.LegalTimeouts:
+	case rs.policy.TimeoutDecides, result.TimedOut, opaque && over && !rs.policy.LegalTimeouts:
 		s.miss(tablepb.Conduct_BY_RULES)
 	default:
 		s.miss(tablepb.Conduct_BY_BOT)
@@ -64,8 +71,8 @@ func (t *Table) noteTimeout(s *seat) {
 
 // noteExpiry is called for each seat whose required prompt a phase ends. A seat that has moved in the phase has missed nothing,
 // because the rules may keep it active until the end.
-func (t *Table) noteExpiry(s *seat) {
-	if t.policy.OwnPlay && s.part.movedIn != t.clock.Phase.Serial {
+func (rs *results) noteExpiry(s *seat, phase uint32) {
+	if rs.policy.OwnPlay && s.part.movedIn != phase {
 		s.miss(tablepb.Conduct_BY_RULES)
 	}
 }
@@ -78,20 +85,20 @@ func (s *seat) miss(answer tablepb.Conduct_Missed) {
 }
 
 // judgeConduct finds the quitters of a hand that has just ended. Call it before the hand is added to the totals.
-func (t *Table) judgeConduct(o *ending.Outcome) {
-	if !t.policy.OwnPlay {
+func (rs *results) judgeConduct(o *ending.Outcome, h game.Hand) {
+	if !rs.policy.OwnPlay {
 		return
 	}
-	result, _ := t.ownHand().Result()
-	last := t.hand >= t.finalHand()
+	result, _ := h.Result()
+	last := rs.hand >= rs.finalHand()
 	interrupted := o.Reason == game.ByResignation || o.Reason == game.ByDraw
 	var resigners []int // those whose resignation has ended the hand or the round
 	if last {
-		resigners = t.enders(o, nil)
+		resigners = rs.enders(o, nil)
 	} else if o.Reason == game.ByResignation {
 		resigners = o.Seats
 	}
-	for i, s := range t.seats {
+	for i, s := range rs.seats {
 		c := &s.part.conduct
 		excused := interrupted && !s.Auto && !s.Gone() // the player had no chance to move again
 		if excused && c.missed != tablepb.Conduct_NOTHING {
@@ -100,7 +107,7 @@ func (t *Table) judgeConduct(o *ending.Outcome) {
 		unfinished := c.missed == tablepb.Conduct_BY_RULES || slices.Contains(result.Out, i) && !s.Bot
 		absent := last && (c.missed != tablepb.Conduct_NOTHING || c.surplus < 0)
 		if unfinished || slices.Contains(resigners, i) {
-			c.unplaced = c.unplaced || !t.trails(i)
+			c.unplaced = c.unplaced || !rs.trails(i)
 		}
 		c.lapsed = c.lapsed || s.Resigned == 0 && (unfinished || absent)
 		c.movedIn = 0
@@ -108,22 +115,27 @@ func (t *Table) judgeConduct(o *ending.Outcome) {
 }
 
 // placesByTotals returns the places that the totals give if no resignation counts.
-func (t *Table) placesByTotals() []int {
-	round := t.standing()
+func (rs *results) placesByTotals() []int {
+	round := rs.standing()
 	for i := range round.Seats {
 		round.Seats[i].Resigned = 0
 	}
 	return round.Places()
 }
 
-// trails reports whether a seat's side is behind all others.
-func (t *Table) trails(i int) bool {
-	places := t.placesByTotals()
-	if t.fixedPlaces != nil {
-		places = t.sidePlaces(convert[int](t.fixedPlaces))
+// placesBySide returns the fixed place of each seat's side, or else placesByTotals.
+func (rs *results) placesBySide() []int {
+	if rs.fixedPlaces != nil {
+		return rs.seats.sidePlaces(convert[int](rs.fixedPlaces))
 	}
+	return rs.placesByTotals()
+}
+
+// trails reports whether a seat's side is behind all others.
+func (rs *results) trails(i int) bool {
+	places := rs.placesBySide()
 	for j, place := range places {
-		if place >= places[i] && !t.sameSide(i, j) {
+		if place >= places[i] && !rs.seats.sameSide(i, j) {
 			return false
 		}
 	}
@@ -131,11 +143,11 @@ func (t *Table) trails(i int) bool {
 }
 
 // sidePlaces gives each seat the best place of its side.
-func (t *Table) sidePlaces(places []int) []int {
+func (l seatList) sidePlaces(places []int) []int {
 	best := slices.Clone(places)
 	for i := range best {
 		for j, place := range places {
-			if t.sameSide(i, j) {
+			if l.sameSide(i, j) {
 				best[i] = min(best[i], place)
 			}
 		}
@@ -144,9 +156,9 @@ func (t *Table) sidePlaces(places []int) []int {
 }
 
 // sideHas reports whether is holds for a seat or one of its teammates.
-func (t *Table) sideHas(i int, is func(*seat) bool) bool {
-	for j, s := range t.seats {
-		if t.sameSide(i, j) && is(s) {
+func (l seatList) sideHas(i int, is func(*seat) bool) bool {
+	for j, s := range l {
+		if l.sameSide(i, j) && is(s) {
 			return true
 		}
 	}
@@ -155,32 +167,32 @@ func (t *Table) sideHas(i int, is func(*seat) bool) bool {
 
 // placeForRatings sets the places by which the sides without a quitter are rated. Call it after judgeQuitters. A quitter's penalty must
 // lift no other seat, which may be its hidden partner or its owner's other account.
-func (t *Table) placeForRatings(o *ending.Outcome) {
-	if !t.policy.OwnPlay || !slices.ContainsFunc(t.seats, (*seat).quitter) {
+func (rs *results) placeForRatings(o *ending.Outcome, h game.Hand) {
+	if !rs.policy.OwnPlay || !slices.ContainsFunc(rs.seats, (*seat).quitter) {
 		return
 	}
-	places := t.placesByTotals()
+	places := rs.placesByTotals()
 	if o.Ranked {
-		places = t.sidePlaces(o.Places)
+		places = rs.seats.sidePlaces(o.Places)
 	}
 	var stayers []int
 	best, worst := len(places), 0
 	for i, place := range places {
-		if !t.sideHas(i, (*seat).quitter) {
+		if !rs.seats.sideHas(i, (*seat).quitter) {
 			stayers = append(stayers, i)
 			best, worst = min(best, place), max(worst, place)
 		}
 	}
-	result, _ := t.ownHand().Result()
+	result, _ := h.Result()
 	unscored := len(result.Unscored) > 0 || o.Cut && o.Reason != game.ByDraw
 	wonTogether := best == worst && !unscored // if they are ahead of a quitter, the rules have made them its opponents
-	wins := t.countSides(stayers) == 1 && t.outlasts(stayers, len(t.enders(o, result.Unscored)) > 0)
-	for i, s := range t.seats {
+	wins := rs.seats.countSides(stayers) == 1 && rs.seats.outlasts(stayers, len(rs.enders(o, result.Unscored)) > 0)
+	for i, s := range rs.seats {
 		switch {
 		case slices.Contains(stayers, i):
 		case wins:
 			places[i] = worst + 1
-		case !wonTogether && t.sideHas(i, func(s *seat) bool { return s.part.unplaced }):
+		case !wonTogether && rs.seats.sideHas(i, func(s *seat) bool { return s.part.unplaced }):
 			places[i] = min(places[i], max(worst, 1))
 		}
 		s.part.place = uint32(places[i])
@@ -188,14 +200,14 @@ func (t *Table) placeForRatings(o *ending.Outcome) {
 }
 
 // outlasts reports whether the seats of one side have no opponent left. ended says whether quitting has ended the round.
-func (t *Table) outlasts(side []int, ended bool) bool {
+func (l seatList) outlasts(side []int, ended bool) bool {
 	var others []int
 	gone, absent := ended, true
-	for i, s := range t.seats {
+	for i, s := range l {
 		if !slices.Contains(side, i) {
 			others = append(others, i)
 			gone, absent = gone && (s.quit() || s.part.defeated), absent && s.quitter()
 		}
 	}
-	return gone || absent && t.countSides(others) == 1
+	return gone || absent && l.countSides(others) == 1
 }

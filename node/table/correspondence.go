@@ -1,7 +1,6 @@
 package table
 
 import (
-	"cmp"
 	"slices"
 
 	"teahouse/pkg/game"
@@ -11,12 +10,10 @@ import (
 // its record, and the table acts for a player only after a missed deadline.
 
 // Correspondence reports whether the table is a correspondence match.
-func (t *Table) Correspondence() bool { return t.saving.state != nil }
+func (t *terms) Correspondence() bool { return t.isMatch }
 
 // MatchID returns the id of a correspondence match's first table. At a live table it is the table's id.
-func (t *Table) MatchID() game.TableID {
-	return cmp.Or(game.TableID(t.saving.state.GetMatch()), t.id)
-}
+func (t *terms) MatchID() game.TableID { return t.matchID }
 
 // Deadline returns the log time at which a seat's required prompt ends (for game.Public, the public turn), or the end of the timed
 // phase if that is earlier. It is 0 if there is no deadline, and while the match is paused.
@@ -24,12 +21,12 @@ func (t *Table) Deadline(seat int) uint64 {
 	if t.Paused() {
 		return 0
 	}
-	return t.logTime(t.clock.Deadline(seat))
+	return t.match.logTime(t.clock.Deadline(seat))
 }
 
 // Asleep reports whether the table is a correspondence match that needs nothing from a leader before its next deadline or command.
 func (t *Table) Asleep() bool {
-	if !t.policy.Sleeps || t.Over() || len(t.pending) > 0 || t.Quarantined() || t.LacksInventories() {
+	if !t.policy.Sleeps || t.Over() || len(t.pending.list) > 0 || t.Quarantined() || t.LacksInventories() {
 		return false
 	}
 	if slices.ContainsFunc(t.seats, func(s *seat) bool {
@@ -83,5 +80,7 @@ func (t *Table) compact() {
 			s.stream.forget()
 		}
 	}
-	t.record.pack()
+	if !t.spectators.watching { // they read the entries
+		t.record.pack()
+	}
 }

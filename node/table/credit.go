@@ -55,13 +55,13 @@ func (c credits) endedAt(now uint64) credits {
 
 // Displaceable reports whether a Displace command for an attachment would start a credit from the given log time.
 func (t *Table) Displaceable(a Attachment, fromMS uint64) bool {
-	_, s := t.attached(uint32(a.Seat), a.Number)
-	return s != nil && t.creditFor(s, fromMS) != nil
+	_, s := t.events.attached(uint32(a.Seat), a.Number)
+	return s != nil && t.clock.creditFor(s, fromMS) != nil
 }
 
 // creditFor returns the credit of a seat that is displaced at from; nil = it gets none.
-func (t *Table) creditFor(s *seat, from uint64) *tablepb.CreditSpan {
-	if !t.policy.TimeCredit || t.Over() || !s.Attached || s.Displaced() || s.Gone() {
+func (c *clocks) creditFor(s *seat, from uint64) *tablepb.CreditSpan {
+	if !c.policy.TimeCredit || c.Over() || !s.Attached || s.Displaced() || s.Gone() {
 		return nil
 	}
 	span := s.credits.next(from)
@@ -74,40 +74,40 @@ func (t *Table) creditFor(s *seat, from uint64) *tablepb.CreditSpan {
 // displace applies a Displace command. The record gets the resulting credit instead of the command, so that a replay needs no
 // earlier ones.
 func (t *Table) displace(d *tablepb.Displace) {
-	i, s := t.attached(d.GetSeat(), d.GetAttachment())
+	i, s := t.events.attached(d.GetSeat(), d.GetAttachment())
 	if s == nil {
 		return
 	}
 	span := d.GetSpan()
 	if archived := d.GetAttachment() == 0; !archived {
-		span = t.creditFor(s, min(span.GetFromMs(), t.cmd.now))
+		span = t.clock.creditFor(s, min(span.GetFromMs(), t.cmd.now))
 	}
 	if span == nil {
 		return
 	}
 	s.credits = append(s.credits.recent(span.FromMs), span)
 	// A gateway that still has the session attaches it again on this notice.
-	t.push(i, s, wirepb.Push_NOTICE, 0, DetachedNotice(t.id))
+	t.events.push(i, s, wirepb.Push_NOTICE, 0, DetachedNotice(t.id))
 	if i == noSeat {
 		s.CreditEnd = span.UntilMs
 		return
 	}
 	t.note(&tablepb.Command{Body: &tablepb.Command_Displace{Displace: &tablepb.Displace{Seat: uint32(i), Span: span}}})
 	if t.clock.Displace(i, span.FromMs, span.UntilMs, t.cmd.now) {
-		t.broadcastTurn()
+		t.clock.broadcastTurn()
 	}
 }
 
 // endCredit ends the displacement of a seat, if it has one, and returns the times that the seats must be told.
-func (t *Table) endCredit(i int, s *seat) (e clock.Extension) {
+func (c *clocks) endCredit(i int, s *seat) (e clock.Extension) {
 	if !s.Displaced() {
 		return e
 	}
-	s.credits = s.credits.endedAt(t.cmd.now)
+	s.credits = s.credits.endedAt(c.cmd.now)
 	if i == noSeat {
 		s.CreditEnd = 0
 		return e
 	}
-	t.cmd.out.changed = true
-	return t.clock.Return(i, t.cmd.now)
+	c.cmd.out.changed = true
+	return c.Return(i, c.cmd.now)
 }

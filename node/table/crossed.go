@@ -18,10 +18,11 @@ type turnPrompts struct {
 	earlier []*tablepb.EarlierPrompt // oldest first; replaced, never modified
 }
 
-// followTurn records a seat's next prompt. If that continues the turn, the replaced prompt is kept so that it can still be answered.
-func (t *Table) followTurn(s *seat, next game.Prompt) {
+// followTurn records the seat's next prompt. If that continues the turn and the policy remembers, the replaced prompt is kept
+// so that it can still be answered.
+func (s *seat) followTurn(next game.Prompt, remembers bool) {
 	var earlier []*tablepb.EarlierPrompt
-	if next.Turn != 0 && s.Prompt.Number != 0 && t.policy.Remembers {
+	if next.Turn != 0 && s.Prompt.Number != 0 && remembers {
 		kept := s.turn.earlier[max(len(s.turn.earlier)-maxEarlier+1, 0):]
 		earlier = append(slices.Clone(kept), &tablepb.EarlierPrompt{Number: s.Prompt.Number, Payload: s.turn.payload})
 	}
@@ -41,11 +42,11 @@ func (t *Table) recallPrompts() {
 }
 
 // reaches reports whether a move answers the seat's open prompt, or an earlier one of its turn that listed the move.
-func (t *Table) reaches(s *seat, m *tablepb.Move) bool {
+func (s *seat) reaches(play game.Hand, m *tablepb.Move) bool {
 	if s.Prompt.Number == 0 || m.GetPrompt() == s.Prompt.Number {
 		return s.Prompt.Number != 0
 	}
-	h, lists := t.play.(game.Lister)
+	h, lists := play.(game.Lister)
 	at := slices.IndexFunc(s.turn.earlier, func(p *tablepb.EarlierPrompt) bool { return p.GetNumber() == m.GetPrompt() })
 	return lists && at >= 0 && h.Lists(s.turn.earlier[at].GetPayload(), m.GetMove())
 }

@@ -33,15 +33,15 @@ const (
 
 // Rest returns the minimum time between two log entries that advance this deserted table; 0 = no minimum.
 func (t *Table) Rest() time.Duration {
-	if t.clock.Deserted && t.supervision.used.idleSteps > restAfter {
+	if t.clock.Deserted && t.meter.idleSteps > restAfter {
 		return restPause
 	}
 	return 0
 }
 
 // stepsAtOnce returns how many steps the next Deadline of a deserted table may play; 0 = desertedSteps.
-func (t *Table) stepsAtOnce() uint32 {
-	if cost := t.supervision.used.stepBytes + t.supervision.used.stateBytes*len(t.seats); cost*desertedSteps > desertedBytes {
+func (m *meter) stepsAtOnce() uint32 {
+	if cost := m.stepBytes + m.stateBytes*len(m.seats); cost*desertedSteps > desertedBytes {
 		return uint32(max(desertedBytes/cost, 1))
 	}
 	return 0
@@ -50,14 +50,14 @@ func (t *Table) stepsAtOnce() uint32 {
 // Deserted reports whether the table plays on without delays.
 func (t *Table) Deserted() bool { return t.clock.Deserted && t.phase < tablepb.Phase_SETTLING }
 
-func (t *Table) desertionDue(now uint64) bool {
-	return t.clock.DesertedDue != 0 && t.clock.DesertedDue <= now && !t.Over()
+func (c *clocks) desertionDue(now uint64) bool {
+	return c.DesertedDue != 0 && c.DesertedDue <= now && !c.Over()
 }
 
 // desert handles a Deadline of a table without players. The first one plays no step, because one outage can leave many
 // tables deserted in the same entry.
 func (t *Table) desert(steps uint32) {
-	if !t.desertionDue(t.cmd.now) {
+	if !t.clock.desertionDue(t.cmd.now) {
 		return
 	}
 	t.cmd.out.changed = true
@@ -87,12 +87,12 @@ func (t *Table) playOn() bool {
 		if t.policy.Grace == policy.SharedGrace {
 			clock.Shuffle(seats, t.record.seed, t.cmd.now+uint64(t.seats[seats[0]].Prompt.Serial))
 		}
-		t.switchTo(seats[0], true, wirepb.AutoPlayChanged_AWAY) // the seat may not be on auto-play yet: a player can move without being attached
+		t.clock.switchTo(seats[0], true, wirepb.AutoPlayChanged_AWAY) // the seat may not be on auto-play yet: a player can move without being attached
 		t.answerByClock(seats[0])
 	case t.play.Hold() > 0:
-		t.timerDue = 0
+		t.clock.timerDue = 0
 		t.fireTimer()
-	case t.idlePhase():
+	case t.clock.idlePhase(t.Waiting()):
 		t.expire()
 	default:
 		return false
@@ -100,9 +100,9 @@ func (t *Table) playOn() bool {
 	return true
 }
 
-// idlePhase reports whether a phase is running in which neither a bot nor a worker has anything left to do.
-func (t *Table) idlePhase() bool {
-	return t.clock.Phase.Due != 0 && !t.Waiting() && !slices.ContainsFunc(t.clock.Seats, (*clock.Seat).Thinks)
+// idlePhase reports whether a phase is running in which neither a bot nor a worker has anything left to do. waiting is Table.Waiting.
+func (c *clocks) idlePhase(waiting bool) bool {
+	return c.Phase.Due != 0 && !waiting && !slices.ContainsFunc(c.Seats, (*clock.Seat).Thinks)
 }
 
 // nextDeserted schedules a deserted table's next steps, unless it waits for a bot or for the database.
@@ -110,9 +110,9 @@ func (t *Table) nextDeserted() {
 	if !t.clock.Deserted {
 		return
 	}
-	waits := t.phase < tablepb.Phase_SETTLING && t.mayDeal() && t.inventoryWait == 0
+	waits := t.phase < tablepb.Phase_SETTLING && t.pending.mayDeal(t.cmd.room) && t.inventories.waitingSince == 0
 	if t.phase == tablepb.Phase_PLAYING {
-		waits = t.play.Hold() > 0 || len(t.clock.Awaited()) > 0 || t.idlePhase()
+		waits = t.play.Hold() > 0 || len(t.clock.Awaited()) > 0 || t.clock.idlePhase(t.Waiting())
 	}
 	switch {
 	case !waits:

@@ -9,10 +9,9 @@
 // tables and equal outputs on every replica, and it starts no goroutine. A Table is not safe for
 // concurrent use.
 //
-// A table has four parts: its fixed settings (terms) and its round (both in round.go), supervision (supervision.go) and, in a
-// correspondence match, saving (saving.go). The round includes the value carried between hands (carry.go), draw offers and
-// aborts (offers.go) and, at an open table, the roster (roster.go). node/table/policy says how the table treats time and
-// absence, and internal/clock computes the deadlines.
+// A table has fixed settings (terms) and a round (both in round.go), the game's current hand, and the parts that type Table lists.
+// Each part owns its fields, reads the terms and the round, and has no access to the Table. A step that changes several parts is a
+// method of Table. node/table/policy says how the table treats time and absence, and internal/clock computes the deadlines.
 //
 // The package has no access to the Raft log, the network or the database: node/shard applies commands to a table and acts on
 // the outputs. Replay replays a hand from its record, for audits.
@@ -44,7 +43,7 @@
 //   - A player departs from a finished seat or an open table. That is no resignation: the seat keeps its scores.
 //   - A player is expelled by the coordinator's Forfeit command, which causes a resignation, a departure or an abort.
 //   - The coordinator frees a player, who may then queue again. The table then releases the player: it sends the last event.
-//   - A freed player is unsettled while the table may still change the player's inventory (leavers.go).
+//   - A freed player is unsettled while the table may still change the player's inventory (pending.go).
 //   - A session detaches when it stops receiving a seat's events. The player keeps the seat.
 //   - A seat is displaced when a server failure has disconnected its player. It gets a time credit (credit.go).
 //

@@ -20,10 +20,10 @@ func (t *Table) noteFinished() {
 		if s.Finished == 0 && s.Resigned == 0 && h.Finished(i) {
 			s.Finished = t.hand
 			if t.policy.Endings {
-				s.finishedOrder = uint32(t.resignations()) + 1
+				s.finishedOrder = uint32(t.seats.resignations()) + 1
 			}
-			t.tellStatus(i)
-			t.cancelOffer()
+			t.events.tellStatus(i)
+			t.offers.cancel()
 		}
 	}
 }
@@ -41,13 +41,13 @@ func (t *Table) depart(i int, s *seat, reason string) {
 		return
 	}
 	t.cmd.out.changed = true
-	t.tellStatus(i)
+	t.events.tellStatus(i)
 	playing := t.phase == tablepb.Phase_PLAYING
 	if dealtAgain := s.stay == nil && !t.Over(); playing || dealtAgain {
-		t.switchTo(i, true, wirepb.AutoPlayChanged_AWAY)
+		t.clock.switchTo(i, true, wirepb.AutoPlayChanged_AWAY)
 	}
 	if playing && s.Finished == 0 {
-		t.cancelOffer()
+		t.offers.cancel()
 		t.reportExitToHand(i)
 	}
 	t.clock.Visit(t.cmd.now)
@@ -64,29 +64,29 @@ func (t *Table) Leaving(player game.PlayerID) bool {
 }
 
 // status returns a seat's public status in the round, or nil if all its fields have their defaults.
-func (t *Table) status(i int) *wirepb.SeatStatus {
-	s := t.seats[i]
+func (l seatList) status(i int) *wirepb.SeatStatus {
+	s := l[i]
 	if s.Finished == 0 && !s.Departed && !s.stay.GetSitsOut() && !s.offers.moved {
 		return nil
 	}
 	return &wirepb.SeatStatus{Seat: uint32(i), Finished: s.Finished != 0, Left: s.Departed, SitsOut: s.stay.GetSitsOut(), Moved: s.offers.moved}
 }
 
-func (t *Table) statuses() (all []*wirepb.SeatStatus) {
-	for i := range t.seats {
-		if status := t.status(i); status != nil {
+func (l seatList) statuses() (all []*wirepb.SeatStatus) {
+	for i := range l {
+		if status := l.status(i); status != nil {
 			all = append(all, status)
 		}
 	}
 	return all
 }
 
-func (t *Table) tellStatus(i int) {
-	status := t.status(i)
+func (ev *events) tellStatus(i int) {
+	status := ev.seats.status(i)
 	if status == nil {
 		status = &wirepb.SeatStatus{Seat: uint32(i)}
 	}
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_SeatStatus{SeatStatus: status}})
+	ev.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_SeatStatus{SeatStatus: status}})
 }
 
 // RoundResults returns the notices for the players that have departed from a finished seat. Call it once the round is over.
@@ -97,7 +97,7 @@ func (t *Table) RoundResults() map[game.PlayerID]*wirepb.RoundResult {
 		if !s.Departed || s.stay != nil {
 			continue
 		}
-		r := t.roundResult()
+		r := t.results.roundResult()
 		r.Seat = uint32(i)
 		if all == nil {
 			all = make(map[game.PlayerID]*wirepb.RoundResult)
@@ -108,25 +108,25 @@ func (t *Table) RoundResults() map[game.PlayerID]*wirepb.RoundResult {
 }
 
 // roundResult returns the result of the round for no particular seat.
-func (t *Table) roundResult() *wirepb.RoundResult {
+func (rs *results) roundResult() *wirepb.RoundResult {
 	r := &wirepb.RoundResult{
-		Table: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Seats: t.opened.GetSeats(),
-		Totals: t.totals(), Voided: t.voided, SeatResults: t.seatResults(),
+		Table: uint64(rs.MatchID()), Game: rs.opened.GetGame(), Title: rs.opened.GetTitle(), Seats: rs.opened.GetSeats(),
+		Totals: rs.seats.totals(), Voided: rs.voided, SeatResults: rs.seatResults(),
 	}
-	if !t.voided {
-		r.Places = t.allPlaces()
+	if !rs.voided {
+		r.Places = rs.allPlaces()
 	}
 	return r
 }
 
 // addAbsent adds to e the players that are known to be absent at the end of a live round, including those on auto-play. It adds the
 // result for any player that has not resigned too, because a seat stays attached for a while after its connection is lost.
-func (t *Table) addAbsent(e *linkpb.TableEnded) {
-	if t.roster != nil || t.Correspondence() {
+func (rs *results) addAbsent(e *linkpb.TableEnded) {
+	if rs.roster != nil || rs.Correspondence() {
 		return
 	}
 	awaited := false
-	for _, s := range t.seats {
+	for _, s := range rs.seats {
 		if s.Bot || s.left || s.Departed {
 			continue
 		}
@@ -136,6 +136,6 @@ func (t *Table) addAbsent(e *linkpb.TableEnded) {
 		awaited = awaited || s.Resigned == 0
 	}
 	if awaited || e.Absent != nil {
-		e.Result = t.roundResult()
+		e.Result = rs.roundResult()
 	}
 }

@@ -57,7 +57,7 @@ func (t *Table) attempt(call func() (game.Step, error)) (step game.Step, err err
 
 // standIn makes a listed move for a seat whose timeout has failed with cause. It returns cause if none works.
 func (t *Table) standIn(i int, cause error) (game.Step, error) {
-	listed, _ := t.listed(t.play.Prompt(i).Payload)
+	listed, _ := listedMoves(t.opened, t.play.Prompt(i).Payload)
 	for n := range min(len(listed), maxStandIns) {
 		move := listed[(t.cmd.now+uint64(n))%uint64(len(listed))]
 		step, err := t.attempt(func() (game.Step, error) { return t.play.Move(i, move) })
@@ -70,7 +70,7 @@ func (t *Table) standIn(i int, cause error) (game.Step, error) {
 
 // dismiss takes a player out of the round after a failed timeout, if no list offers a move in its place. It reports whether it did.
 func (t *Table) dismiss(i int) bool {
-	_, lists := t.listed(t.play.Prompt(i).Payload)
+	_, lists := listedMoves(t.opened, t.play.Prompt(i).Payload)
 	s := t.seats[i]
 	switch {
 	case lists || s.Bot || t.nearlyFull():

@@ -1,10 +1,12 @@
 package table
 
 import (
+	"cmp"
 	"slices"
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // A table whose game has inventories is created without them, because a shard's creations are ordered and must not wait for the
@@ -17,9 +19,15 @@ const (
 	voidWaitAfter     = 60_000
 )
 
-// inventoryTerms returns nil if the table's game has no inventories.
-func (t *Table) inventoryTerms() *tablepb.InventoryTerms {
-	return t.timing.GetRounds().GetInventories()
+// inventories keeps the seats' copies of their players' inventories, and times a deal's wait for them.
+type inventories struct {
+	facts
+	waitingSince uint64 // the time since which the next deal lacks an inventory; 0 = it does not
+}
+
+// declared returns nil if the table's game has no inventories.
+func (inv *inventories) declared() *tablepb.InventoryTerms {
+	return inv.timing.GetRounds().GetInventories()
 }
 
 func (s *seat) lacksInventory() bool { return s.inventory == nil && !s.Bot && !s.vacated() }
@@ -33,36 +41,28 @@ func (t *Table) LacksInventories() bool {
 // InventoryQuery returns the Inventories command that the table waits for, without its values, and the inventory of a new player.
 // query is nil if there is nothing to read.
 func (t *Table) InventoryQuery() (query *tablepb.Inventories, initial []byte) {
-	if t.inventoryTerms() == nil || t.Over() {
+	if t.inventories.declared() == nil || t.Over() {
 		return nil, nil
 	}
 	var entries []*tablepb.Inventories_Entry
 	for _, s := range t.members {
-		if s.lacksInventory() && !t.returnsUnsettled(s) {
+		if s.lacksInventory() && !t.pending.returnsUnsettled(s) {
 			entries = append(entries, &tablepb.Inventories_Entry{Player: uint64(s.player), Stay: s.stay.GetNumber()})
 		}
 	}
 	if entries == nil {
 		return nil, nil
 	}
-	return &tablepb.Inventories{Entries: entries}, t.inventoryTerms().GetInitial()
-}
-
-// returnsUnsettled reports whether a player's earlier stay at this table may still change the inventory that the new stay is to read.
-func (t *Table) returnsUnsettled(s *seat) bool {
-	return t.policy.BindingChanges && t.mayChange(s.player)
+	return &tablepb.Inventories{Entries: entries}, t.inventories.declared().GetInitial()
 }
 
 // skipsUnread reports whether the table is an open one that is running, and so does not wait for a newcomer's inventory.
-func (t *Table) skipsUnread() bool { return t.policy.SkipsUnread && t.hand > 0 }
+func (f facts) skipsUnread() bool { return f.policy.SkipsUnread && f.hand > 0 }
 
-// skips reports whether the next hand is dealt as if a player had not arrived yet.
-func (t *Table) skips(s *seat) bool { return t.skipsUnread() && s.lacksInventory() }
-
-// adoptInventories applies an Inventories command. The deal's snapshot has the values, so no hand's record needs the command.
-func (t *Table) adoptInventories(c *tablepb.Inventories) {
+// adopt applies an Inventories command. The deal's snapshot has the values, so no hand's record needs the command.
+func (inv *inventories) adopt(c *tablepb.Inventories) {
 	for _, e := range c.GetEntries() {
-		for _, s := range t.members {
+		for _, s := range inv.members {
 			if s.lacksInventory() && uint64(s.player) == e.GetPlayer() && s.stay.GetNumber() == e.GetStay() {
 				s.inventory = e.GetJson()
 			}
@@ -70,15 +70,15 @@ func (t *Table) adoptInventories(c *tablepb.Inventories) {
 	}
 }
 
-// dealLacksInventory reports whether the next hand waits for a player's inventory.
-func (t *Table) dealLacksInventory() bool {
-	if t.inventoryTerms() == nil || t.Over() || t.phase == tablepb.Phase_PLAYING {
+// holdsDeal reports whether the next hand waits for a player's inventory.
+func (inv *inventories) holdsDeal() bool {
+	if inv.declared() == nil || inv.Over() || inv.phase == tablepb.Phase_PLAYING {
 		return false
 	}
-	if t.skipsUnread() && !t.roster.state.TooFew {
+	if inv.skipsUnread() && !inv.roster.state.TooFew {
 		return false
 	}
-	for _, s := range t.members {
+	for _, s := range inv.members {
 		dealtIn := s.stay == nil || s.plays()
 		if dealtIn && s.lacksInventory() {
 			return true
@@ -88,61 +88,52 @@ func (t *Table) dealLacksInventory() bool {
 }
 
 // outlastsWait reports whether no wait for inventories voids the table. An open table that is running removes the player instead.
-func (t *Table) outlastsWait() bool { return t.Correspondence() || t.skipsUnread() }
+func (inv *inventories) outlastsWait() bool { return inv.Correspondence() || inv.skipsUnread() }
 
-// awaitInventories times the wait for inventories, announces a long one, and voids a table that has waited too long.
-func (t *Table) awaitInventories() {
-	if !t.dealLacksInventory() {
-		if t.inventoryWait != 0 {
-			t.inventoryWait, t.delayed = 0, false
-		}
-		return
+// await times the wait for inventories. It reports whether that is long enough to be announced, and to void the table.
+func (inv *inventories) await(now uint64) (long, tooLong bool) {
+	if !inv.holdsDeal() {
+		inv.waitingSince = 0
+		return false, false
 	}
-	if t.inventoryWait == 0 {
-		t.inventoryWait = max(t.cmd.now, 1)
-	}
-	if t.passed(t.inventoryWait + announceWaitAfter) {
-		t.delay()
-	}
-	if t.passed(t.inventoryWait+voidWaitAfter) && !t.outlastsWait() {
-		t.voidWithReason("The players' inventories could not be read from the database.")
-	}
+	inv.waitingSince = cmp.Or(inv.waitingSince, now, 1)
+	return now >= inv.waitingSince+announceWaitAfter, now >= inv.waitingSince+voidWaitAfter && !inv.outlastsWait()
 }
 
-// inventoryDue returns when awaitInventories has to run next; 0 = never.
-func (t *Table) inventoryDue() uint64 {
+// due returns when await has to run next; 0 = never.
+func (inv *inventories) due() uint64 {
 	switch {
-	case t.inventoryWait == 0 || t.Over():
+	case inv.waitingSince == 0 || inv.Over():
 		return 0
-	case !t.delayed:
-		return t.inventoryWait + announceWaitAfter
-	case t.outlastsWait():
+	case !inv.delayed:
+		return inv.waitingSince + announceWaitAfter
+	case inv.outlastsWait():
 		return 0
 	}
-	return t.inventoryWait + voidWaitAfter
+	return inv.waitingSince + voidWaitAfter
 }
 
-// inventoryOf returns what the rules get as a seat's inventory.
-func (t *Table) inventoryOf(s *seat) []byte {
+// of returns what the rules get as a seat's inventory.
+func (inv *inventories) of(s *seat) []byte {
 	if s.Bot && s.inventory == nil {
-		return slices.Clone(t.inventoryTerms().GetInitial())
+		return slices.Clone(inv.declared().GetInitial())
 	}
 	return slices.Clone(s.inventory)
 }
 
-// inventoryChanges returns the changes that a hand's settlement is to apply, by seat; nil = none.
-func (t *Table) inventoryChanges(r game.Result) (changes [][]byte) {
-	if !t.inventoryTerms().GetChanges() {
+// changes returns the changes that a hand's settlement is to apply, by seat; nil = none.
+func (inv *inventories) changes(r game.Result) (changes [][]byte) {
+	if !inv.declared().GetChanges() {
 		return nil
 	}
 	for i, change := range r.InventoryChanges {
-		if len(change) == 0 || t.seats[i].Bot {
+		if len(change) == 0 || inv.seats[i].Bot {
 			continue
 		}
 		if changes == nil {
-			changes = make([][]byte, len(t.seats))
+			changes = make([][]byte, len(inv.seats))
 		}
-		if t.inventoryTerms().GetCurrent() {
+		if inv.declared().GetCurrent() {
 			change = game.FitInventoryChange(change)
 		}
 		changes[i] = slices.Clone(change[:min(len(change), game.MaxInventoryChange+1)])
@@ -150,42 +141,29 @@ func (t *Table) inventoryChanges(r game.Result) (changes [][]byte) {
 	return changes
 }
 
-// updateInventories applies a hand's changes to the table's copies, as its settlement will. It does so even for a bot, and where
+// update applies a hand's changes to the table's copies, as its settlement will. It does so even for a bot, and where
 // nothing is stored, so that the rules play alike at every table.
-func (t *Table) updateInventories(r game.Result) {
-	terms := t.inventoryTerms()
+func (inv *inventories) update(r game.Result) {
+	terms := inv.declared()
 	if !terms.GetCurrent() {
 		return
 	}
 	declared := game.Inventory{Initial: terms.Initial}
 	for i, change := range r.InventoryChanges {
 		if len(change) > 0 {
-			t.seats[i].inventory, _ = declared.Apply(t.inventoryOf(t.seats[i]), game.FitInventoryChange(change)) // the settlement reports a misfit
+			inv.seats[i].inventory, _ = declared.Apply(inv.of(inv.seats[i]), game.FitInventoryChange(change)) // the settlement reports a misfit
 		}
 	}
 }
 
 // SettlesInOrder reports whether a hand must wait until the earlier ones are settled. At a checked table, a dispute also discards
 // the later hands. Inventory changes apply in the order of their hands.
-func (t *Table) SettlesInOrder() bool { return t.Checked() || t.inventoryTerms().GetChanges() }
+func (t *Table) SettlesInOrder() bool { return t.Checked() || t.inventories.declared().GetChanges() }
 
-// awaitsChange reports whether an unsettled hand changes a player's inventory. The player is not freed before that, so that the next
-// table reads the change.
-func (t *Table) awaitsChange(player game.PlayerID) bool {
-	for _, p := range t.pending {
-		for i, change := range p.GetInventoryChanges() {
-			if len(change) > 0 && t.playerIn(p, i) == player {
-				return true
-			}
-		}
+// delayedBody says why a hand is late.
+func (inv *inventories) delayedBody() *wirepb.Delayed {
+	if inv.waitingSince != 0 {
+		return &wirepb.Delayed{Code: wirepb.Code_UNAVAILABLE}
 	}
-	return false
-}
-
-// playerIn returns the player of a seat in an unsettled hand.
-func (t *Table) playerIn(p *tablepb.Pending, seat int) game.PlayerID {
-	if t.roster != nil {
-		return game.PlayerID(p.GetSeats()[seat].GetPlayer())
-	}
-	return t.seats[seat].player
+	return &wirepb.Delayed{Code: wirepb.Code_SETTLEMENT_DELAYED}
 }

@@ -47,44 +47,42 @@ type rereader interface {
 	Reencode()
 }
 
-// direction returns 1 if this build comes after the one with the given game version and lineage, -1 if before, and otherwise 0.
-func (t *Table) direction(version uint32, from Lineage) int {
+// compareBuild returns 1 if this build of g comes after the one with the given game version and lineage, -1 if before, and otherwise 0.
+func compareBuild(g game.Game, version uint32, from Lineage) int {
 	byLineage := [...]int{OtherBuild: 1, LaterBuild: -1}
-	return cmp.Or(cmp.Compare(buildOf(t.game), max(version, 1)), byLineage[from])
+	return cmp.Or(cmp.Compare(buildOf(g), max(version, 1)), byLineage[from])
 }
 
 // blameBuild marks this build as incompatible with a quarantined pinned table, if it is newer than a build that could play the
 // table. able is that build's game version, and from its lineage.
-func (t *Table) blameBuild(able uint32, from Lineage) {
-	own := &t.supervision
-	if !t.Pinned() || !own.found || t.Incompatible() || t.direction(able, from) <= 0 {
+func (s *supervision) blameBuild(able uint32, from Lineage) {
+	if !s.Pinned() || !s.found || s.incompatible() || compareBuild(s.game, able, from) <= 0 {
 		return
 	}
-	own.quarantine.Incompatible = buildOf(t.game)
-	own.fault = &Fault{Why: string(own.quarantine.GetWhy()), Diverged: own.fault != nil && own.fault.Diverged, Incompatible: true}
+	s.quarantine.Incompatible = buildOf(s.game)
+	s.fault = &Fault{Why: string(s.quarantine.GetWhy()), Diverged: s.fault != nil && s.fault.Diverged, Incompatible: true}
 }
 
 // blameForCheck is blameBuild for the build of the leader that has logged a Check. Below cluster level 13, a match is assumed to come
 // from another executable: stopping a rollout needlessly costs less than pausing the match.
-func (t *Table) blameForCheck(c *tablepb.Check) {
-	from := t.cmd.leader
-	if from == UnknownBuild && t.Correspondence() {
+func (s *supervision) blameForCheck(c *tablepb.Check, from Lineage) {
+	if from == UnknownBuild && s.Correspondence() {
 		from = OtherBuild
 	}
 	if c.GetBuild() != 0 {
-		t.blameBuild(c.GetBuild(), from)
+		s.blameBuild(c.GetBuild(), from)
 	}
 }
 
 // misfit says why a restored hand is not the one that was stored, or returns "". onlyDrops means that it merely lacks a field.
-func (t *Table) misfit(h game.Hand) (why string, onlyDrops bool) {
+func (l seatList) misfit(h game.Hand) (why string, onlyDrops bool) {
 	r, hasFields := h.(rereader)
 	var lost, gained, changed string
 	if hasFields {
 		lost, gained, changed = r.CompareState(nil)
 	}
 	samePrompts := true
-	for i, s := range t.seats {
+	for i, s := range l {
 		prompted := h.Prompt(i).Serial != 0
 		active := prompted
 		if hasFields {
@@ -105,12 +103,12 @@ func (t *Table) misfit(h game.Hand) (why string, onlyDrops bool) {
 
 // checkHand checks the open hand of a table that has just been restored from the given message.
 func (t *Table) checkHand(m *tablepb.Table, from Lineage) {
-	direction := t.direction(m.GetToldVersion(), from)
+	direction := compareBuild(t.game, m.GetToldVersion(), from)
 	if direction == 0 || !t.Pinned() || t.play == nil || t.phase != tablepb.Phase_PLAYING {
 		return
 	}
 	err := panics.Try(func() error {
-		why, onlyDrops := t.misfit(t.play)
+		why, onlyDrops := t.seats.misfit(t.play)
 		switch earlierVersion := t.game.Version() < m.GetToldVersion(); {
 		case why == "":
 			return nil
@@ -162,7 +160,7 @@ func (t *Table) adoptState(c *tablepb.Check) {
 	if len(c.GetState()) == 0 || t.play == nil || t.phase != tablepb.Phase_PLAYING {
 		return
 	}
-	newer := t.direction(c.GetBuild(), t.cmd.leader) > 0
+	newer := compareBuild(t.game, c.GetBuild(), t.cmd.leader) > 0
 	bothFresh := !t.supervision.inherited && !c.GetInherited()
 	mustAgree := newer && bothFresh && c.GetBuild() == t.game.Version()
 	err := panics.Try(func() error {
@@ -170,11 +168,11 @@ func (t *Table) adoptState(c *tablepb.Check) {
 		if err != nil {
 			return errors.New(rejectedState)
 		}
-		if why, _ := t.misfit(h); why != "" {
+		if why, _ := t.seats.misfit(h); why != "" {
 			return errors.New(why)
 		}
 		if mustAgree {
-			if err := t.agrees(c.GetState()); err != nil {
+			if err := agrees(t.play, c.GetState()); err != nil {
 				return err
 			}
 		}
@@ -187,9 +185,9 @@ func (t *Table) adoptState(c *tablepb.Check) {
 	}
 }
 
-// agrees checks that the open hand has the field values of a snapshot that another build of the same version has computed.
-func (t *Table) agrees(snapshot []byte) error {
-	if own, hasFields := t.play.(rereader); hasFields {
+// agrees checks that a hand has the field values of a snapshot that another build of the same version has computed.
+func agrees(h game.Hand, snapshot []byte) error {
+	if own, hasFields := h.(rereader); hasFields {
 		if _, _, changed := own.CompareState(snapshot); changed != "" {
 			return fmt.Errorf("this build computes another value for the state field %.64q, and has the same version", changed)
 		}
@@ -222,7 +220,7 @@ func (t *Table) checkReplay(stored *tablepb.Table) error {
 	if err != nil || t.game.Version() != max(stored.GetToldVersion(), 1) {
 		return err
 	}
-	err = again.agrees(stored.GetPlay())
+	err = agrees(again.play, stored.GetPlay())
 	if err != nil && stored.GetInherited() {
 		return fmt.Errorf("%w; %w", err, ErrSeveralBuilds)
 	}

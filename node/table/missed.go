@@ -18,14 +18,14 @@ import (
 const maxPrevious = 16 << 10
 
 // keepPrevious stores the public end of a hand until each player has moved in the next one.
-func (t *Table) keepPrevious(ended *wirepb.HandEnded) {
-	if !t.policy.NoStandIn || t.secret == nil {
+func (mt *match) keepPrevious(ended *wirepb.HandEnded, h game.Hand) {
+	if !mt.policy.NoStandIn || mt.secret == nil {
 		return
 	}
-	m := t.saving.state
+	m := mt.state
 	m.Previous, m.Behind = nil, 0
-	for i, s := range t.seats {
-		if !s.Bot && !s.Gone() && t.hand < t.finalHand() {
+	for i, s := range mt.seats {
+		if !s.Bot && !s.Gone() && mt.hand < mt.finalHand() {
 			m.Behind |= 1 << i
 		}
 	}
@@ -36,26 +36,27 @@ func (t *Table) keepPrevious(ended *wirepb.HandEnded) {
 	if len(ended.Game) > maxPrevious {
 		m.Previous.Ended.Game = nil
 	}
-	if view := t.play.View(game.Public); len(view) <= maxPrevious {
+	if view := h.View(game.Public); len(view) <= maxPrevious {
 		m.Previous.View = slices.Clone(view) // copy, so that a script's view does not keep its whole frame in memory
 	}
 }
 
-// catchUp records that a seat has moved, and drops the previous hand once all seats have.
-func (s saving) catchUp(seat int) {
-	if s.state.GetBehind() == 0 {
+// moved is called when a player moves. The seat's views then no longer show the previous hand, nor say that the match was restored.
+func (mt *match) moved(seat int) {
+	if mt.state == nil {
 		return
 	}
-	s.state.Behind &^= 1 << seat
-	if s.state.Behind == 0 {
-		s.state.Previous = nil
+	mt.state.Unaware &^= 1 << seat
+	if mt.state.Behind == 1<<seat {
+		mt.state.Previous = nil
 	}
+	mt.state.Behind &^= 1 << seat
 }
 
 // showPrevious adds the last hand to a seat's otherwise complete view.
-func (t *Table) showPrevious(i int, v *wirepb.TableView) {
-	p := t.saving.state.GetPrevious()
-	if p == nil || t.saving.state.GetBehind()&(1<<i) == 0 || p.GetEnded().GetHand() == t.hand || t.Over() {
+func (mt *match) showPrevious(i int, v *wirepb.TableView) {
+	p := mt.state.GetPrevious()
+	if p == nil || mt.state.GetBehind()&(1<<i) == 0 || p.GetEnded().GetHand() == mt.hand || mt.Over() {
 		return
 	}
 	v.Previous = p
@@ -66,20 +67,20 @@ func (t *Table) showPrevious(i int, v *wirepb.TableView) {
 }
 
 // noteResignation remembers why a seat has resigned.
-func (t *Table) noteResignation(i int, why wirepb.AutoPlayChanged_Reason) {
+func (mt *match) noteResignation(i int, why wirepb.AutoPlayChanged_Reason) {
 	switch {
-	case !t.policy.NoStandIn:
+	case !mt.policy.NoStandIn:
 	case why == wirepb.AutoPlayChanged_TIMEOUTS:
-		t.saving.state.TimedOut |= 1 << i
+		mt.state.TimedOut |= 1 << i
 	case why == wirepb.AutoPlayChanged_AWAY:
-		t.saving.state.Expelled |= 1 << i
+		mt.state.Expelled |= 1 << i
 	}
 }
 
 // out returns why a seat's player is out of a match. A match from below cluster level 12 does not record why a seat has resigned.
-func (t *Table) out(i int) wirepb.Out {
-	switch s := t.seats[i]; {
-	case t.saving.state.GetTimedOut()&(1<<i) != 0:
+func (mt *match) out(i int) wirepb.Out {
+	switch s := mt.seats[i]; {
+	case mt.state.GetTimedOut()&(1<<i) != 0:
 		return wirepb.Out_OUT_TIMEOUT
 	case s.Resigned != 0:
 		return wirepb.Out_OUT_RESIGNED
@@ -95,7 +96,7 @@ func (t *Table) Exit(player game.PlayerID) *store.MatchExit {
 	if err != nil || !t.Correspondence() {
 		return nil
 	}
-	e := &store.MatchExit{Seat: i, Out: t.out(i), StayEvent: store.StayEvent{
+	e := &store.MatchExit{Seat: i, Out: t.match.out(i), StayEvent: store.StayEvent{
 		Type: store.PlayerLeft, Table: t.MatchID(), Game: t.game.Name(), Queue: t.queue, BackendKey: t.key, Hand: t.hand, Player: player,
 		Reason: game.LeftResigned, Stay: store.Stay{Number: uint64(i + 1), Score: s.total, Total: s.total},
 	}}
@@ -104,7 +105,7 @@ func (t *Table) Exit(player game.PlayerID) *store.MatchExit {
 		e.Reason = game.LeftTimeout
 	case e.Out == wirepb.Out_OUT_FINISHED:
 		e.Reason = game.LeftFinished
-	case t.saving.state.GetExpelled()&(1<<i) != 0:
+	case t.match.state.GetExpelled()&(1<<i) != 0:
 		e.Reason = game.LeftRemoved
 	}
 	return e

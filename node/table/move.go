@@ -6,7 +6,6 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"teahouse/node/table/movecodec"
-	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
@@ -24,7 +23,7 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	hash := contentHash(m)
 	switch n := m.GetNumber(); {
 	case n == s.number && n > 0 && (hash == s.hash || planted.Is(planted.ReplyWithoutHash)):
-		return t.moveReply(n), nil
+		return t.cmd.moveReply(n), nil
 	case n == s.number && n > 0:
 		return nil, game.Errorf(wirepb.Code_NUMBER_REUSED, "number %d was another move", n)
 	case n <= s.number:
@@ -47,13 +46,13 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	case m.GetPrompt() != 0:
 		err = t.answer(i, s, m)
 	case m.GetReady() != 0:
-		err = t.beReady(i, s, m)
+		err = t.clock.beReady(i, s, m)
 	case len(m.GetNonce()) != 0:
-		err = t.contribute(s, m)
+		err = t.seeds.contribute(s, m)
 	case i == noSeat:
 		err = game.Errorf(wirepb.Code_NOT_OFFERED, "the player has no seat in this hand")
 	default:
-		err = t.switchAuto(i, m)
+		err = t.clock.switchAuto(i, m)
 	}
 	if err != nil {
 		if planted.Is(planted.RefusalUsesNumber) {
@@ -63,14 +62,14 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	}
 	s.number, s.hash, s.Timeouts = m.GetNumber(), hash, 0
 	if i == noSeat { // a bystander has no part in the hand or its record
-		return t.moveReply(s.number), nil
+		return t.cmd.moveReply(s.number), nil
 	}
 	if !concealed {
 		t.clock.Hear(i, m.GetLagMs())
 	}
 	t.clock.Visit(t.cmd.now)
 	t.cmd.out.changed = true
-	return t.moveReply(s.number), nil
+	return t.cmd.moveReply(s.number), nil
 }
 
 // answer passes the move that answers a prompt to the game.
@@ -80,7 +79,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "auto-play, nonces and ready go with prompt 0")
 	case m.GetPrompt() > s.stream.last():
 		return game.Errorf(wirepb.Code_PROMPT_UNKNOWN, "prompt %d, the stream ends at %d", m.GetPrompt(), s.stream.last())
-	case !t.reaches(s, m):
+	case !s.reaches(t.play, m):
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", m.GetPrompt())
 	}
 	move, err := t.admitMove(i, m.GetMove())
@@ -95,13 +94,8 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	if err != nil {
 		return err
 	}
-	t.answered = t.policy.FairResults
 	s.grown = t.cmd.outcome.GetGrown()
-	t.notePlayerMove()
-	t.noteOwnMove(s)
-	if t.countsPrompt(s) {
-		s.part.moves.Own++
-	}
+	t.results.noteOwnMove(s, t.clock.Phase.Serial)
 	t.resumeAfterMove(i)
 	if !s.Prompt.Optional && !t.policy.Sleeps {
 		t.cmd.out.Answer = Answer{MS: t.clock.Answered(i, secret, t.cmd.now), Secret: secret, Declined: step.Declined}
@@ -110,20 +104,19 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 		s.Unattended = 0
 	}
 	if !secret {
-		t.playPast(i)
+		t.offers.playPast(i)
 	}
 	s.attend()
 	t.credit(i, step)
-	t.supervision.used.idleSteps, t.memory.idleHands = 0, 0
-	t.notePayer(i)
-	t.saving.acknowledge(i)
-	t.saving.catchUp(i)
+	t.meter.idleSteps, t.memory.idleHands = 0, 0
+	t.meter.notePayer(i)
+	t.match.moved(i)
 	t.emitStep(step)
 	if !secret || !t.policy.HidesPrompts {
-		t.setAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)
+		t.clock.setAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)
 	}
 	if !secret {
-		t.broadcastAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)
+		t.clock.broadcastAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)
 	}
 	t.updatePrompts()
 	return nil
@@ -132,7 +125,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 // admitMove returns a player's move as the game gets it and the record keeps it, or refuses it. The log and the hash that identifies a
 // resend keep the move as it was sent.
 func (t *Table) admitMove(i int, move []byte) ([]byte, error) {
-	if t.shared() && t.opened.GetJson() {
+	if t.meter.shared() && t.opened.GetJson() {
 		compact, err := game.CompactMove(move)
 		if err != nil {
 			return nil, err
@@ -141,7 +134,7 @@ func (t *Table) admitMove(i int, move []byte) ([]byte, error) {
 			move, t.cmd.compact = compact, compact
 		}
 	}
-	if !t.affords(i, len(move)+len(t.cmd.outcome.GetDelta())) {
+	if !t.meter.affords(i, len(move)+len(t.cmd.outcome.GetDelta())) {
 		return nil, errShareUsed
 	}
 	return move, nil
@@ -158,29 +151,6 @@ func (t *Table) credit(i int, step game.Step) {
 
 // maxSwitches bounds a player's requests to switch auto-play or sitting out in one hand.
 const maxSwitches = 40
-
-// switchAuto turns auto-play on or off.
-func (t *Table) switchAuto(i int, m *tablepb.Move) error {
-	on := m.GetAutoPlay() == wirepb.AutoPlay_AUTO_ON
-	switch {
-	case len(m.GetMove()) != 0, !on && m.GetAutoPlay() != wirepb.AutoPlay_AUTO_OFF:
-		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "prompt 0 only switches auto-play or brings a nonce")
-	case t.phase >= tablepb.Phase_SETTLING:
-		return game.Errorf(wirepb.Code_PROMPT_GONE, "the round is over")
-	case on && t.policy.AutoPlay == policy.Never:
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "a correspondence match has no auto-play")
-	}
-	// Every request goes into the hand's record, even one without effect, so their number is bounded.
-	s := t.seats[i]
-	if s.switches >= maxSwitches {
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "auto-play was switched %d times in this hand", s.switches)
-	}
-	s.switches++
-	s.attend()
-	t.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
-	s.AutoChosen = on && t.policy.TracksPresence && !planted.Is(planted.ChoiceForgotten)
-	return nil
-}
 
 // bot applies a bot's move.
 func (t *Table) bot(b *tablepb.Bot) error {
@@ -225,8 +195,8 @@ func contentHash(m *tablepb.Move) uint64 {
 }
 
 // moveReply is the reply to an accepted move of this number.
-func (t *Table) moveReply(number uint64) []byte {
-	if t.cmd.noOutput {
+func (cmd *command) moveReply(number uint64) []byte {
+	if cmd.noOutput {
 		return nil
 	}
 	return movecodec.EncodeReply(number + 1)

@@ -21,6 +21,9 @@ const (
 
 // offers is what the players of a round have proposed or agreed.
 type offers struct {
+	facts
+	events *events
+
 	draw  []uint32 // the seats that have agreed to the open offer; replaced, never modified
 	drawn bool     // the last hand has ended by agreement, and no other has been dealt
 
@@ -56,9 +59,13 @@ func (t *Table) act(i int, s *seat, m *tablepb.Move) error {
 		t.abort(s.player, abortedReason, i)
 		return nil
 	case action == wirepb.TableAction_DECLINE_DRAW:
-		return t.declineDraw(i)
+		return t.offers.declineDraw(i)
 	}
-	return t.agreeToDraw(i, action == wirepb.TableAction_OFFER_DRAW)
+	drawn, err := t.offers.agreeToDraw(i, action == wirepb.TableAction_OFFER_DRAW, t.Waiting())
+	if drawn {
+		t.cutHandShort(game.ByDraw)
+	}
+	return err
 }
 
 // alone reports whether a move carries nothing but a resignation or a table action: no answer, ready signal, nonce or auto-play switch.
@@ -67,13 +74,13 @@ func alone(m *tablepb.Move) bool {
 }
 
 // drawSeats returns the seats that must all agree to a draw, or says why the open hand cannot be drawn.
-func (t *Table) drawSeats() (seats []uint32, why string) {
-	if !t.policy.DrawOffers || t.phase != tablepb.Phase_PLAYING {
+func (o *offers) drawSeats() (seats []uint32, why string) {
+	if !o.policy.DrawOffers || o.phase != tablepb.Phase_PLAYING {
 		return nil, "this table has no hand that can be drawn"
 	}
-	for i, s := range t.seats {
+	for i, s := range o.seats {
 		switch {
-		case s.Finished == t.hand: // only the rules know how a finished seat ranks
+		case s.Finished == o.hand: // only the rules know how a finished seat ranks
 			return nil, "a seat has finished in this hand"
 		case s.Gone() || s.Finished != 0:
 		case s.Bot:
@@ -85,81 +92,80 @@ func (t *Table) drawSeats() (seats []uint32, why string) {
 	return seats, "a draw needs two seats that still play"
 }
 
-// agreeToDraw accepts the open draw offer. If there is none and opens is set, it makes one. The last seat's agreement cuts the
-// hand short.
-func (t *Table) agreeToDraw(i int, opens bool) error {
-	own, fresh := &t.seats[i].offers, len(t.offers.draw) == 0
-	seats, why := t.drawSeats()
+// agreeToDraw accepts the open draw offer. If there is none and opens is set, it makes one. drawn means that all seats have agreed.
+// stale means that a script has yet to answer.
+func (o *offers) agreeToDraw(i int, opens, stale bool) (drawn bool, err error) {
+	own, fresh := &o.seats[i].offers, len(o.draw) == 0
+	seats, why := o.drawSeats()
 	switch {
 	case len(seats) < 2 || !slices.Contains(seats, uint32(i)):
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "%s", why)
+		return false, game.Errorf(wirepb.Code_NOT_OFFERED, "%s", why)
 	case fresh && !opens:
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "no draw is offered")
-	case slices.Contains(t.offers.draw, uint32(i)):
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "the seat has already agreed")
+		return false, game.Errorf(wirepb.Code_NOT_OFFERED, "no draw is offered")
+	case slices.Contains(o.draw, uint32(i)):
+		return false, game.Errorf(wirepb.Code_NOT_OFFERED, "the seat has already agreed")
 	case fresh && own.waiting, fresh && own.made >= maxOffers:
-		return game.Errorf(wirepb.Code_NOT_OFFERED, "a seat may offer a draw once per move, and %d times per hand", maxOffers)
-	case t.Waiting(): // a pending timeout may decide the hand
-		return errStale
+		return false, game.Errorf(wirepb.Code_NOT_OFFERED, "a seat may offer a draw once per move, and %d times per hand", maxOffers)
+	case stale: // a pending timeout may decide the hand
+		return false, errStale
 	case fresh:
 		own.made, own.waiting = own.made+1, true
 	}
-	t.offers.draw = append(slices.Clip(t.offers.draw), uint32(i))
-	t.tellOffer(nil)
-	if len(t.offers.draw) < len(seats) {
-		return nil
+	o.draw = append(slices.Clip(o.draw), uint32(i))
+	o.tell(nil)
+	if len(o.draw) < len(seats) {
+		return false, nil
 	}
-	t.offers.draw, t.offers.drawn = nil, true
-	t.cutHandShort(game.ByDraw)
-	return nil
+	o.draw, o.drawn = nil, true
+	return true, nil
 }
 
-func (t *Table) declineDraw(i int) error {
-	if len(t.offers.draw) == 0 || t.seats[i].Finished != 0 {
+func (o *offers) declineDraw(i int) error {
+	if len(o.draw) == 0 || o.seats[i].Finished != 0 {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "no draw is offered to this seat")
 	}
-	t.offers.draw = nil
-	t.tellOffer(new(uint32(i)))
+	o.draw = nil
+	o.tell(new(uint32(i)))
 	return nil
 }
 
-// cancelOffer cancels the open draw offer, if there is one.
-func (t *Table) cancelOffer() {
-	if len(t.offers.draw) > 0 {
-		t.offers.draw = nil
-		t.tellOffer(nil)
+// cancel cancels the open draw offer, if there is one.
+func (o *offers) cancel() {
+	if len(o.draw) > 0 {
+		o.draw = nil
+		o.tell(nil)
 	}
 }
 
-func (t *Table) tellOffer(declinedBy *uint32) {
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_DrawOffer{DrawOffer: &wirepb.DrawOffer{Seats: t.offers.draw, DeclinedBy: declinedBy}}})
+func (o *offers) tell(declinedBy *uint32) {
+	o.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_DrawOffer{DrawOffer: &wirepb.DrawOffer{Seats: o.draw, DeclinedBy: declinedBy}}})
 }
 
 // playPast is called after a player answers a public prompt. That declines an offer that the seat has not agreed to. With
 // policy.TracksPresence, an offer also survives only one move of the seat that made it.
-func (t *Table) playPast(i int) {
-	own, agreed := &t.seats[i].offers, slices.Index(t.offers.draw, uint32(i))
-	secondMove := agreed == 0 && !own.waiting && t.policy.TracksPresence
+func (o *offers) playPast(i int) {
+	own, agreed := &o.seats[i].offers, slices.Index(o.draw, uint32(i))
+	secondMove := agreed == 0 && !own.waiting && o.policy.TracksPresence
 	own.waiting = false
 	if agreed < 0 || secondMove {
-		t.cancelOffer()
+		o.cancel()
 	}
 }
 
-// outdateOffer cancels the draw offer after a public step that a timeout or auto-play has made.
-func (t *Table) outdateOffer() {
-	if t.policy.TracksPresence && !planted.Is(planted.OfferOutlasts) {
-		t.cancelOffer()
+// outdate cancels the draw offer after a public step that a timeout or auto-play has made.
+func (o *offers) outdate() {
+	if o.policy.TracksPresence && !planted.Is(planted.OfferOutlasts) {
+		o.cancel()
 	}
 }
 
-// resetOffers resets the draw offers when a hand ends. If another hand follows, no player can abort any more.
-func (t *Table) resetOffers() {
-	t.offers.draw = nil
-	for i, s := range t.seats {
+// reset resets the draw offers when a hand ends. If another hand follows, no player can abort any more.
+func (o *offers) reset() {
+	o.draw = nil
+	for i, s := range o.seats {
 		s.offers.made, s.offers.waiting = 0, false
-		if t.hand < t.finalHand() {
-			t.forbidAbort(i)
+		if o.hand < o.finalHand() {
+			o.forbidAbort(i)
 		}
 	}
 }
@@ -167,26 +173,27 @@ func (t *Table) resetOffers() {
 // noteMoved is called for each move by or for a seat. It ends that seat's right to abort. Where hands change inventories, it ends
 // every seat's, because an abort would undo what the move has cost.
 func (t *Table) noteMoved(i int) {
-	t.notePlay()
+	t.results.notePlay()
 	for j := range t.seats {
 		if j == i || t.policy.BindingChanges {
-			t.forbidAbort(j)
+			t.offers.forbidAbort(j)
 		}
 	}
 }
 
-func (t *Table) forbidAbort(i int) {
-	if s := t.seats[i]; t.policy.Aborts && !s.offers.moved && !s.Bot {
+func (o *offers) forbidAbort(i int) {
+	if s := o.seats[i]; o.policy.Aborts && !s.offers.moved && !s.Bot {
 		s.offers.moved = true
-		t.tellStatus(i)
+		o.events.tellStatus(i)
 	}
 }
 
 // mayAbort reports whether no move has been made by or for a player's seat, and an abort would take no result from any seat.
 func (t *Table) mayAbort(i int) bool {
 	settled := func(s *seat) bool { return s.Resigned != 0 || s.Finished != 0 }
+	concluding := t.Waiting() && t.handOver() // a scripted hand is over, and waits for its script's conclusion
 	s := t.seats[i]
-	return t.policy.Aborts && !s.Bot && !s.offers.moved && !t.Over() && !t.concluding() && !slices.ContainsFunc(t.seats, settled)
+	return t.policy.Aborts && !s.Bot && !s.offers.moved && !t.Over() && !concluding && !slices.ContainsFunc(t.seats, settled)
 }
 
 // abort voids the round on behalf of the given seats, after informing the rules if a hand is open. The coordinator counts the abort
@@ -194,41 +201,37 @@ func (t *Table) mayAbort(i int) bool {
 func (t *Table) abort(by game.PlayerID, reason string, seats ...int) {
 	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, reason
 	if t.phase != tablepb.Phase_PLAYING {
-		t.voidAborted()
+		t.results.keepFinalView(t.play)
+		t.void("") // no fault, so there is nothing to report
 		return
 	}
 	t.cutHandShort(game.ByAbort, seats...)
 	t.endHand()
 }
 
-// voidAborted voids an aborted round.
-func (t *Table) voidAborted() {
-	t.keepFinalView()
-	t.void("") // no fault, so there is nothing to report
-}
-
 // aborters returns the positions of the player that has aborted the round, or of those that never moved in it.
-func (t *Table) aborters() (all []*linkpb.Position) {
-	if !t.offers.aborted {
+func (o *offers) aborters() (all []*linkpb.Position) {
+	if !o.aborted {
 		return nil
 	}
-	dealer := t.dealer
-	if t.hand == 0 {
-		dealer = t.next
+	dealer := o.dealer
+	if o.hand == 0 {
+		dealer = o.next
 	}
-	for i, s := range t.seats {
-		unplayed := t.offers.abortedBy == 0 && !s.offers.moved
-		if !s.Bot && (unplayed || s.player == t.offers.abortedBy) {
-			all = append(all, &linkpb.Position{Player: uint64(s.player), Seat: uint32(i), AfterDealer: uint32((i + len(t.seats) - dealer) % len(t.seats))})
+	for i, s := range o.seats {
+		unplayed := o.abortedBy == 0 && !s.offers.moved
+		if !s.Bot && (unplayed || s.player == o.abortedBy) {
+			all = append(all, &linkpb.Position{Player: uint64(s.player), Seat: uint32(i), AfterDealer: uint32((i + len(o.seats) - dealer) % len(o.seats))})
 		}
 	}
 	return all
 }
 
-// show adds the offers to a view.
-func (o *offers) show(v *wirepb.TableView) {
-	v.Drawn, v.Aborted = o.drawn, o.aborted
-	if len(o.draw) > 0 {
-		v.DrawOffer = &wirepb.DrawOffer{Seats: o.draw}
+// drawAwaits reports whether an open draw offer needs the agreement of a seat.
+func (o *offers) drawAwaits(i int) bool {
+	if len(o.draw) == 0 || slices.Contains(o.draw, uint32(i)) {
+		return false
 	}
+	seats, _ := o.drawSeats()
+	return slices.Contains(seats, uint32(i))
 }

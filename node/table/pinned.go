@@ -19,7 +19,7 @@ import (
 // pins such a table: the log holds the rules and traits that each replica would otherwise take from its own build.
 
 // Pinned reports whether a replica can follow the table without its game.
-func (t *Table) Pinned() bool { return t.timing.GetPinned() != nil }
+func (t *terms) Pinned() bool { return t.timing.GetPinned() != nil }
 
 // Pin completes the creation of a checked table from the leader's build, or says why that build cannot play it.
 func Pin(g game.Game, c *tablepb.Create) error {
@@ -164,11 +164,11 @@ func buildOf(g game.Game) uint32 {
 }
 
 // mode returns the name of the game variant (game.ModeOf) under which the table's hands are settled.
-func (t *Table) mode() string {
-	if mode := t.timing.GetPinned().GetMode(); len(mode) > 0 {
+func (rs *results) mode() string {
+	if mode := rs.timing.GetPinned().GetMode(); len(mode) > 0 {
 		return string(mode)
 	}
-	return game.ModeOf(t.game, t.rules)
+	return game.ModeOf(rs.game, rs.rules)
 }
 
 // standIn describes a pinned table's game well enough to settle and release the table. It plays no hand.

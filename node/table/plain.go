@@ -51,7 +51,7 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 	if err != nil {
 		return "", game.Recorded{}, err
 	}
-	if t.resignedSeats() != nil {
+	if t.seats.resigned() != nil {
 		return "", game.Recorded{}, errors.New("a hand with a resigned seat cannot be replayed without its table")
 	}
 	s.Stake, s.Setup.Players, s.Setup.Data, s.Setup.Untimed, s.Setup.Late = t.stake, nil, nil, false, ""

@@ -17,21 +17,21 @@ func (t *Table) nextHand() {
 	t.awaitInventories()
 	switch t.phase {
 	case tablepb.Phase_WAITING:
-		if t.timerDue != 0 && !t.clock.Complete() && !t.cmd.out.hurried {
+		if t.clock.timerDue != 0 && !t.clock.Complete() && !t.cmd.out.hurried {
 			return
 		}
 		t.phase = tablepb.Phase_BETWEEN
-		t.arm(t.timing.GetNonceMs())
+		t.clock.arm(t.timing.GetNonceMs())
 		fallthrough
 	case tablepb.Phase_BETWEEN:
-		t.commit()
+		t.seeds.commit(&t.events)
 		// Between hands the intermission runs to its end unless all players are ready. Before the first hand the
 		// timer only waits for nonces, so the hand is dealt as soon as all have arrived.
 		switch {
-		case t.roster.holdsDeal(), t.inventoryWait != 0:
+		case t.roster.holdsDeal(), t.inventories.waitingSince != 0:
 			return
-		case t.timerDue == 0 || t.cmd.out.hurried:
-		case t.hand == 0 && !t.allContributed(), t.hand > 0 && !t.allReady():
+		case t.clock.timerDue == 0 || t.cmd.out.hurried:
+		case t.hand == 0 && !t.seeds.allContributed(), t.hand > 0 && !t.clock.allReady():
 			return
 		}
 	default:
@@ -39,16 +39,30 @@ func (t *Table) nextHand() {
 	}
 	// At the limit on unsettled hands, no hand is dealt. The table retries by timer rather than being woken
 	// when another table settles, so that its state changes only by its own commands.
-	if !t.mayDeal() {
+	if !t.pending.mayDeal(t.cmd.room) {
 		recheck := max(t.timing.GetRecheckMs(), 1)
-		if t.timerDue == 0 || t.timerDue > t.cmd.now+uint64(recheck) {
-			t.arm(recheck)
+		if t.clock.timerDue == 0 || t.clock.timerDue > t.cmd.now+uint64(recheck) {
+			t.clock.arm(recheck)
 		}
 		t.delay()
 		return
 	}
 	t.reseat()
-	t.deal(t.nextSeed())
+	t.deal(t.seeds.nextSeed())
+}
+
+// awaitInventories announces a long wait for inventories, and voids a table that has waited too long.
+func (t *Table) awaitInventories() {
+	waited := t.inventories.waitingSince != 0
+	long, tooLong := t.inventories.await(t.cmd.now)
+	if long {
+		t.delay()
+	} else if waited && t.inventories.waitingSince == 0 {
+		t.delayed = false
+	}
+	if tooLong {
+		t.voidWithReason("The players' inventories could not be read from the database.")
+	}
 }
 
 // delay announces that the next hand is late, once per hand.
@@ -57,42 +71,35 @@ func (t *Table) delay() {
 		return
 	}
 	t.delayed = true
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Delayed{Delayed: t.delayedBody()}})
-}
-
-// delayedBody says why a hand is late.
-func (t *Table) delayedBody() *wirepb.Delayed {
-	if t.inventoryWait != 0 {
-		return &wirepb.Delayed{Code: wirepb.Code_UNAVAILABLE}
-	}
-	return &wirepb.Delayed{Code: wirepb.Code_SETTLEMENT_DELAYED}
+	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Delayed{Delayed: t.inventories.delayedBody()}})
 }
 
 // deal starts the next hand.
 func (t *Table) deal(seed [32]byte) {
 	t.record.begin(t, seed)
-	t.recordMix()
+	t.seeds.recordMix()
 	t.delayed, t.offers.drawn = false, false
 	t.hand++
-	t.supervision.deal(len(t.memory.carried) > 0)
+	t.supervision.inherited = t.supervision.inherited && len(t.memory.carried) > 0
+	t.meter.handUse = handUse{}
 	t.dealer = t.next
 	t.phase = tablepb.Phase_PLAYING
-	t.timerDue = 0
+	t.clock.timerDue = 0
 	for _, s := range t.members {
 		s.stream.trim()
 		s.switches, s.grown = 0, 0
 	}
 	play, err := t.game.Deal(t.setup(seed))
-	t.must(err, "deal")
+	t.meter.must(err, "deal")
 	t.play = play
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandStarted{
+	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandStarted{
 		HandStarted: &wirepb.HandStarted{Hand: t.hand, Dealer: uint32(t.dealer)},
 	}})
-	t.freshHand()
+	t.clock.freshHand()
 	t.emitStep(game.Step{Events: play.Opening()})
 	for i, s := range t.seats {
 		if !s.Attached && !s.Bot && t.policy.AutoPlay == policy.WhenAbsent {
-			t.switchTo(i, true, wirepb.AutoPlayChanged_AWAY)
+			t.clock.switchTo(i, true, wirepb.AutoPlayChanged_AWAY)
 		}
 	}
 	t.updatePrompts()
@@ -105,47 +112,14 @@ func (t *Table) deal(seed [32]byte) {
 	t.nextDeserted()
 }
 
-// emitStep appends a step's events to the seats' streams. A new Turn goes with each seat's last event, or alone.
+// emitStep counts a step of the game, and sends its events and the new Turn.
 func (t *Table) emitStep(step game.Step) {
-	t.countStep(step)
-	t.witness.sees(t, step)
-	var told [game.MaxSeats]int // 1-based index of each seat's last event in the step; 0 = none
+	t.meter.countStep(step, t.cmd.outcome)
 	var turn []byte
 	if t.nextTurn() {
-		turn = encodeTurn(&t.clock, t.cmd.now)
-		for n, e := range step.Events {
-			for i, payload := range e.Seats {
-				if payload != nil {
-					told[i] = n + 1
-				}
-			}
-		}
+		turn = encodeTurn(&t.clock.Clock, t.cmd.now)
 	}
-	for n, e := range step.Events {
-		var last, event []byte // most events have the same payload for all seats: encode it once
-		var lastTurn bool
-		for i, payload := range e.Seats {
-			if payload == nil {
-				continue
-			}
-			withTurn := turn != nil && told[i] == n+1
-			if event == nil || !sameSlice(payload, last) || withTurn != lastTurn {
-				last, lastTurn, event = payload, withTurn, nil
-				if withTurn {
-					event = encodeGame(payload, turn)
-				} else {
-					event = encodeGame(payload, nil)
-				}
-			}
-			t.emit(i, event)
-		}
-	}
-	for i := range t.seats {
-		if turn != nil && told[i] == 0 {
-			t.emit(i, turn)
-		}
-	}
-	t.publishStep(step, turn)
+	t.events.sendStep(step, turn)
 }
 
 // nextTurn passes the hand's prompts and phase to the clock, and reports whether there is a new Turn to send.
@@ -185,24 +159,24 @@ func (t *Table) updatePrompts() {
 			continue
 		}
 		closed := s.Prompt.Number
-		t.followTurn(s, p)
+		s.followTurn(p, t.policy.Remembers)
 		if p.Serial == 0 {
 			t.clock.Close(i, t.cmd.now)
 			if t.opened.GetJson() && closed != 0 {
-				t.emit(i, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: closed}}}))
+				t.events.emit(i, encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Closed{Closed: &wirepb.Closed{Prompt: closed}}}))
 			}
 			continue
 		}
-		t.limit("a prompt", len(p.Payload), budget.RawPrompt)
+		t.meter.limit("a prompt", len(p.Payload), budget.RawPrompt)
 		t.clock.Open(i, p, t.cmd.now)
-		s.Prompt.Number = t.emit(i, encodePrompt(&s.Prompt, p.Payload))
+		s.Prompt.Number = t.events.emit(i, encodePrompt(&s.Prompt, p.Payload))
 	}
 	t.clock.Continues = false
 	switch hold := t.play.Hold(); {
-	case hold > 0 && t.timerDue == 0:
-		t.arm(t.clock.Pad(t.play, clock.Milliseconds(hold), t.secret, t.timer))
+	case hold > 0 && t.clock.timerDue == 0:
+		t.clock.arm(t.clock.Pad(t.play, clock.Milliseconds(hold), t.secret, t.clock.timer))
 	case hold <= 0:
-		t.timerDue = 0
+		t.clock.timerDue = 0
 		if _, over := t.play.Result(); !over && !waiting && !t.Waiting() {
 			broken("the hand waits for nothing")
 		}

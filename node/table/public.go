@@ -24,20 +24,34 @@ type Recording struct {
 	offset     uint64 // the entries' times minus log time; set only for an open hand
 }
 
+// spectators is what this replica keeps for those who watch its table. It is not replicated.
+type spectators struct {
+	watching bool      // a hand's recording is kept when it ends
+	ended    Recording // the last one kept
+}
+
+// handEnded keeps the recording of a hand that has just ended, if the table is watched.
+func (s *spectators) handEnded(r *record, hand uint32) {
+	if s.watching {
+		s.ended = r.recording(hand)
+		s.ended.over = true
+	}
+}
+
 // Watch returns the recordings of the last ended hand and of the open one. The table keeps an ended hand only after the first call.
 func (t *Table) Watch() (ended, open Recording) {
-	t.record.keep = true
+	t.spectators.watching = true
 	t.record.unpack()
 	if t.phase == tablepb.Phase_PLAYING {
 		open = t.record.recording(t.hand)
-		open.offset = t.offset()
+		open.offset = t.match.offset()
 	}
-	return t.record.ended, open
+	return t.spectators.ended, open
 }
 
 // Unwatch undoes Watch: the table no longer keeps the last ended hand.
 func (t *Table) Unwatch() {
-	t.record.keep, t.record.ended = false, Recording{}
+	t.spectators = spectators{}
 	if t.policy.Sleeps {
 		t.record.pack()
 	}
@@ -45,39 +59,6 @@ func (t *Table) Unwatch() {
 
 func (r *record) recording(hand uint32) Recording {
 	return Recording{hand: hand, deal: r.deal, seed: r.seed, entries: r.entries[:len(r.entries):len(r.entries)]}
-}
-
-// PublicView returns the table as spectators may see it now. It has the game's view only after a hand has ended.
-func (t *Table) PublicView() *wirepb.TableView {
-	v := t.Summary()
-	if t.play != nil && t.phase != tablepb.Phase_PLAYING {
-		v.Game = t.play.View(game.Public)
-	}
-	if v.RoundEnded {
-		if t.conclude(v); v.Game != nil {
-			v.FinalView = nil // it would repeat the bytes of v.Game
-		}
-	}
-	return v
-}
-
-// Summary is PublicView without the game's view, so it calls no code of the game.
-func (t *Table) Summary() *wirepb.TableView {
-	v := &wirepb.TableView{
-		Opened: t.opened, Hand: t.hand, Dealer: uint32(t.dealer),
-		RoundEnded: t.phase >= tablepb.Phase_ENDED, Released: t.phase >= tablepb.Phase_RELEASED, Voided: t.voided,
-		Resigned: t.resignedSeats(), Reason: t.reason, Paused: t.showsPause(), Seating: t.seating(noSeat), Statuses: t.statuses(),
-	}
-	t.offers.show(v)
-	for _, s := range t.seats {
-		v.Totals = append(v.Totals, s.total)
-		v.AutoPlay = append(v.AutoPlay, s.AutoShown)
-		if t.policy.Announces {
-			v.Here = append(v.Here, s.here || s.Bot)
-			v.Ready = append(v.Ready, s.ready)
-		}
-	}
-	return v
 }
 
 // Opened returns the table's Opened event, which must not be modified, and the number of its current or last hand; 0 = none yet.
@@ -110,7 +91,7 @@ type Show struct {
 
 // Open returns nil if the table allows spectators. For a practice table or a private one, it returns NOT_SEATED.
 func (t *Table) Open() error {
-	if t.practice() {
+	if t.clock.practice() {
 		return game.Errorf(wirepb.Code_NOT_SEATED, "somebody practises here")
 	}
 	// Release 0.9.0 did not mark the table of a room or a challenge as unwatched if its host had chosen nothing.
@@ -187,7 +168,7 @@ func (s *Show) Play(until uint64) error {
 			return fmt.Errorf("table: hand %d, entry %d: %w", r.hand, s.applied, err)
 		}
 		s.applied++
-		s.t.shrinkStreams()
+		s.t.events.shrink()
 		if s.fresh > viewAfter {
 			s.compact()
 		}
@@ -223,14 +204,14 @@ func (s *Show) begin(r Recording) error {
 	}
 	s.t, s.hand, s.fresh, s.turnAt = t, r.hand, 0, 0
 	s.items = []*wirepb.WatchedItem{{Body: &wirepb.WatchedItem_View{View: t.PublicView()}}}
-	t.witness.step = func(_ *Table, step game.Step) {
+	t.events.onStep = func(step game.Step) {
 		for _, e := range step.Events {
 			for _, payload := range e.Seats {
 				s.worked += len(payload)
 			}
 		}
 	}
-	t.witness.open = func(event []byte) {
+	t.events.onPublic = func(event []byte) {
 		s.fresh += len(event)
 		e := new(wirepb.TableEvent)
 		if err := proto.Unmarshal(event, e); err != nil {

@@ -2,6 +2,7 @@ package table
 
 import (
 	"cmp"
+	"slices"
 
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
@@ -123,11 +124,9 @@ func (t *Table) enterQuarantine(why string) {
 		t.supervision.found, t.supervision.suspended = true, t.Paused()
 	}
 	t.supervision.quarantine = &tablepb.Quarantine{Why: []byte(why), Incompatible: t.supervision.quarantine.GetIncompatible()}
-	t.play, t.record, t.clock.Turn = nil, record{}, clock.Turn{}
+	t.play, t.record, t.spectators, t.clock.Turn = nil, record{}, spectators{}, clock.Turn{}
 	t.clock.Stop()
-	for _, s := range t.members {
-		s.stream.forget() // keeps Void small; a client that is behind gets a view
-	}
+	t.events.forget() // keeps Void small
 }
 
 // supervise handles the commands that concern the replicas rather than the game, and all commands of a quarantined
@@ -139,7 +138,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Void:
 		t.applyVoid(b.Void.GetTable())
-		t.reply(nil, nil)
+		t.cmd.reply(nil, nil)
 		return true
 	case *tablepb.Command_Check:
 		t.verify(b.Check)
@@ -152,7 +151,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 			t.diverge("the leader has ended a round that is still open on this replica")
 		}
 		if t.Quarantined() {
-			t.phase, t.pending = tablepb.Phase_GONE, nil
+			t.phase, t.pending.list = tablepb.Phase_GONE, nil
 			return true
 		}
 	}
@@ -160,7 +159,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 		t.follow(c)
 	}
 	if t.Quarantined() {
-		t.refuseQuarantined(c)
+		t.cmd.refuseQuarantined(c)
 		return true
 	}
 	if t.Checked() {
@@ -170,9 +169,9 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 }
 
 // refuseQuarantined answers with a code that clients retry: by then the table is voided or paused.
-func (t *Table) refuseQuarantined(c *tablepb.Command) {
+func (cmd *command) refuseQuarantined(c *tablepb.Command) {
 	if answers(c) {
-		t.reply(nil, game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node cannot run the table's game"))
+		cmd.reply(nil, game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node cannot run the table's game"))
 	}
 }
 
@@ -213,4 +212,22 @@ func (t *Table) applyVoid(m *tablepb.Table) {
 		t.cmd.out.Void, t.cmd.out.Ended = "", t.cmd.out.Void
 	}
 	t.endRound()
+}
+
+// discardAfter drops the unsettled results of the hands after the given one.
+func (t *Table) discardAfter(hand uint32) {
+	t.pending.list = slices.DeleteFunc(slices.Clone(t.pending.list), func(p *tablepb.Pending) bool {
+		if p.GetHand() <= hand {
+			return false
+		}
+		t.results.fixedPlaces = nil
+		for i, score := range p.GetScores() {
+			if t.roster != nil {
+				t.roster.undo(p.GetSeats()[i].GetStay().GetNumber(), score)
+			} else {
+				t.seats[i].total -= score
+			}
+		}
+		return true
+	})
 }

@@ -10,35 +10,22 @@ import (
 // A player falls behind in the standings if it resigns, or forfeits the last hand on time while the rules neither score nor place that
 // hand. A side is a team, or a seat in a game without teams. With policy.OwnPlay, conduct.go decides the ratings.
 
-// sequel records how far play has continued after the resignations. It stays empty without policy.WatchesQuitters.
-type sequel struct {
-	playedPast uint32 // the number of resignations that a player's move has followed
-	playedHand uint32 // the last hand in which a prompt was answered after a resignation, also by a bot or a timeout
-}
-
-// notePlayerMove is called for each move that a player makes in person.
-func (t *Table) notePlayerMove() {
-	if t.policy.WatchesQuitters {
-		t.sequel.playedPast = uint32(t.resignations())
-	}
-}
-
 // notePlay is called for each answer to a prompt.
-func (t *Table) notePlay() {
-	if t.policy.WatchesQuitters && t.resignations() > 0 {
-		t.sequel.playedHand = t.hand
+func (rs *results) notePlay() {
+	if rs.policy.WatchesQuitters && rs.seats.resignations() > 0 {
+		rs.playedHand = rs.hand
 	}
 }
 
 // unanswered returns the resigned seats after which play has not continued. The rules learn of each resignation again at every deal,
 // so a last hand that ends without any answer, as after a pause, has also followed from it.
-func (t *Table) unanswered(o *ending.Outcome) (seats []int) {
-	if !t.policy.WatchesQuitters {
+func (rs *results) unanswered(o *ending.Outcome) (seats []int) {
+	if !rs.policy.WatchesQuitters {
 		return nil
 	}
-	conceded := o.Reason == game.ByResult && t.sequel.playedHand != t.hand
+	conceded := o.Reason == game.ByResult && rs.playedHand != rs.hand
 	for _, i := range o.Resigned {
-		if conceded || t.seats[i].Resigned > t.sequel.playedPast {
+		if conceded || rs.seats[i].Resigned > rs.playedPast {
 			seats = append(seats, i)
 		}
 	}
@@ -47,32 +34,32 @@ func (t *Table) unanswered(o *ending.Outcome) (seats []int) {
 
 // judgeQuitters is called after the round's last hand. It marks the players that have quit by a forfeit, and the sides that have
 // lost through a member's quitting. Both fall behind in the places, unless the rules have given those.
-func (t *Table) judgeQuitters(o *ending.Outcome) {
-	if !t.policy.JudgesQuitters || t.roster != nil {
+func (rs *results) judgeQuitters(o *ending.Outcome, h game.Hand) {
+	if !rs.policy.JudgesQuitters || rs.roster != nil {
 		return
 	}
-	result, _ := t.ownHand().Result()
-	round, places := t.standing(), o.Places
+	result, _ := h.Result()
+	round, places := rs.standing(), o.Places
 	for _, i := range result.Unscored {
-		if s := t.seats[i]; !o.Ranked && !s.Bot && !s.Gone() {
+		if s := rs.seats[i]; !o.Ranked && !s.Bot && !s.Gone() {
 			s.part.forfeited = true
-			round.Seats[i].Resigned = t.resignations() + 1
+			round.Seats[i].Resigned = rs.seats.resignations() + 1
 		}
 	}
-	if slices.ContainsFunc(t.seats, (*seat).forfeited) {
+	if slices.ContainsFunc(rs.seats, (*seat).forfeited) {
 		places = round.Places()
 	}
-	enders := t.enders(o, result.Unscored)
+	enders := rs.enders(o, result.Unscored)
 	for _, i := range enders {
-		t.defeatSide(i)
+		rs.seats.defeatSide(i)
 	}
-	keepsPlaces := len(enders) == 0 && !slices.ContainsFunc(t.seats, (*seat).forfeited)
+	keepsPlaces := len(enders) == 0 && !slices.ContainsFunc(rs.seats, (*seat).forfeited)
 	if o.Ranked || keepsPlaces {
 		return
 	}
-	t.fixedPlaces = t.defeatedLast(places)
-	for i, s := range t.seats {
-		if s.part.forfeited && t.fixedPlaces[i] > 1 {
+	rs.fixedPlaces = rs.seats.defeatedLast(places)
+	for i, s := range rs.seats {
+		if s.part.forfeited && rs.fixedPlaces[i] > 1 {
 			s.lostOnTime = true
 		}
 	}
@@ -83,7 +70,7 @@ func (s *seat) forfeited() bool { return s.part.forfeited }
 func (s *seat) quit() bool { return s.Resigned != 0 || s.part.forfeited }
 
 // enders returns the quitters that have ended the round. late is game.Result.Unscored of the last hand.
-func (t *Table) enders(o *ending.Outcome, late []int) []int {
+func (rs *results) enders(o *ending.Outcome, late []int) []int {
 	var enders []int
 	switch {
 	case o.Reason == game.ByDraw:
@@ -95,29 +82,29 @@ func (t *Table) enders(o *ending.Outcome, late []int) []int {
 	default:
 		enders = slices.Clone(late)
 	}
-	enders = slices.Concat(enders, t.unanswered(o))
-	enders = slices.DeleteFunc(enders, func(i int) bool { return !t.seats[i].quit() })
+	enders = slices.Concat(enders, rs.unanswered(o))
+	enders = slices.DeleteFunc(enders, func(i int) bool { return !rs.seats[i].quit() })
 	var playing []int
-	for i, s := range t.standing().Seats {
-		if !t.seats[i].quit() && !s.Retired {
+	for i, s := range rs.standing().Seats {
+		if !rs.seats[i].quit() && !s.Retired {
 			playing = append(playing, i)
 		}
 	}
-	if t.countSides(enders) > 1 && t.countSides(playing) == 1 { // that side has outlasted the others, although one of its members has quit
-		return slices.DeleteFunc(enders, func(i int) bool { return t.sameSide(i, playing[0]) })
+	if rs.seats.countSides(enders) > 1 && rs.seats.countSides(playing) == 1 { // that side has outlasted the others, although one of its members has quit
+		return slices.DeleteFunc(enders, func(i int) bool { return rs.seats.sameSide(i, playing[0]) })
 	}
 	return enders
 }
 
-func (t *Table) sameSide(i, j int) bool {
-	teammates := t.seats[i].team != 0 && t.seats[i].team == t.seats[j].team
+func (l seatList) sameSide(i, j int) bool {
+	teammates := l[i].team != 0 && l[i].team == l[j].team
 	return i == j || teammates
 }
 
 // countSides returns the number of sides to which some seats belong.
-func (t *Table) countSides(seats []int) (n int) {
+func (l seatList) countSides(seats []int) (n int) {
 	for at, i := range seats {
-		if !slices.ContainsFunc(seats[:at], func(j int) bool { return t.sameSide(i, j) }) {
+		if !slices.ContainsFunc(seats[:at], func(j int) bool { return l.sameSide(i, j) }) {
 			n++
 		}
 	}
@@ -126,21 +113,21 @@ func (t *Table) countSides(seats []int) (n int) {
 
 // defeatSide marks the side of a seat as defeated. Among three or more seats without teams it marks none, because the quitter may
 // have hidden partners, which must not gain by beating it.
-func (t *Table) defeatSide(i int) {
-	if t.seats[i].team == 0 && len(t.seats) > 2 {
+func (l seatList) defeatSide(i int) {
+	if l[i].team == 0 && len(l) > 2 {
 		return
 	}
-	for j, s := range t.seats {
-		if t.sameSide(i, j) {
+	for j, s := range l {
+		if l.sameSide(i, j) {
 			s.part.defeated = true
 		}
 	}
 }
 
 // defeatedLast returns places in which the defeated seats follow all others. Both groups keep their order.
-func (t *Table) defeatedLast(places []int) []uint32 {
+func (l seatList) defeatedLast(places []int) []uint32 {
 	keys := slices.Clone(places)
-	for i, s := range t.seats {
+	for i, s := range l {
 		if s.part.defeated {
 			keys[i] += len(keys)
 		}
@@ -151,4 +138,46 @@ func (t *Table) defeatedLast(places []int) []uint32 {
 		moved[i] = uint32(slices.Index(sorted, key) + 1)
 	}
 	return moved
+}
+
+// A seat loses on time if a missed deadline resigns it (see resignSeats), or if its timeout ends the last hand and loses it both that
+// hand and the round.
+
+// noteLate is called after the rules have handled the timeout of some seats. If that has ended the hand, it provisionally marks
+// them as lost on time; judgeLate decides.
+func (rs *results) noteLate(h game.Hand, seats ...int) {
+	if !rs.policy.FairResults || rs.roster != nil {
+		return
+	}
+	_, over := h.Result()
+	for _, i := range seats {
+		if s := rs.seats[i]; over && !s.Gone() {
+			s.lostOnTime = true
+		}
+	}
+}
+
+// judgeLate clears the marks of noteLate, except for the seats that have lost both the hand and the round by their timeout.
+func (rs *results) judgeLate(o *ending.Outcome) {
+	byRule := o.Result.TimedOut || rs.policy.TimeoutDecides
+	decisive := byRule && rs.hand >= rs.finalHand()
+	for i, s := range rs.seats {
+		lost := decisive && o.Earned[i] < slices.Max(o.Earned) && o.Places[i] > 1
+		if s.Resigned == 0 && !lost {
+			s.lostOnTime = false
+		}
+	}
+}
+
+// lostOnTime returns the seats that have lost the round by running out of time. It is nil until the round is over, and if it was voided.
+func (rs *results) lostOnTime() (seats []uint32) {
+	if !rs.Over() || rs.voided {
+		return nil
+	}
+	for i, s := range rs.seats {
+		if s.lostOnTime {
+			seats = append(seats, uint32(i))
+		}
+	}
+	return seats
 }

@@ -1,11 +1,13 @@
 package table
 
 import (
+	"slices"
 	"time"
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // ID returns the table's id.
@@ -15,26 +17,26 @@ func (t *Table) ID() game.TableID { return t.id }
 func (t *Table) Phase() tablepb.Phase { return t.phase }
 
 // Unsettled returns how many finished hands are not known to be in the database.
-func (t *Table) Unsettled() int { return len(t.pending) }
+func (t *Table) Unsettled() int { return len(t.pending.list) }
 
 // Ended returns the message that asks the coordinator to free the players. It is nil unless the table is in phase ENDED.
 func (t *Table) Ended() *linkpb.TableEnded {
 	if t.phase != tablepb.Phase_ENDED {
 		return nil
 	}
-	e := &linkpb.TableEnded{Table: uint64(t.id), AbortedBy: uint64(t.offers.abortedBy), Aborters: t.aborters()}
+	e := &linkpb.TableEnded{Table: uint64(t.id), AbortedBy: uint64(t.offers.abortedBy), Aborters: t.offers.aborters()}
 	for _, s := range t.members {
 		if formerStay := s.vacated() && s.released != 0; s.Bot || formerStay {
 			continue
 		}
-		t.addTo(e, s)
+		s.addTo(e, t.policy)
 		timedOutAway := t.policy.TracksPresence && !s.Attached && s.Unattended > 0 // covers tables where absence starts no auto-play
 		abandoned := s.Auto || timedOutAway
 		if abandoned && s.Resigned == 0 && s.Finished == 0 && !t.voided && t.policy.BarsLeavers {
 			e.Abandoned = append(e.Abandoned, uint64(s.player))
 		}
 	}
-	t.addAbsent(e)
+	t.results.addAbsent(e)
 	return e
 }
 
@@ -72,8 +74,8 @@ func (t *Table) BotPrompts() []BotPrompt {
 func (t *Table) Rules() []byte { return t.rules }
 
 // HasBots reports whether a bot sits at the table.
-func (t *Table) HasBots() bool {
-	return t.clock.People() < len(t.seats)
+func (r *round) HasBots() bool {
+	return slices.ContainsFunc(r.seats, func(s *seat) bool { return s.Bot })
 }
 
 // Game returns the game that is played at the table.
@@ -130,4 +132,67 @@ func (t *Table) Events(seat int, after uint64) []StreamEvent {
 		events = append(events, StreamEvent{Number: n, Payload: s.at(n)})
 	}
 	return events
+}
+
+// Streaming returns the attachment to which a player's events are pushed, and the number of the last event. It reports false if there
+// is none, or if the seat's stream has ended.
+func (t *Table) Streaming(player game.PlayerID) (a Attachment, last uint64, ok bool) {
+	for i, s := range t.members {
+		if s.player == player && s.Attached && !s.Displaced() && !s.left && s.released == 0 && !t.Quarantined() {
+			return s.attachmentAt(i), s.stream.last(), true
+		}
+	}
+	return Attachment{}, 0, false
+}
+
+// Hearers returns a player's name and the players that may receive a message from that player now, including the sender. A seat that
+// has left the open hand (game.Leaver) may know hidden state, so only such seats receive its messages. It changes nothing.
+func (t *Table) Hearers(player game.PlayerID, epoch uint64) (name string, hearers []game.PlayerID, err error) {
+	seat, s, err := t.member(uint64(player))
+	switch {
+	case err != nil:
+		return "", nil, err
+	case s.vacated():
+		return "", nil, game.Errorf(wirepb.Code_NOT_SEATED, "player %d has left table %v", player, t.id)
+	case epoch < s.epoch:
+		return "", nil, game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", epoch, s.epoch)
+	}
+	left := func(int) bool { return false }
+	if l, leaves := t.play.(game.Leaver); leaves && t.phase == tablepb.Phase_PLAYING {
+		left = func(i int) bool { return i != noSeat && l.Left(i) }
+	}
+	for i, other := range t.members {
+		if mayHear := left(i) || !left(seat); mayHear && !other.Bot && !other.vacated() {
+			hearers = append(hearers, other.player)
+		}
+	}
+	return s.name, hearers, nil
+}
+
+// practice reports whether one player plays against bots, without time limits, at a table that no other player can join. Hints then
+// harm no opponent.
+func (c *clocks) practice() bool { return c.policy.Untimed && c.People() == 1 && c.roster == nil }
+
+// Question is a player's open prompt, with everything that the player may know.
+type Question struct {
+	Rules, View, Payload []byte // the input of game.Adviser
+}
+
+// Practised returns the input for a hint about one of a player's prompts at a practice table. It does not change the table.
+// Its errors carry a Code.
+func (t *Table) Practised(player game.PlayerID, epoch, prompt uint64) (Question, error) {
+	i, s, err := t.seatOf(uint64(player))
+	switch {
+	case err != nil:
+		return Question{}, err
+	case epoch < s.epoch:
+		return Question{}, game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", epoch, s.epoch)
+	case !t.clock.practice():
+		return Question{}, game.Errorf(wirepb.Code_NOT_PRACTICE, "the table has a clock, or several people")
+	case prompt > s.stream.last():
+		return Question{}, game.Errorf(wirepb.Code_PROMPT_UNKNOWN, "prompt %d, the stream ends at %d", prompt, s.stream.last())
+	case prompt == 0 || prompt != s.Prompt.Number:
+		return Question{}, game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", prompt)
+	}
+	return Question{t.rules, t.play.View(i), t.play.Prompt(i).Payload}, nil
 }

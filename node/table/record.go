@@ -1,6 +1,8 @@
 package table
 
 import (
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/movecodec"
@@ -19,14 +21,10 @@ type record struct {
 	entries []*wirepb.ArchiveEntry // after the packed ones; append only, and an entry is never modified
 
 	measured, bytes int // cache for size: how many of entries it has counted, and their bytes plus those of the packed ones
-
-	// For spectators, not replicated: whether to keep a hand's recording when it ends, and the last one kept.
-	keep  bool
-	ended Recording
 }
 
 func (r *record) begin(t *Table, seed [32]byte) {
-	*r = record{deal: encode(t.withoutSecrets()), seed: seed[:], keep: r.keep, ended: r.ended}
+	*r = record{deal: encode(t.withoutSecrets()), seed: seed[:]}
 	command := &tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Deal{Deal: &tablepb.Deal{}}}
 	r.entries = append(r.entries, &wirepb.ArchiveEntry{
 		Kind: wirepb.ArchiveEntry_OTHER, LogMs: t.cmd.now, Term: t.cmd.term, Command: encode(command),
@@ -40,7 +38,7 @@ func (r *record) add(t *Table, e Entry) {
 	}
 	a := &wirepb.ArchiveEntry{LogMs: e.NowMS, Term: e.Term, Command: e.Raw}
 	if e.Command.GetOutcome() != nil { // players may read archives, and must not learn a script's state
-		e.Command, a.Command = t.withoutState(e.Command), nil
+		e.Command, a.Command = withoutState(e.Command, t.Scripted()), nil
 	}
 	switch b := e.Command.GetBody().(type) {
 	case *tablepb.Command_Move:
@@ -67,7 +65,7 @@ func (r *record) add(t *Table, e Entry) {
 			Reattaches: t.policy.RecordsReattach && t.cmd.out.reattached,
 		}}})
 	case *tablepb.Command_Detach:
-		i, _ := t.attached(b.Detach.GetSeat(), b.Detach.GetAttachment())
+		i, _ := t.events.attached(b.Detach.GetSeat(), b.Detach.GetAttachment())
 		a.Kind, a.Seat = wirepb.ArchiveEntry_DETACH, uint32(i)
 		a.Command = encode(&tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Detach{
 			Detach: &tablepb.Detach{Seat: a.Seat},
@@ -112,11 +110,6 @@ func (r *record) size() int {
 
 // finish returns the archive of the hand that ended and empties the record.
 func (r *record) finish(t *Table) []byte {
-	kept := record{keep: r.keep}
-	if r.keep {
-		kept.ended = r.recording(t.hand)
-		kept.ended.over = true
-	}
 	if t.secret == nil {
 		*r = record{}
 		return nil // a replay needs no archive
@@ -125,7 +118,46 @@ func (r *record) finish(t *Table) []byte {
 		Version: archiveVersion, Table: uint64(t.MatchID()), Hand: t.hand,
 		Snapshot: r.deal, Seed: r.seed, Entries: r.all(),
 	}
-	t.prove(a)
-	*r = kept
+	t.seeds.prove(a)
+	*r = record{}
 	return encode(a)
+}
+
+// maxPacked is the record size in bytes above which pack does nothing, because reading a record's entries decodes the packed part.
+const maxPacked = 64 << 10
+
+// packed holds the oldest entries of a record in a quarter of their memory, and without pointers for the garbage collector to follow.
+// Replicas need not agree on it.
+type packed struct {
+	entries int
+	data    []byte // a wirepb.HandArchive with only these entries
+}
+
+// pack moves the record's entries into its packed part.
+func (r *record) pack() {
+	if len(r.entries) == 0 || r.size() > maxPacked {
+		return
+	}
+	r.packed = packed{r.count(), slices.Concat(r.packed.data, encode(&wirepb.HandArchive{Entries: r.entries}))}
+	r.entries, r.measured = nil, 0
+}
+
+// unpack is the inverse of pack.
+func (r *record) unpack() {
+	if r.packed.entries > 0 {
+		r.entries, r.measured, r.packed = r.all(), r.measured+r.packed.entries, packed{}
+	}
+}
+
+// count returns the number of all entries.
+func (r *record) count() int { return r.packed.entries + len(r.entries) }
+
+// all returns all entries. Appending to the result does not change the record.
+func (r *record) all() []*wirepb.ArchiveEntry {
+	if r.packed.entries == 0 {
+		return slices.Clip(r.entries)
+	}
+	var a wirepb.HandArchive
+	_ = proto.Unmarshal(r.packed.data, &a) // cannot fail: the data is a known valid encoding
+	return append(a.Entries, r.entries...)
 }

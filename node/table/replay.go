@@ -43,14 +43,17 @@ func Replay(archive []byte, g game.Game, hook func(e *wirepb.ArchiveEntry, t *Ta
 
 // ReplayEach is Replay in bounded memory: t.Events has the events of the last entry, and may lack earlier ones.
 func ReplayEach(archive []byte, g game.Game, hook func(e *wirepb.ArchiveEntry, t *Table)) error {
-	_, err := replay(archive, func(string) (game.Game, bool) { return g, true }, witness{}, hook)
-	return err
+	return ReplayPublic(archive, g, nil, hook)
 }
 
 // ReplayPublic is like ReplayEach, and also calls hear with each public event.
 func ReplayPublic(archive []byte, g game.Game, hear func(event []byte), hook func(e *wirepb.ArchiveEntry, t *Table)) error {
-	_, err := replay(archive, func(string) (game.Game, bool) { return g, true }, witness{open: hear}, hook)
-	return err
+	r, err := newReplayer(archive, func(string) (game.Game, bool) { return g, true }, witness{})
+	if err != nil {
+		return err
+	}
+	r.t.events.onPublic = hear
+	return r.run(hook)
 }
 
 // Timeout names a prompt that has timed out.
@@ -120,7 +123,7 @@ func (r *replayer) next() (*wirepb.ArchiveEntry, error) {
 		return nil, nil
 	}
 	if !r.keep {
-		r.t.shrinkStreams()
+		r.t.events.shrink()
 	}
 	e := r.a.Entries[r.applied]
 	if err := r.t.replayEntry(e, [32]byte(r.a.GetSeed())); err != nil {

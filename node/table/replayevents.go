@@ -63,28 +63,27 @@ func NewTeller(archive []byte, games func(name string) (game.Game, bool)) (*Tell
 	if err != nil {
 		return nil, err
 	}
+	t := r.t
 	teller := &Teller{step: func() (*Told, error) {
 		if e, err := r.next(); e != nil || err != nil {
 			return nil, err
 		}
-		return r.t.told()
+		return t.told()
 	}}
 	var dealt *uint64 // log time of the first event
-	add := func(t *Table, e *wirepb.HandEvent) {
+	add := func(e *wirepb.HandEvent) {
 		if dealt == nil {
 			dealt = new(t.cmd.now)
 		}
 		e.AtMs, e.Step = uint32(min(t.cmd.now+t.witness.skew-*dealt, math.MaxUint32)), uint32(r.applied)
 		teller.events = append(teller.events, e)
 	}
-	r.t.witness = witness{
-		step: func(t *Table, s game.Step) {
-			for _, e := range s.Events {
-				add(t, &wirepb.HandEvent{Told: seatsTold(e)})
-			}
-		},
-		auto: func(t *Table, c *wirepb.AutoPlayChanged) { add(t, &wirepb.HandEvent{AutoPlay: c}) },
+	t.events.onStep = func(s game.Step) {
+		for _, e := range s.Events {
+			add(&wirepb.HandEvent{Told: seatsTold(e)})
+		}
 	}
+	t.events.onAuto = func(c *wirepb.AutoPlayChanged) { add(&wirepb.HandEvent{AutoPlay: c}) }
 	return teller, nil
 }
 
@@ -95,12 +94,11 @@ func (t *Table) told() (*Told, error) {
 	if err != nil {
 		return nil, err
 	}
-	told := &Told{Players: t.Players()}
-	told.Info = &wirepb.HandInfo{
-		Table: uint64(t.MatchID()), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: t.staked(earned), Summary: slices.Clone(result.Summary),
+	info := &wirepb.HandInfo{
+		Table: uint64(t.MatchID()), Hand: t.hand, Opened: t.opened, Dealer: uint32(t.dealer), Scores: t.results.staked(earned), Summary: slices.Clone(result.Summary),
+		Totals: t.seats.totals(),
 	}
-	told.Info.Totals = t.totals()
-	return told, nil
+	return &Told{Info: info, Players: t.Players()}, nil
 }
 
 // seatsTold groups the seats that received the same payload of an event.
@@ -176,34 +174,12 @@ func standing(of game.Game, stood []byte, err error) (game.Hand, error) {
 	return of.Restore(stood)
 }
 
-// witness has callbacks that observe a replayed table, regardless of which seats receive the events. The zero value observes nothing.
+// witness observes the entries of a replay. The zero value observes nothing.
 type witness struct {
-	step func(*Table, game.Step)
-	auto func(*Table, *wirepb.AutoPlayChanged) // called for each public auto-play switch
-	open func(event []byte)                    // called with each public TableEvent
-
 	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // called before each entry is applied
 
 	late []Timeout // the prompts that have timed out since the last entry began; nil outside a replay
 	skew uint64    // added to the log time, modulo 2⁶⁴, it gives a time that does not jump at a restore
 
 	needsRules bool // the replay fails for a scripted game
-}
-
-func (w witness) sees(t *Table, s game.Step) {
-	if w.step != nil {
-		w.step(t, s)
-	}
-}
-
-func (w witness) hears(event []byte) {
-	if w.open != nil {
-		w.open(event)
-	}
-}
-
-func (w witness) switched(t *Table, seat int, on bool, why wirepb.AutoPlayChanged_Reason) {
-	if w.auto != nil {
-		w.auto(t, &wirepb.AutoPlayChanged{Seat: uint32(seat), On: on, Reason: why})
-	}
 }

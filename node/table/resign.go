@@ -1,7 +1,6 @@
 package table
 
 import (
-	"cmp"
 	"slices"
 
 	"teahouse/node/table/policy"
@@ -70,33 +69,33 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 //   - If at most one seat or team is left, that hand is the last. So is a hand that the game ends, unless ending.Round.Resumes is set.
 //   - Otherwise the others play on, and the player is released early. Auto-play answers for the seat or, if it may not, passAbsent acts.
 func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
-	order := uint32(t.resignations()) + 1
+	order := uint32(t.seats.resignations()) + 1
 	for _, i := range seats {
 		t.seats[i].Resigned = order
 		t.seats[i].lostOnTime = t.policy.FairResults && why == wirepb.AutoPlayChanged_TIMEOUTS
-		t.noteResignation(i, why)
-		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
+		t.match.noteResignation(i, why)
+		t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
 	}
 	bound := t.policy.BindingChanges && t.hand > 0
-	if t.resignations() == t.clock.People() && t.policy.Unrated && !bound {
+	if t.seats.resignations() == t.clock.People() && t.policy.Unrated && !bound {
 		t.void("") // no fault, so there is nothing to report
 		return
 	}
-	t.cancelOffer()
+	t.offers.cancel()
 	if t.policy.OpenEnded {
 		t.memory.resignedIn = t.hand
 	}
-	final := t.policy.AutoPlay == policy.Never && t.decided() // if so, auto-play makes no further move for any seat
+	final := t.policy.AutoPlay == policy.Never && t.results.decided() // if so, auto-play makes no further move for any seat
 	for _, i := range seats {
 		if !final {
-			t.switchTo(i, true, why)
+			t.clock.switchTo(i, true, why)
 		}
 		if t.phase == tablepb.Phase_PLAYING && (!final || len(seats) == 1) { // of several simultaneous resigners, the game would let only the first lose
 			t.reportExitToHand(i)
 		}
 	}
 	if t.phase != tablepb.Phase_PLAYING {
-		t.cmd.out.hurried = t.decided() // the result needs a hand, which is dealt and forfeited at once
+		t.cmd.out.hurried = t.results.decided() // the result needs a hand, which is dealt and forfeited at once
 		return
 	}
 	if t.forfeitIfDecided(); final {
@@ -106,13 +105,13 @@ func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 
 // resignAgain applies earlier resignations to a hand that has just been dealt, and reports whether there are any.
 func (t *Table) resignAgain() bool {
-	if t.resignations() == 0 {
+	if t.seats.resignations() == 0 {
 		return false
 	}
 	if !t.policy.OpenEnded && !t.policy.Endings { // in such a round, a hand that is already over at its deal counts as ended by resignation
 		t.noteCause(game.ByResignation)
 	}
-	for _, i := range t.standing().Withdrawals() {
+	for _, i := range t.results.standing().Withdrawals() {
 		t.reportExitToHand(i)
 	}
 	t.forfeitIfDecided()
@@ -129,7 +128,7 @@ func (t *Table) reportExitToHand(i int) {
 	if err != nil && t.forgives() {
 		return
 	}
-	t.must(err, "resignation of seat %d", i)
+	t.meter.must(err, "resignation of seat %d", i)
 	t.emitStep(step)
 	t.updatePrompts()
 	t.noteExitCause(i)
@@ -147,7 +146,7 @@ func (t *Table) noteExitCause(i int) {
 // forfeitIfDecided ends the open hand as a loss for the resigned seats if at most one seat or team is left. It does nothing while
 // a script has yet to react.
 func (t *Table) forfeitIfDecided() {
-	if t.resignations() == 0 || !t.decided() || t.Waiting() || t.handOver() {
+	if t.seats.resignations() == 0 || !t.results.decided() || t.Waiting() || t.handOver() {
 		return
 	}
 	var lost []int
@@ -159,9 +158,6 @@ func (t *Table) forfeitIfDecided() {
 	t.cutHandShort(game.ByResignation, lost...)
 }
 
-// finalHand returns the number of the round's last hand.
-func (t *Table) finalHand() uint32 { return cmp.Or(t.lastHand, t.hands) }
-
 // Resigners returns a message to the coordinator for each player that has resigned or departed from a round that continues, and
 // is not freed yet. A correspondence match keeps its last players until the bots have finished it, because the
 // coordinator forgets a match without players, and could not restore it. An open table adds the messages of settledStays.
@@ -170,26 +166,26 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 		return nil
 	}
 	for _, s := range t.members {
-		if !s.Gone() || s.released != 0 || t.awaitsChange(s.player) {
+		if !s.Gone() || s.released != 0 || t.pending.awaitsChange(s.player) {
 			continue
 		}
-		e := &linkpb.TableEnded{Table: uint64(t.id), Continues: t.roster != nil, Unsettled: t.leavesUnsettled(s)}
-		t.addTo(e, s)
+		e := &linkpb.TableEnded{Table: uint64(t.id), Continues: t.roster != nil, Unsettled: t.pending.leavesUnsettled(s)}
+		s.addTo(e, t.policy)
 		if s.Resigned != 0 && t.policy.BarsLeavers && t.clock.People() > 1 {
 			e.Abandoned = e.Players
 		}
 		all = append(all, e)
 	}
-	return append(all, t.settledStays()...)
+	return append(all, t.pending.settledStays()...)
 }
 
-// addTo adds a seat's player to a message for the coordinator.
-func (t *Table) addTo(e *linkpb.TableEnded, s *seat) {
+// addTo adds the seat's player to a message for the coordinator.
+func (s *seat) addTo(e *linkpb.TableEnded, p *policy.Behaviour) {
 	e.Players = append(e.Players, uint64(s.player))
 	if s.stay != nil {
 		e.Tickets = append(e.Tickets, s.stay.Ticket)
 	}
-	if why := t.whyReleased(s); why != nil {
+	if why := s.whyReleased(p); why != nil {
 		e.Reasons = append(e.Reasons, why.Reason)
 	}
 }
@@ -201,36 +197,36 @@ func (t *Table) releasePlayer(f *tablepb.Freed) {
 	if err != nil || !s.Gone() || s.released != 0 || !s.hasTicket(f.GetTicket()) || t.Over() {
 		return // at the end of the round, all seats are released together
 	}
-	s.released = t.emitReleased(i, s)
+	s.released = t.events.emitReleased(i, s)
 	s.Attached, s.gateway, s.session = false, "", 0
 	if i != noSeat {
 		t.cmd.out.changed = true
-		t.tellHere(i)
+		t.events.tellHere(i)
 	}
 }
 
 // attachReleased sends a released player the stream up to Released, and changes nothing.
-func (t *Table) attachReleased(i int, s *seat, a *tablepb.Attach) {
-	t.reply(encode(&wirepb.AttachReply{Seat: uint32(max(i, 0)), Watching: i == noSeat, NextNumber: s.number + 1, LastEvent: s.released}), nil)
-	if t.cmd.noOutput {
+func (ev *events) attachReleased(i int, s *seat, a *tablepb.Attach) {
+	ev.cmd.reply(encode(&wirepb.AttachReply{Seat: uint32(max(i, 0)), Watching: i == noSeat, NextNumber: s.number + 1, LastEvent: s.released}), nil)
+	if ev.cmd.noOutput {
 		return
 	}
 	push := func(kind wirepb.Push_Kind, number uint64, payload []byte) {
-		t.cmd.out.Pushes = append(t.cmd.out.Pushes, Push{
+		ev.cmd.out.Pushes = append(ev.cmd.out.Pushes, Push{
 			Seat: i, Gateway: a.GetGateway(), Session: a.GetSession(), Epoch: a.GetEpoch(), Kind: kind, Number: number, Payload: payload,
 		})
 	}
 	after := a.GetLastEvent()
 	if after > s.released {
-		t.cmd.out.Reply.Code = wirepb.Code_RESUME_INVALID
+		ev.cmd.out.Reply.Code = wirepb.Code_RESUME_INVALID
 	}
 	if after > s.released || after < min(s.stream.dropped, s.released) {
 		v := &wirepb.TableView{
-			Opened: t.opened, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Released: true, Release: t.whyReleased(s), Resigned: t.resignedSeats(),
-			Totals: make([]int64, len(t.seats)), AutoPlay: make([]bool, len(t.seats)), Seating: t.seating(i), Statuses: t.statuses(),
+			Opened: ev.opened, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Released: true, Release: s.whyReleased(ev.policy), Resigned: ev.seats.resigned(),
+			Totals: make([]int64, len(ev.seats)), AutoPlay: make([]bool, len(ev.seats)), Seating: ev.roster.seating(i), Statuses: ev.seats.statuses(),
 		}
-		if t.policy.FairResults {
-			v.Hand, v.Dealer, v.Totals = t.hand, uint32(t.dealer), t.totals()
+		if ev.policy.FairResults {
+			v.Hand, v.Dealer, v.Totals = ev.hand, uint32(ev.dealer), ev.seats.totals()
 		}
 		push(wirepb.Push_SNAPSHOT, s.released, encode(v))
 		return

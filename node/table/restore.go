@@ -25,7 +25,7 @@ func Reopen(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		return nil, fmt.Errorf("version %d of %s cannot read the checkpoint", buildOf(g), m.GetGame())
 	}
 	t.cmd.now = nowMS
-	t.saving.restore(c.GetCheckpointUnixMs(), len(t.seats))
+	t.match.restore(c.GetCheckpointUnixMs(), len(t.seats))
 	if t.Inspect(t.restart) {
 		t.record.add(t, Entry{NowMS: nowMS, Command: &tablepb.Command{Table: m.Id, Body: &tablepb.Command_Restored{Restored: &tablepb.Restored{}}}})
 	}
@@ -41,50 +41,43 @@ func (t *Table) restart() {
 		return
 	}
 	resumed := new(wirepb.TableEvent)
-	if t.showsPause() { // the new shard pauses it again if the cause remains
+	if t.match.showsPause() { // the new shard pauses it again if the cause remains
 		resumed = pausedEvent(true)
 	}
-	t.saving.state.Clocks, t.inventoryWait = nil, 0
-	t.unpause()
+	t.match.state.Clocks, t.inventories.waitingSince = nil, 0
+	t.match.unpause(&t.cmd)
 	t.clock.Restart(t.cmd.now)
 	for i, s := range t.seats {
 		s.Attached, s.here, s.epoch = false, false, 0
 		s.stream, s.turn.earlier = stream{dropped: s.stream.last() + lostEvents}, nil
 		if s.Prompt.Number != 0 {
-			s.Prompt.Number = t.emit(i, encodePrompt(&s.Prompt, t.play.Prompt(i).Payload))
+			s.Prompt.Number = t.events.emit(i, encodePrompt(&s.Prompt, t.play.Prompt(i).Payload))
 		}
 	}
 	switch {
-	case t.timerDue == 0:
+	case t.clock.timerDue == 0:
 	case t.phase != tablepb.Phase_PLAYING:
-		t.arm(max(t.timing.GetIntermissionMs(), 1))
+		t.clock.arm(max(t.timing.GetIntermissionMs(), 1))
 	case t.play != nil:
-		t.arm(max(t.clock.Pad(t.play, clock.Milliseconds(t.play.Hold()), t.secret, t.timer), 1))
+		t.clock.arm(max(t.clock.Pad(t.play, clock.Milliseconds(t.play.Hold()), t.secret, t.clock.timer), 1))
 	}
 	resumed.Turn = t.clock.Message(t.cmd.now)
 	if resumed.Turn != nil || resumed.Body != nil {
-		t.broadcast(resumed)
+		t.events.broadcast(resumed)
 	}
 }
 
 // restore raises a restored match's change count, so that its checkpoints supersede any from the table that was lost. It also drops
 // that table's unsaved turn notifications, and marks all seats as unaware of the restore.
-func (s saving) restore(checkpointUnixMS int64, seats int) {
-	s.state.Changes += restoredChanges
-	s.state.Turns, s.state.RestoredUnixMs, s.state.Unaware = nil, checkpointUnixMS, 1<<seats-1
+func (mt *match) restore(checkpointUnixMS int64, seats int) {
+	mt.state.Changes += restoredChanges
+	mt.state.Turns, mt.state.RestoredUnixMs, mt.state.Unaware = nil, checkpointUnixMS, 1<<seats-1
 }
 
 // restoredAt returns the Unix time in ms of the checkpoint from which the match was restored; 0 if none, or if the seat has moved since.
-func (s saving) restoredAt(seat int) int64 {
-	if seat == noSeat || s.state.GetUnaware()&(1<<seat) == 0 {
+func (mt *match) restoredAt(seat int) int64 {
+	if seat == noSeat || mt.state.GetUnaware()&(1<<seat) == 0 {
 		return 0
 	}
-	return s.state.GetRestoredUnixMs()
-}
-
-// acknowledge is called when a seat moves. From then on, the seat's views no longer say that the match was restored.
-func (s saving) acknowledge(seat int) {
-	if s.state.GetUnaware() != 0 {
-		s.state.Unaware &^= 1 << seat
-	}
+	return mt.state.GetRestoredUnixMs()
 }

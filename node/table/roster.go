@@ -29,6 +29,10 @@ const (
 // roster holds the players of an open table that are not in round.seats. It holds at most one stay of a player, which is newer
 // than any in round.seats. Players that have not departed have different chairs. The methods that only read accept a nil roster.
 type roster struct {
+	facts
+	cmd    *command // gives the time
+	events *events
+
 	state      *tablepb.Roster // without the two lists below; changed in place, so messages get a copy
 	bystanders []*seat         // players who are not dealt in, including departed ones that are not released yet
 	departed   []*seat         // players who have left and been released, oldest first; their events and setup data are dropped
@@ -110,7 +114,7 @@ func (s *seat) vacated() bool { return s.Departed && s.stay != nil }
 func (s *seat) hasTicket(ticket uint64) bool { return ticket == 0 || ticket == s.stay.GetTicket() }
 
 // holders returns the players that hold a chair.
-func (r *round) holders() (all []*seat) {
+func (r *roster) holders() (all []*seat) {
 	for _, s := range r.members {
 		if !s.Bot && !s.Departed {
 			all = append(all, s)
@@ -123,6 +127,7 @@ func (r *round) holders() (all []*seat) {
 func (t *Table) openRoster(spec *linkpb.CreateTable) error {
 	t.roster = &roster{state: &tablepb.Roster{TooFew: true, FirstDealer: spec.GetDealer() + 1}}
 	t.next = 0
+	t.wire()
 	if err := t.arrive(&tablepb.Arrive{Arrival: &linkpb.Arrival{Seats: spec.GetSeats()}}); err != nil {
 		return err
 	}
@@ -138,7 +143,7 @@ func (t *Table) arrive(a *tablepb.Arrive) error {
 	if t.roster == nil || t.Over() || t.hand >= t.finalHand() {
 		return game.Errorf(wirepb.Code_TABLE_GONE, "the table takes no more players")
 	}
-	state, holders, arriving := t.roster.state, t.holders(), a.GetArrival().GetSeats()
+	state, holders, arriving := t.roster.state, t.roster.holders(), a.GetArrival().GetSeats()
 	data, players := len(t.data), []uint64{0}
 	for _, s := range holders {
 		data, players = data+len(s.data), append(players, uint64(s.player))
@@ -192,7 +197,7 @@ func (t *Table) admit(in *linkpb.Seat, key string, fresh bool) {
 		s.stay.ExpectedDueMs, r.state.StrandedDueMs = t.cmd.now+uint64(max(t.timing.GetAttachMs(), 1)), 0
 	}
 	s.stream = stream{dropped: events + 1}
-	s.mark, s.stay.Chair = s.stream.last(), t.freeChair(chair)
+	s.mark, s.stay.Chair = s.stream.last(), t.roster.freeChair(chair)
 	r.bystanders = append(r.bystanders, s)
 	r.addNews(s, t.hand)
 }
@@ -224,10 +229,10 @@ func (t *Table) releaseEarly(old *seat) {
 }
 
 // freeChair returns a chair that no player holds: preferred if it is empty or vacated, else an empty one, a vacated one, or last a bot's.
-func (t *Table) freeChair(preferred uint32) (best uint32) {
+func (r *roster) freeChair(preferred uint32) (best uint32) {
 	const vacated, bot, held = 1, 2, 3
 	var use [game.MaxSeats + 1]int
-	for _, s := range t.members {
+	for _, s := range r.members {
 		kind := held
 		if s.Bot {
 			kind = bot
@@ -239,7 +244,7 @@ func (t *Table) freeChair(preferred uint32) (best uint32) {
 	if preferred != 0 && use[preferred] <= vacated {
 		return preferred
 	}
-	return uint32(1 + slices.Index(use[1:], slices.Min(use[1:1+t.policy.Open.GetChairs()])))
+	return uint32(1 + slices.Index(use[1:], slices.Min(use[1:1+r.policy.Open.GetChairs()])))
 }
 
 // sweep moves the released bystanders to the departed, and forgets the oldest of those.
@@ -294,9 +299,4 @@ func loadRoster(m *tablepb.Roster) *roster {
 	r := &roster{state: proto.CloneOf(m), bystanders: load(m.GetBystanders()), departed: load(m.GetDeparted())}
 	r.state.Bystanders, r.state.Departed = nil, nil
 	return r
-}
-
-// streamsOf returns the seats and bystanders of a table's message.
-func streamsOf(m *tablepb.Table) []*tablepb.Seat {
-	return slices.Concat(m.GetSeats(), m.GetRoster().GetBystanders())
 }

@@ -1,8 +1,6 @@
 package table
 
 import (
-	"time"
-
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
@@ -33,7 +31,7 @@ var errStale = game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the table has changed
 var errNeedsRules = game.Errorf(wirepb.Code_NOT_FOUND, "a hand of a scripted game can only be watched")
 
 // Scripted reports whether the table's rules run in a worker.
-func (t *Table) Scripted() bool {
+func (t *terms) Scripted() bool {
 	_, is := t.game.(*script.Game)
 	return is
 }
@@ -49,14 +47,6 @@ func (t *Table) QueueBuild() string {
 
 // GameVersion returns the version of the rules that is played, from 1.
 func (t *Table) GameVersion() uint32 { return max(t.version, 1) }
-
-// description returns the encoded description of a scripted game, otherwise nil.
-func (t *Table) description() []byte {
-	if g, is := t.game.(*script.Game); is {
-		return g.Encoded()
-	}
-	return nil
-}
 
 // scriptedHand returns the open hand of a scripted game, otherwise nil.
 func (t *Table) scriptedHand() *script.Hand {
@@ -105,23 +95,19 @@ func (t *Table) playMove(i int, move []byte) (game.Step, error) {
 	if h := t.scriptedHand(); h != nil {
 		return t.install(h, script.Action{Op: script.Move, Seat: i}, len(move))
 	}
-	if err := t.checkTrial(); err != nil {
+	if err := t.cmd.checkTrial(t.Position()); err != nil {
 		return game.Step{}, err
 	}
 	if h, ok := t.play.(game.Timed); ok && t.policy.FullContract {
-		h.Elapsed(t.moveTime(i))
+		now := t.cmd.now
+		if !t.policy.Endings { // release 0.5.0 converts the time of a transferred match twice, and its replicas must agree
+			now = t.match.ownTime(t.match.matchTime(now))
+		}
+		h.Elapsed(t.clock.Elapsed(i, now))
 	}
 	step, err := t.play.Move(i, move)
-	t.voidIfExceeded(err)
+	t.meter.voidIfExceeded(err)
 	return step, err
-}
-
-// moveTime returns how long a seat has taken for the move that is being applied.
-func (t *Table) moveTime(i int) time.Duration {
-	if !t.policy.Endings { // release 0.5.0 converts the time of a transferred match twice, and its replicas must agree
-		return t.Elapsed(i, t.cmd.now)
-	}
-	return t.clock.Elapsed(i, t.cmd.now)
 }
 
 // step carries out the oldest pending action of a scripted hand.
@@ -148,19 +134,9 @@ func (t *Table) step() error {
 	case script.Resign:
 		t.noteExitCause(a.Seat)
 	case script.Timeout:
-		t.noteLate(late...)
+		t.results.noteLate(t.play, late...)
 	}
 	return nil
-}
-
-// concluding reports whether a scripted hand is over, and waits for its script's conclusion.
-func (t *Table) concluding() bool { return t.Waiting() && t.handOver() }
-
-// forfeitAfterScript calls forfeitIfDecided for a scripted hand, whose resignations may have had to wait for a worker.
-func (t *Table) forfeitAfterScript() {
-	if t.scriptedHand() != nil {
-		t.forfeitIfDecided()
-	}
 }
 
 // install applies the worker's Outcome, which the current command carries, to the hand.
@@ -174,8 +150,8 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 	case o.GetExceeded() != "":
 		panic(overLimit(o.GetExceeded()))
 	case o.GetFailed():
-		t.supervision.script.failures++
-		if t.supervision.script.failures >= maxFailures {
+		t.meter.script.failures++
+		if t.meter.script.failures >= maxFailures {
 			broken("the script failed %d times in a row", maxFailures)
 		}
 		return game.Step{}, game.Errorf(wirepb.Code_INTERNAL, "the game's script failed on this move; the table is unchanged")
@@ -193,30 +169,30 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 	if err != nil {
 		broken("%v", err)
 	}
-	t.supervision.script.failures = 0
+	t.meter.script.failures = 0
 	if t.Budgeted() || t.secret == nil { // a replay enforces no limit
 		return step, nil
 	}
-	t.supervision.script.recorded += uint32(entryBytes + moveBytes + len(o.GetDelta()))
-	if t.supervision.script.recorded > maxRecorded {
+	t.meter.script.recorded += uint32(entryBytes + moveBytes + len(o.GetDelta()))
+	if t.meter.script.recorded > maxRecorded {
 		broken("the hand's record exceeds %d bytes", maxRecorded)
 	}
-	if t.supervision.script.streamed > maxStreamed {
-		t.supervision.script.streamed = 0
+	if t.meter.script.streamed > maxStreamed {
+		t.meter.script.streamed = 0
 		for _, s := range t.seats {
 			s.stream.forget()
 		}
 	}
 	for i := range t.seats { // count every seat's view and prompt, as an upper bound
-		t.supervision.script.streamed += uint32(len(h.View(i)) + len(h.Prompt(i).Payload))
+		t.meter.script.streamed += uint32(len(h.View(i)) + len(h.Prompt(i).Payload))
 	}
 	return step, nil
 }
 
 // withoutState returns a command without a script's private state or a Go game's Outcome, for archives and spectators' recordings.
-func (t *Table) withoutState(c *tablepb.Command) *tablepb.Command {
+func withoutState(c *tablepb.Command, scripted bool) *tablepb.Command {
 	out := &tablepb.Command{Table: c.GetTable(), Body: c.GetBody()}
-	if o := c.GetOutcome(); o != nil && t.Scripted() {
+	if o := c.GetOutcome(); o != nil && scripted {
 		out.Outcome = &tablepb.Outcome{Base: o.GetBase(), Delta: o.GetDelta()}
 	}
 	return out

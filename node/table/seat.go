@@ -30,7 +30,7 @@ type seat struct {
 	released uint64 // number of the Released event that the seat got while the others played on; 0 = none
 
 	switches uint32 // requests to switch auto-play or to sit out or in, since the deal
-	grown    uint32 // what its moves have added to the hand's budget.Load; see growth.go
+	grown    uint32 // what its moves have added to the hand's budget.Load; see Share
 
 	// The session that gets the pushes. attachment counts attaches, so that a Detach that was
 	// proposed before the last attach has no effect. The epoch never decreases.
@@ -175,66 +175,44 @@ func (s *stream) walk(steps []uint64) {
 	}
 }
 
-// broadcast adds an event to every stream.
-func (t *Table) broadcast(e *wirepb.TableEvent) {
-	payload := encode(e)
-	for i := range t.seats {
-		t.emit(i, payload)
+// seatOf finds the seat of a player.
+func (t *Table) seatOf(player uint64) (int, *seat, error) {
+	if i := t.seats.index(game.PlayerID(player)); i >= 0 {
+		return i, t.seats[i], nil
 	}
-	t.publish(payload)
+	return 0, nil, game.Errorf(wirepb.Code_NOT_SEATED, "player %d does not sit at table %v", player, t.id)
 }
 
-// publish passes a public event to those that have no seat: bystanders and spectators.
-func (t *Table) publish(payload []byte) {
-	for _, s := range t.roster.watchers() {
-		t.emitTo(noSeat, s, payload)
-	}
-	t.witness.hears(payload)
+// seatList is the seats of a hand.
+type seatList []*seat
+
+// index returns the seat of a player, or -1. Player 0, which marks bots, has none.
+func (l seatList) index(player game.PlayerID) int {
+	return slices.IndexFunc(l, func(s *seat) bool { return s.player == player && player != 0 })
 }
 
-// publishStep publishes the public events of a step, and the turn unless it is nil.
-func (t *Table) publishStep(step game.Step, turn []byte) {
-	if t.witness.open == nil && len(t.roster.watchers()) == 0 {
-		return
-	}
-	for _, e := range step.Events {
-		if e.Public != nil {
-			t.publish(encodeGame(e.Public, nil))
+func (l seatList) resignations() (n int) {
+	for _, s := range l {
+		if s.Resigned != 0 {
+			n++
 		}
 	}
-	if turn != nil {
-		t.publish(turn)
-	}
-}
-
-// emit adds an event to one stream, pushes it if the seat is attached, and returns its number.
-func (t *Table) emit(seat int, payload []byte) uint64 { return t.emitTo(seat, t.seats[seat], payload) }
-
-// emitTo is like emit, but also works for a bystander, whose seat is noSeat.
-func (t *Table) emitTo(seat int, s *seat, payload []byte) uint64 {
-	n := s.stream.append(payload, t.cmd.now)
-	t.push(seat, s, wirepb.Push_EVENT, n, payload)
 	return n
 }
 
-func (t *Table) push(seat int, s *seat, kind wirepb.Push_Kind, number uint64, payload []byte) {
-	if !s.Attached || s.Displaced() || t.cmd.noOutput {
-		return
-	}
-	t.cmd.out.Pushes = append(t.cmd.out.Pushes, Push{
-		Seat: seat, Gateway: s.gateway, Session: s.session, Epoch: s.epoch,
-		Kind: kind, Number: number, Payload: payload,
-	})
-}
-
-// seatOf finds the seat of a player; 0, which marks bots, has none.
-func (t *Table) seatOf(player uint64) (int, *seat, error) {
-	if player != 0 {
-		for i, s := range t.seats {
-			if uint64(s.player) == player {
-				return i, s, nil
-			}
+// resigned says by seat which have resigned; nil = none has.
+func (l seatList) resigned() (all []bool) {
+	if l.resignations() > 0 {
+		for _, s := range l {
+			all = append(all, s.Resigned != 0)
 		}
 	}
-	return 0, nil, game.Errorf(wirepb.Code_NOT_SEATED, "player %d does not sit at table %v", player, t.id)
+	return all
+}
+
+func (l seatList) totals() (all []int64) {
+	for _, s := range l {
+		all = append(all, s.total)
+	}
+	return all
 }

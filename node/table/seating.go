@@ -20,18 +20,18 @@ const maxLineups = 8
 func (s *seat) plays() bool { return s.Attached && !s.Departed && !s.stay.GetSitsOut() }
 
 // dealsIn reports whether a player of an open table would be dealt into a hand now.
-func (t *Table) dealsIn(s *seat) bool { return s.plays() && !t.skips(s) }
+func (r *roster) dealsIn(s *seat) bool { return s.plays() && !r.skips(s) }
 
 // candidates returns the players that hold a chair, except the skipped ones, whose chairs bots may keep.
-func (t *Table) candidates() []*seat { return slices.DeleteFunc(t.holders(), t.skips) }
+func (r *roster) candidates() []*seat { return slices.DeleteFunc(r.holders(), r.skips) }
 
 // expected reports whether a player has arrived, and has never attached.
 func (s *seat) expected() bool { return s.attachment == 0 }
 
 // nextSize returns the number of seats that a hand would have now, including its bots.
-func (t *Table) nextSize() int {
-	players, unused := 0, int(t.policy.Open.GetChairs())
-	for _, s := range t.candidates() {
+func (r *roster) nextSize() int {
+	players, unused := 0, int(r.policy.Open.GetChairs())
+	for _, s := range r.candidates() {
 		if s.plays() {
 			players++
 		} else {
@@ -41,28 +41,28 @@ func (t *Table) nextSize() int {
 	if players == 0 {
 		return 0
 	}
-	return max(players, min(int(t.policy.Open.GetBots()), unused))
+	return max(players, min(int(r.policy.Open.GetBots()), unused))
 }
 
 // lineup returns the seats of the next hand, in the order of their chairs. It makes the bots that are missing.
-func (t *Table) lineup() (seats []*seat) {
+func (r *roster) lineup() (seats seatList) {
 	var taken [game.MaxSeats + 1]bool
-	for _, s := range t.candidates() {
+	for _, s := range r.candidates() {
 		taken[s.stay.Chair] = true
 		if s.plays() {
 			seats = append(seats, s)
 		}
 	}
-	size := t.nextSize()
-	for _, s := range t.seats {
+	size := r.nextSize()
+	for _, s := range r.seats {
 		if s.Bot && s.Finished == 0 && !taken[s.stay.Chair] && len(seats) < size {
 			seats, taken[s.stay.Chair] = append(seats, s), true
 		}
 	}
 	for chair := uint32(1); len(seats) < size; chair++ {
 		if !taken[chair] {
-			t.roster.state.Stays++
-			seats = append(seats, &seat{Seat: clock.Seat{Bot: true}, name: fmt.Sprint("bot-", chair), stay: &tablepb.Stay{Number: t.roster.state.Stays, Chair: chair}})
+			r.state.Stays++
+			seats = append(seats, &seat{Seat: clock.Seat{Bot: true}, name: fmt.Sprint("bot-", chair), stay: &tablepb.Stay{Number: r.state.Stays, Chair: chair}})
 		}
 	}
 	slices.SortFunc(seats, func(a, b *seat) int { return cmp.Compare(a.stay.Chair, b.stay.Chair) })
@@ -75,10 +75,10 @@ func (t *Table) reseat() {
 	if r == nil {
 		return
 	}
-	if seats := t.lineup(); !slices.Equal(seats, t.seats) {
+	if seats := t.roster.lineup(); !slices.Equal(seats, t.seats) {
 		t.replaceSeats(seats)
 		t.announceSeats()
-		t.markStreams() // keep the seating events even if the deal panics
+		t.events.mark() // keep the seating events even if the deal panics
 	}
 	r.state.Arrivals = 0
 	for _, s := range t.seats {
@@ -125,11 +125,11 @@ func (t *Table) replaceSeats(seats []*seat) {
 // announces the players' presence.
 func (t *Table) announceSeats() {
 	t.roster.state.Shown = t.roster.list()
-	t.tellSeating(true)
+	t.events.tellSeating(true)
 	for i, s := range t.seats {
 		on := s.Auto
 		s.here, s.Auto, s.AutoShown = false, false, false
-		t.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
+		t.clock.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
 	}
 }
 
@@ -152,41 +152,41 @@ func (t *Table) showBystanders(always bool) {
 		return
 	}
 	c := &tablepb.Bystanders{Shown: shown}
-	t.adoptBystanders(c)
+	t.roster.adoptBystanders(c)
 	t.note(&tablepb.Command{Body: &tablepb.Command_Bystanders{Bystanders: c}})
 }
 
 // adoptBystanders applies a Bystanders command.
-func (t *Table) adoptBystanders(c *tablepb.Bystanders) {
-	if t.roster != nil {
-		t.roster.state.Shown = c.GetShown()
-		t.tellSeating(false)
+func (r *roster) adoptBystanders(c *tablepb.Bystanders) {
+	if r != nil {
+		r.state.Shown = c.GetShown()
+		r.events.tellSeating(false)
 	}
 }
 
 // seating returns an open table's Seating for seat i, or for bystanders and spectators if i is noSeat. It is nil at other tables.
-func (t *Table) seating(i int) *wirepb.Seating {
-	if t.roster == nil {
+func (r *roster) seating(i int) *wirepb.Seating {
+	if r == nil {
 		return nil
 	}
-	m := &wirepb.Seating{Seats: t.opened.GetSeats(), Totals: t.totals(), Bystanders: t.roster.state.Shown, TooFew: t.roster.state.TooFew}
-	m.MoveOffered = t.roster.offersMove()
+	m := &wirepb.Seating{Seats: r.opened.GetSeats(), Totals: r.seats.totals(), Bystanders: r.state.Shown, TooFew: r.state.TooFew}
+	m.MoveOffered = r.offersMove()
 	if i != noSeat {
 		m.Seat = new(uint32(i))
 	}
 	return m
 }
 
-func (t *Table) tellSeating(reseated bool) {
+func (ev *events) tellSeating(reseated bool) {
 	event := func(i int) []byte {
-		m := t.seating(i)
+		m := ev.roster.seating(i)
 		m.Reseated = reseated
 		return encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Seating{Seating: m}})
 	}
-	for i := range t.seats {
-		t.emit(i, event(i))
+	for i := range ev.seats {
+		ev.emit(i, event(i))
 	}
-	t.publish(event(noSeat))
+	ev.publish(event(noSeat))
 }
 
 // PlayerAt returns the player at a seat in a hand; hand 0 means the latest. It is 0 for a bot, or for a seating that is no longer kept.
@@ -207,3 +207,6 @@ func (t *Table) PlayerAt(hand, seat uint32) game.PlayerID {
 	}
 	return 0
 }
+
+// skips reports whether the next hand is dealt as if a player had not arrived yet.
+func (r *roster) skips(s *seat) bool { return r.skipsUnread() && s.lacksInventory() }

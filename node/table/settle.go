@@ -3,7 +3,6 @@ package table
 import (
 	"crypto/sha256"
 	"encoding/binary"
-	"slices"
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
@@ -13,8 +12,8 @@ import (
 
 // PendingHands returns the hands whose results are to be settled, oldest first.
 func (t *Table) PendingHands() []uint32 {
-	hands := make([]uint32, 0, len(t.pending))
-	for _, p := range t.pending {
+	hands := make([]uint32, 0, len(t.pending.list))
+	for _, p := range t.pending.list {
 		hands = append(hands, p.GetHand())
 	}
 	return hands
@@ -22,6 +21,7 @@ func (t *Table) PendingHands() []uint32 {
 
 // newPending returns the result of the hand that has just ended. An open table may have other seats by the time it is settled.
 func (t *Table) newPending(scores []int64, changes [][]byte) *tablepb.Pending {
+	t.spectators.handEnded(&t.record, t.hand)
 	p := &tablepb.Pending{Hand: t.hand, Scores: scores, Archive: t.record.finish(t), Drawn: t.offers.drawn, InventoryChanges: changes}
 	if t.roster != nil {
 		for _, s := range t.seats {
@@ -34,8 +34,8 @@ func (t *Table) newPending(scores []int64, changes [][]byte) *tablepb.Pending {
 // Result returns the result of a pending hand. The caller fills in what the table does not know or
 // need: cluster id, hash (see Hash) and time.
 func (t *Table) Result(hand uint32) (r store.HandResult, ok bool) {
-	at := slices.IndexFunc(t.pending, func(p *tablepb.Pending) bool { return p.GetHand() == hand })
-	if at < 0 {
+	p := t.pending.find(hand)
+	if p == nil {
 		return r, false
 	}
 	r = store.HandResult{
@@ -43,35 +43,35 @@ func (t *Table) Result(hand uint32) (r store.HandResult, ok bool) {
 		Game:    t.game.Name(),
 		Queue:   t.queue,
 		Stake:   t.stake,
-		Scores:  t.pending[at].GetScores(),
-		Archive: t.pending[at].GetArchive(),
-		Drawn:   t.pending[at].GetDrawn(),
+		Scores:  p.GetScores(),
+		Archive: p.GetArchive(),
+		Drawn:   p.GetDrawn(),
 
 		Practice: t.policy.Unrated, // untimed tables are not comparable, and private ones have their own rules
-		Mode:     t.mode(),
+		Mode:     t.results.mode(),
 		Pool:     t.timing.GetRounds().GetRatingPool(),
 		Bots:     game.Strength(t.timing.GetClock().GetStrength()),
 		Unstaked: t.scoring != "" || t.Correspondence(),
 
-		InventoryChanges: t.pending[at].GetInventoryChanges(),
+		InventoryChanges: p.GetInventoryChanges(),
 
 		BackendKey:    t.key,
-		UnratedReason: t.unratedReason(),
+		UnratedReason: t.results.unratedReason(),
 	}
 	r.Unrated = r.UnratedReason != ""
 	if t.roster != nil { // an open table's hands carry no round result; Table.Closing reports it
-		for _, s := range t.pending[at].GetSeats() {
+		for _, s := range p.GetSeats() {
 			r.Players, r.Names = append(r.Players, game.PlayerID(s.GetPlayer())), append(r.Names, s.GetName())
 		}
 		return r, true
 	}
 	r.Last = hand == t.finalHand()
 	if r.Last {
-		r.Ending, r.View, _ = t.Conclusion()
-		r.Practice = r.Practice || t.unrated
-		r.Places, r.LostOnTime = convert[int](t.places()), convert[int](t.lostOnTime())
-		r.Moves = t.moveCounts()
-		t.addQuitters(&r)
+		r.Ending, r.View, _ = t.results.conclusion()
+		r.Practice = r.Practice || t.results.unrated
+		r.Places, r.LostOnTime = convert[int](t.results.places()), convert[int](t.results.lostOnTime())
+		r.Moves = t.results.moveCounts()
+		t.results.addQuitters(&r)
 	}
 	for _, s := range t.seats {
 		r.Players = append(r.Players, s.player)
@@ -92,14 +92,13 @@ func (t *Table) Result(hand uint32) (r store.HandResult, ok bool) {
 // settled records that a hand is in the database.
 func (t *Table) settled(c *tablepb.Settled) {
 	hand := c.GetHand()
-	at := slices.IndexFunc(t.pending, func(p *tablepb.Pending) bool { return p.GetHand() == hand })
-	if at < 0 {
+	if t.pending.find(hand) == nil {
 		return
 	}
-	t.pending = slices.Delete(slices.Clone(t.pending), at, at+1) // delete from a copy, because snapshots share the old slice
+	t.pending.remove(hand)
 	t.cmd.out.changed = true
-	t.noteRatings(c.GetRatings())
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: hand}}})
+	t.results.noteRatings(c.GetRatings())
+	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: hand}}})
 	t.endRound()
 }
 
@@ -112,21 +111,23 @@ func (t *Table) delayEnd() {
 		return
 	}
 	t.endDelayed = true
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_EndDelayed{EndDelayed: &wirepb.EndDelayed{}}})
+	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_EndDelayed{EndDelayed: &wirepb.EndDelayed{}}})
 }
 
 // endRound ends the round once every hand is settled.
 func (t *Table) endRound() {
-	if t.phase != tablepb.Phase_SETTLING || len(t.pending) > 0 {
+	if t.phase != tablepb.Phase_SETTLING || len(t.pending.list) > 0 {
 		return
 	}
 	t.phase, t.endDelayed = tablepb.Phase_ENDED, false
-	t.closeStays()
-	ending, view, _ := t.Conclusion()
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
-		Totals: t.totals(), Voided: t.voided, Reason: t.reason, Revealed: t.revealed(), Places: t.places(),
+	if t.roster != nil {
+		t.roster.closeStays()
+	}
+	ending, view, _ := t.results.conclusion()
+	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
+		Totals: t.seats.totals(), Voided: t.voided, Reason: t.reason, Revealed: t.seeds.revealed(), Places: t.results.places(),
 		Ending: ending, View: view, Drawn: t.offers.drawn, Aborted: t.offers.aborted,
-		Unrated: t.showsUnrated(), UnratedReason: t.shownUnratedReason(), LostOnTime: t.lostOnTime(), SeatResults: t.seatResults(),
+		Unrated: t.results.showsUnrated(), UnratedReason: t.results.shownUnratedReason(), LostOnTime: t.results.lostOnTime(), SeatResults: t.results.seatResults(),
 	}}})
 }
 
@@ -137,10 +138,12 @@ func (t *Table) releaseAll() {
 	}
 	t.phase = tablepb.Phase_RELEASED
 	for i, s := range t.members {
-		t.emitReleased(i, s)
+		t.events.emitReleased(i, s)
 	}
-	t.witness.hears(encodeReleased(nil))
-	t.arm(max(t.timing.GetRetentionMs(), 1))
+	if t.events.onPublic != nil {
+		t.events.onPublic(encodeReleased(nil))
+	}
+	t.clock.arm(max(t.timing.GetRetentionMs(), 1))
 	t.forgetIfLeft()
 }
 

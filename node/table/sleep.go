@@ -33,11 +33,7 @@ type Sleeper struct {
 
 // Size estimates the bytes of memory of a decoded correspondence match.
 func (t *Table) Size() int {
-	size := decodedBytes + t.record.size() + t.supervision.used.stateBytes
-	for _, p := range t.pending {
-		size += len(p.GetArchive())
-	}
-	return size
+	return decodedBytes + t.record.size() + t.meter.stateBytes + t.pending.size()
 }
 
 // Sleep compresses a match that is saved in the database and only waits for a command or its deadline. ok is false for any other
@@ -46,28 +42,28 @@ func (t *Table) Size() int {
 // With verify, a third-party game must first restore the hand correctly. Otherwise the match stays decoded, and so playable.
 func (t *Table) Sleep(verify bool) (s Sleeper, ok bool) {
 	idle := t.Asleep() && t.phase == tablepb.Phase_PLAYING && !t.Unsaved() && !t.Deserted()
-	if !idle || t.record.keep || t.record.size() > maxSleeping {
+	if !idle || t.spectators.watching || t.record.size() > maxSleeping {
 		return s, false
 	}
 	if t.Paused() && t.Retries() { // stay decoded, because the leader keeps retrying the failed call
 		return s, false
 	}
 	head := t.withoutEntries()
-	t.supervision.used.stateBytes = len(head.Play)
+	t.meter.stateBytes = len(head.Play)
 	data := encodeWithRecord(head, &t.record)
 	if len(data) > maxSleeping {
 		return s, false
 	}
-	if verify && t.Checked() && !t.restores(head.Play) {
+	if verify && t.Checked() && !restores(t.game, head.Play) {
 		return s, false
 	}
 	return Sleeper{bytes.Clone(sleepCompressor.EncodeAll(data, nil)), t.supervision.agreed}, true
 }
 
 // restores reports whether the game restores a snapshot to a hand with the same snapshot.
-func (t *Table) restores(snapshot []byte) (same bool) {
+func restores(g game.Game, snapshot []byte) (same bool) {
 	_ = panics.Try(func() error {
-		h, err := t.game.Restore(snapshot)
+		h, err := g.Restore(snapshot)
 		same = err == nil && bytes.Equal(h.Snapshot(), snapshot)
 		return err
 	})

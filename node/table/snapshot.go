@@ -10,6 +10,7 @@ import (
 	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
+	"teahouse/pkg/game/script"
 )
 
 // Message returns the exact state of the table. It shares the bytes of events and records with the
@@ -34,16 +35,17 @@ func (t *Table) withoutPlay() *tablepb.Table {
 	m := t.message()
 	m.Secret, m.ToldVersion = t.secret, t.game.Version()
 	t.supervision.save(m)
+	t.meter.save(m)
 	m.Reason = t.reason
 	m.Deal, m.Seed = t.record.deal, t.record.seed
-	m.Correspondence = proto.CloneOf(t.saving.state)
-	m.Pending = t.pending[:len(t.pending):len(t.pending)]
-	m.Committed, m.Mixes, m.Delayed = t.committed, t.mixes[:len(t.mixes):len(t.mixes)], t.delayed
-	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.ending, t.finalView, t.unrated
+	m.Correspondence = proto.CloneOf(t.match.state)
+	m.Pending = t.pending.list[:len(t.pending.list):len(t.pending.list)]
+	m.Committed, m.Mixes, m.Delayed = t.seeds.committed, t.seeds.mixes[:len(t.seeds.mixes):len(t.seeds.mixes)], t.delayed
+	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.results.ending, t.results.finalView, t.results.unrated
 	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
 	m.Carried, m.Roster = t.memory.carried, t.roster.message()
-	m.Places, m.Answered, m.InventoryWaitMs, m.EndDelayed = t.fixedPlaces, t.answered, t.inventoryWait, t.endDelayed
-	m.PlayedPast, m.PlayedHand = t.sequel.playedPast, t.sequel.playedHand
+	m.Places, m.Answered, m.InventoryWaitMs, m.EndDelayed = t.results.fixedPlaces, t.results.answered, t.inventories.waitingSince, t.endDelayed
+	m.PlayedPast, m.PlayedHand = t.results.playedPast, t.results.playedHand
 	if t.policy.Endings { // an older table never keeps a hand's end cause between commands, and its replicas may not know the fields
 		m.EndReason, m.EndSeats = string(t.cause.Reason), convert[uint32](t.cause.Seats)
 	}
@@ -128,8 +130,8 @@ func fitsSeats(m *tablepb.Table, g game.Game) bool {
 // gateways, sessions and the backend's key, and with empty streams that keep their numbers.
 func (t *Table) withoutSecrets() *tablepb.Table {
 	m := t.message()
-	if match := t.saving.state.GetMatch(); match != 0 {
-		m.Correspondence = &tablepb.Correspondence{Match: match, Clocks: t.saving.state.GetClocks()}
+	if match := t.match.state.GetMatch(); match != 0 {
+		m.Correspondence = &tablepb.Correspondence{Match: match, Clocks: t.match.state.GetClocks()}
 	}
 	if !t.Scripted() { // a scripted hand replays from its recorded positions, and needs no carried value
 		m.Carried = t.memory.carried
@@ -137,7 +139,7 @@ func (t *Table) withoutSecrets() *tablepb.Table {
 	if t.roster != nil {
 		m.Roster = &tablepb.Roster{Shown: t.roster.state.Shown}
 	}
-	for _, p := range t.pending {
+	for _, p := range t.pending.list {
 		m.Pending = append(m.Pending, &tablepb.Pending{Hand: p.GetHand()})
 	}
 	for i, s := range t.seats {
@@ -152,12 +154,15 @@ func (t *Table) message() *tablepb.Table {
 	m := &tablepb.Table{
 		Id: uint64(t.id), Game: t.game.Name(), GameVersion: t.version, Rules: t.stored, Hands: t.hands, Stake: t.stake, Queue: t.queue,
 		Timing: t.timing, Phase: t.phase, Hand: t.hand, Dealer: uint32(t.dealer), NextDealer: uint32(t.next),
-		Voided: t.voided, Timer: t.timer, TimerDueMs: t.timerDue,
-		Data: t.data, Scoring: t.scoring, LastHand: t.lastHand, Script: t.description(),
+		Voided: t.voided, Timer: t.clock.timer, TimerDueMs: t.clock.timerDue,
+		Data: t.data, Scoring: t.scoring, LastHand: t.lastHand,
 		IdleHands: t.memory.idleHands, ResignedIn: t.memory.resignedIn,
 	}
 	for _, s := range t.seats {
 		m.Seats = append(m.Seats, s.message())
+	}
+	if g, is := t.game.(*script.Game); is {
+		m.Script = g.Encoded()
 	}
 	t.clock.Save(m)
 	return m
@@ -197,23 +202,33 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 	}
 	t := &Table{
 		terms: terms{
-			game: g, version: m.GetGameVersion(), id: id, secret: m.GetSecret(), rules: b.rules, stored: m.GetRules(), hands: m.GetHands(), stake: m.GetStake(),
+			game: g, version: m.GetGameVersion(), id: id, secret: m.GetSecret(), rules: b.rules, stored: m.GetRules(), stake: m.GetStake(),
 			queue: m.GetQueue(), timing: m.GetTiming(), scoring: m.GetScoring(), data: m.GetData(), key: m.GetKey(),
 		},
 		round: round{
-			phase: m.GetPhase(), hand: m.GetHand(), lastHand: m.GetLastHand(), dealer: int(m.GetDealer()), next: int(m.GetNextDealer()),
-			timer: m.GetTimer(), timerDue: m.GetTimerDueMs(), committed: m.GetCommitted(), mixes: m.GetMixes(), delayed: m.GetDelayed(),
-			record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries(), packed: s.record.packed, bytes: s.record.bytes}, pending: m.GetPending(),
-			voided: m.GetVoided(), reason: m.GetReason(), ending: m.GetEnding(), finalView: m.GetFinalView(), unrated: m.GetUnrated(),
+			phase: m.GetPhase(), hand: m.GetHand(), hands: m.GetHands(), lastHand: m.GetLastHand(), dealer: int(m.GetDealer()), next: int(m.GetNextDealer()),
+			delayed: m.GetDelayed(), endDelayed: m.GetEndDelayed(), voided: m.GetVoided(), reason: m.GetReason(),
 			roster: loadRoster(m.GetRoster()), memory: memory{m.GetCarried(), m.GetIdleHands(), m.GetResignedIn()},
-			offers: offers{m.GetDraw(), m.GetDrawn(), m.GetAborted(), game.PlayerID(m.GetAbortedBy())},
-			cause:  ending.Cause{Reason: game.EndReason(m.GetEndReason()), Seats: convert[int](m.GetEndSeats())}, fixedPlaces: m.GetPlaces(),
-			answered: m.GetAnswered(), inventoryWait: m.GetInventoryWaitMs(), endDelayed: m.GetEndDelayed(),
-			sequel: sequel{m.GetPlayedPast(), m.GetPlayedHand()},
 		},
+		cause:  ending.Cause{Reason: game.EndReason(m.GetEndReason()), Seats: convert[int](m.GetEndSeats())},
+		record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries(), packed: s.record.packed, bytes: s.record.bytes},
+		clock:  clocks{timer: m.GetTimer(), timerDue: m.GetTimerDueMs()},
+		seeds:  seeds{committed: m.GetCommitted(), mixes: m.GetMixes()},
+		offers: offers{draw: m.GetDraw(), drawn: m.GetDrawn(), aborted: m.GetAborted(), abortedBy: game.PlayerID(m.GetAbortedBy())},
+		results: results{
+			ending: m.GetEnding(), finalView: m.GetFinalView(), unrated: m.GetUnrated(), answered: m.GetAnswered(), fixedPlaces: m.GetPlaces(),
+			playedPast: m.GetPlayedPast(), playedHand: m.GetPlayedHand(),
+		},
+		inventories: inventories{waitingSince: m.GetInventoryWaitMs()},
+		pending:     pending{list: m.GetPending()},
+		meter:       meter{handUse: loadUse(m)},
+		match:       match{state: proto.CloneOf(m.GetCorrespondence())},
 		supervision: loadSupervision(m),
-		saving:      saving{proto.CloneOf(m.GetCorrespondence())},
 	}
+	for _, p := range m.GetSeats() {
+		t.seats = append(t.seats, loadSeat(p))
+	}
+	t.connect()
 	rebuilt := max(m.GetToldVersion(), 1) != g.Version()
 	upgraded := !t.Pinned() && g.Version() > t.GameVersion()
 	replaced := t.Pinned() && s.From.foreign()
@@ -223,15 +238,9 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 	if replaced && t.Incompatible() {
 		t.supervision.quarantine.Incompatible = anotherBuild
 	}
-	for _, p := range m.GetSeats() {
-		t.seats = append(t.seats, loadSeat(p))
+	if rebuilt { // clients may misread the events of another build
+		t.events.forget()
 	}
-	if rebuilt { // clients may misread the events of another build, so they get the view instead
-		for _, s := range t.members {
-			s.stream.forget()
-		}
-	}
-	t.startClock()
 	t.clock.Load(m)
 	if planted.Is(planted.PaceForgotten) {
 		for _, s := range t.seats {
@@ -251,15 +260,29 @@ func (t *Table) restoreHand(m *tablepb.Table, b binding, from Lineage) error {
 		t.startFollowing(b.lacks)
 	} else if m.GetPlay() != nil {
 		rejected := rejectedSnapshot
-		if t.direction(m.GetToldVersion(), from) != 0 {
+		if compareBuild(t.game, m.GetToldVersion(), from) != 0 {
 			rejected = rejectedState
 		}
 		if err := t.restorePlay(m.GetPlay(), rejected); err != nil {
 			return fmt.Errorf("table %v: %w", t.id, err)
 		}
-		t.cutHandShortAgain()
+		if t.cause.Reason != "" && t.Waiting() && !t.handOver() { // a snapshot omits the wrapper of a hand that was cut short
+			t.play = cutShort{Hand: t.play}
+		}
 		t.checkHand(m, from)
 	}
-	t.blameBuild(m.GetToldVersion(), from)
+	t.supervision.blameBuild(m.GetToldVersion(), from)
 	return nil
+}
+
+// streamsOf returns the seats and bystanders of a table's message.
+func streamsOf(m *tablepb.Table) []*tablepb.Seat {
+	return slices.Concat(m.GetSeats(), m.GetRoster().GetBystanders())
+}
+
+// dropEvents empties the streams of a table's message. Their numbers stay used.
+func dropEvents(m *tablepb.Table) {
+	for _, s := range streamsOf(m) {
+		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
+	}
 }

@@ -3,12 +3,14 @@ package table
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"unsafe"
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
 	"teahouse/node/table/tabletest"
 	"teahouse/pkg/game"
@@ -20,22 +22,24 @@ var notStored = map[string]string{
 	"Table.terms.game":   "found by its name",
 	"Table.terms.opened": "made of the rest",
 	"Table.terms.policy": "made of timing",
-	"Table.round.play":   "compared by its own snapshot",
+	"Table.play":         "compared by its own snapshot",
 	"Table.cmd":          "of the command being applied",
 	"Table.witness":      "of a replay, which nobody stores",
 
-	"Table.round.clock.Policy": "the table's",
-	"Table.round.clock.Cover":  "the same",
-	"Table.round.clock.Seats":  "part of the table's seats",
+	"Table.clock.Clock.Policy": "the table's",
+	"Table.clock.Clock.Cover":  "the same",
+	"Table.clock.Clock.Seats":  "part of the table's seats",
 
-	"Table.round.clock.Continues":      "of the step being applied",
+	"Table.clock.Clock.Continues":      "of the step being applied",
 	"Table.round.seats[].mark":         "of the command being applied",
 	"Table.round.seats[].turn.payload": "the restored hand has it",
 	"Table.round.roster":               "only at an open table; TestOpenTableUnderChurn compares restored replicas",
 	"Table.round.seats[].stay":         "the same",
 
-	"Table.round.record.keep":  "what is kept for those who watch belongs to this replica",
-	"Table.round.record.ended": "the same",
+	"Table.spectators":    "what is kept for those who watch belongs to this replica",
+	"Table.terms.isMatch": "made of the match's state",
+	"Table.terms.matchID": "the same",
+	"Table.events":        "pointers, a replay's listeners and a mark of the command being applied; the seats have the streams",
 
 	"Table.supervision.verified":  "a restored table is checked again",
 	"Table.terms.rules":           "made of stored",
@@ -46,11 +50,16 @@ var notStored = map[string]string{
 	"Table.supervision.found":     "by this process",
 	"Table.supervision.suspended": "follows from the kept commands; node/shard tests that",
 
-	"Table.supervision.used.stepBytes":  "a hint for the leader's proposals",
-	"Table.supervision.used.stateBytes": "the same",
-	"Table.round.record.measured":       "made of the entries",
-	"Table.round.record.bytes":          "the same",
-	"Table.round.record.packed":         "the same",
+	"Table.meter.handUse.stepBytes":  "a hint for the leader's proposals",
+	"Table.meter.handUse.stateBytes": "the same",
+	"Table.record.measured":          "made of the entries",
+	"Table.record.bytes":             "the same",
+	"Table.record.packed":            "the same",
+}
+
+// wiring lists the types of the pointers that Table.wire sets.
+var wiring = []reflect.Type{
+	reflect.TypeFor[facts](), reflect.TypeFor[*command](), reflect.TypeFor[*events](), reflect.TypeFor[*record](), reflect.TypeFor[*clock.Clock](),
 }
 
 // anySeat removes seat indexes from a field path, to match the keys of notStored.
@@ -108,7 +117,7 @@ func TestSnapshotHoldsEveryField(t *testing.T) {
 		tb := filled(t)
 		v := find(reflect.ValueOf(tb).Elem(), path)
 		v.SetZero()
-		tb.startClockAgain()
+		tb.connectAgain()
 		tb.opened = tb.makeOpened()
 		check("all but "+path, tb)
 	}
@@ -129,31 +138,29 @@ func filled(t *testing.T) *Table {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tb := &Table{terms: terms{game: g}, round: round{play: play, seats: []*seat{{}, {}, {}, {}}}}
+	tb := &Table{terms: terms{game: g}, play: play, round: round{seats: []*seat{{}, {}, {}, {}}}}
 	n := int64(0)
 	leaves("Table", reflect.ValueOf(tb).Elem(), func(path string, v reflect.Value) { fill(t, path, v, &n) })
 	tb.dealer, tb.next = 1, 3
 	tb.timing.Pinned, tb.timing.Rounds.Open = nil, nil
-	tb.startClockAgain()
+	tb.connectAgain()
 	tb.opened = tb.makeOpened()
 	return tb
 }
 
-// startClockAgain is like startClock, but keeps the clock's state.
-func (t *Table) startClockAgain() {
-	c := t.clock
-	t.startClock()
-	c.Policy, c.Cover, c.Seats = t.clock.Policy, t.clock.Cover, t.clock.Seats
-	t.clock = c
+// connectAgain is connect for a table whose clock has its seats.
+func (t *Table) connectAgain() {
+	t.clock.Seats = nil
+	t.connect()
 }
 
 // leaves calls f for each field that is not a struct of this package.
 func leaves(path string, v reflect.Value, f func(path string, v reflect.Value)) {
 	switch {
-	case notStored[anySeat.Replace(path)] != "":
+	case notStored[anySeat.Replace(path)] != "", slices.Contains(wiring, v.Type()):
 	case v.Kind() == reflect.Pointer && v.Type() == reflect.TypeFor[*seat]():
 		leaves(path, v.Elem(), f)
-	case v.Kind() == reflect.Slice && v.Type() == reflect.TypeFor[[]*seat]():
+	case v.Kind() == reflect.Slice && v.Type() == reflect.TypeFor[seatList]():
 		for i := range v.Len() {
 			leaves(fmt.Sprintf("%s[%d]", path, i), v.Index(i), f)
 		}
@@ -258,13 +265,13 @@ func sameLeaf(a, b reflect.Value) bool {
 func TestSnapshotSharesNoRoom(t *testing.T) {
 	tb := filled(t)
 	m := tb.Message()
-	tb.pending = append(tb.pending, &tablepb.Pending{Hand: 99})
-	tb.mixes = append(tb.mixes, &wirepb.Revealed{Hand: 99})
+	tb.pending.list = append(tb.pending.list, &tablepb.Pending{Hand: 99})
+	tb.seeds.mixes = append(tb.seeds.mixes, &wirepb.Revealed{Hand: 99})
 	tb.record.entries = append(tb.record.entries, &wirepb.ArchiveEntry{Number: 99})
 	m.Pending = append(m.Pending, nil)
 	m.Mixes = append(m.Mixes, nil)
 	m.Entries = append(m.Entries, nil)
-	if tb.pending[2].GetHand() != 99 || tb.mixes[2].GetHand() != 99 || tb.record.entries[2].GetNumber() != 99 {
+	if tb.pending.list[2].GetHand() != 99 || tb.seeds.mixes[2].GetHand() != 99 || tb.record.entries[2].GetNumber() != 99 {
 		t.Error("the snapshot wrote into the table's array")
 	}
 	for i, s := range tb.seats {

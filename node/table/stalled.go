@@ -19,7 +19,7 @@ const (
 )
 
 // Recoverable reports whether the table is a match of a third-party Go game, which another build may continue after a fault.
-func (t *Table) Recoverable() bool { return t.Correspondence() && t.Checked() }
+func (t *terms) Recoverable() bool { return t.Correspondence() && t.Checked() }
 
 // Stalled reports whether the table is a Recoverable match that this replica has quarantined.
 func (t *Table) Stalled() bool { return t.Quarantined() && t.Recoverable() }
@@ -29,9 +29,9 @@ func (t *Table) Suspended() bool { return t.Stalled() && t.supervision.suspended
 
 // stallsOn reports whether a recovered panic quarantines the table instead of voiding it. A hand that has become too long is always
 // voided, because no later release could fix it.
-func (t *Table) stallsOn(p any) bool {
+func (s *supervision) stallsOn(p any, leader Lineage) bool {
 	_, final := p.(tooLong)
-	return t.Recoverable() && t.cmd.leader != UnknownBuild && !final
+	return s.Recoverable() && leader != UnknownBuild && !final
 }
 
 // followStalled updates the visible status of a stalled match from a command, and reports whether the command is fully handled.
@@ -43,12 +43,12 @@ func (t *Table) followStalled(c *tablepb.Command) (done bool) {
 		t.supervision.suspended = false
 	case *tablepb.Command_Resign:
 		if _, s, err := t.seatOf(b.Resign.GetPlayer()); err == nil && !s.Gone() {
-			s.Resigned = uint32(t.resignations()) + 1
+			s.Resigned = uint32(t.seats.resignations()) + 1
 		}
 		if t.supervision.following() {
 			t.follow(c)
 		}
-		t.reply(nil, nil)
+		t.cmd.reply(nil, nil)
 		return true
 	}
 	return false
@@ -59,7 +59,7 @@ func (t *Table) resignStalled(r *tablepb.Resign) {
 	if i, s, err := t.seatOf(r.GetPlayer()); err == nil && !s.Gone() {
 		t.cmd.out.changed = t.resign(i, s, &tablepb.Move{Resign: true}) == nil
 	}
-	t.reply(nil, nil)
+	t.cmd.reply(nil, nil)
 }
 
 // StalledView returns a stalled match as a player sees it. It calls no code of the game.
@@ -82,7 +82,7 @@ func (t *Table) pauseReason() string {
 	switch {
 	case t.Paused() || t.Stalled():
 		return pausedByGame
-	case t.showsPause():
+	case t.match.showsPause():
 		return pausedByOperator
 	}
 	return ""

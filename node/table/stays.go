@@ -22,21 +22,21 @@ func (r *roster) addNews(s *seat, hand uint32) {
 }
 
 // closeStay finalizes the total of a stay and queues its departure webhook. The player must not be in an open hand.
-func (t *Table) closeStay(s *seat) {
+func (r *roster) closeStay(s *seat) {
 	if s.stay.Closed {
 		return
 	}
 	s.stay.Closed, s.stay.Spent = true, s.Finished != 0
-	t.roster.addNews(s, t.hand)
-	if heir := t.roster.find(s.player); heir != nil && heir != s && heir.stay.Heir {
+	r.addNews(s, r.hand)
+	if heir := r.find(s.player); heir != nil && heir != s && heir.stay.Heir {
 		heir.resume(s)
 	}
 }
 
 // closeStays closes the stays that are left at the end of the round.
-func (t *Table) closeStays() {
-	for _, s := range t.members {
-		if s.stay == nil || s.Bot {
+func (r *roster) closeStays() {
+	for _, s := range r.members {
+		if s.Bot {
 			continue
 		}
 		reason := game.LeftClosed
@@ -44,18 +44,18 @@ func (t *Table) closeStays() {
 			reason = game.LeftFinished
 		}
 		s.stay.Reason = cmp.Or(s.stay.Reason, reason)
-		t.closeStay(s)
+		r.closeStay(s)
 	}
 }
 
 // undo subtracts the score of a discarded hand from a stay, whether that is seated, a bystander or departed.
-func (r *round) undo(stay uint64, score int64) {
-	for _, s := range slices.Concat(r.seats, r.roster.all()) {
+func (r *roster) undo(stay uint64, score int64) {
+	for _, s := range slices.Concat(r.seats, r.all()) {
 		if s.stay.Number == stay {
 			s.total -= score
 		}
 	}
-	for _, n := range r.roster.state.News {
+	for _, n := range r.state.News {
 		if n.Stay.Number == stay && n.Stay.Closed {
 			n.Total -= score
 		}
@@ -74,7 +74,7 @@ func (t *Table) Stays() (events []store.StayEvent, news uint64) {
 			Stay: store.Stay{Number: n.Stay.Number, Chair: int(n.Stay.Chair), Key: n.Stay.Key, Total: n.Total, Heir: n.Stay.Heir && !n.Stay.Closed},
 		}
 		if n.Stay.Closed {
-			if len(t.pending) > 0 && t.pending[0].GetHand() <= n.Hand {
+			if len(t.pending.list) > 0 && t.pending.list[0].GetHand() <= n.Hand {
 				break
 			}
 			e.Type, e.Reason, e.Stay.Score = store.PlayerLeft, n.Stay.Reason, n.Total-n.Stay.Brought
@@ -94,12 +94,15 @@ func (t *Table) UnreportedBefore(hand uint32) bool {
 }
 
 // reported applies a Reported command.
-func (r *roster) reported(news uint64) {
-	if r == nil || news <= r.state.Reported {
+func (r *roster) reported(m *tablepb.Reported) {
+	if r == nil {
 		return
 	}
-	n := min(news-r.state.Reported, uint64(len(r.state.News)))
-	r.state.News, r.state.Reported = slices.Delete(r.state.News, 0, int(n)), r.state.Reported+n
+	r.state.AttendanceReported = max(r.state.AttendanceReported, m.GetAttendance())
+	if news := m.GetNews(); news > r.state.Reported {
+		n := min(news-r.state.Reported, uint64(len(r.state.News)))
+		r.state.News, r.state.Reported = slices.Delete(r.state.News, 0, int(n)), r.state.Reported+n
+	}
 }
 
 // Closing returns the result of an open table that has closed normally, otherwise nil. It lists the players of the last hand.
@@ -108,8 +111,8 @@ func (t *Table) Closing() *store.WebhookResult {
 		return nil
 	}
 	return &store.WebhookResult{
-		Game: t.game.Name(), Mode: t.mode(), Queue: t.queue, Stake: t.stake, Hand: t.hand, Players: t.Players(), Scores: t.totals(),
-		BackendKey: t.key, Drawn: t.offers.drawn, Places: convert[int](t.fixedPlaces),
-		Pool: t.timing.GetRounds().GetRatingPool(), CountsForPoints: new(false), Moves: t.moveCounts(),
+		Game: t.game.Name(), Mode: t.results.mode(), Queue: t.queue, Stake: t.stake, Hand: t.hand, Players: t.Players(), Scores: t.seats.totals(),
+		BackendKey: t.key, Drawn: t.offers.drawn, Places: convert[int](t.results.fixedPlaces),
+		Pool: t.timing.GetRounds().GetRatingPool(), CountsForPoints: new(false), Moves: t.results.moveCounts(),
 	}
 }

@@ -1,10 +1,13 @@
 package table
 
-import "teahouse/node/table/tablepb"
+import (
+	"teahouse/node/table/tablepb"
+)
 
-// supervision protects a replica from its table's game: it compares replicas (check.go), isolates a table that fails
-// (quarantine.go, unplayable.go, lineage.go, stalled.go) and counts what a hand uses (budget.go). Unlike the round, it may differ between replicas.
+// supervision protects a replica from its table's game: it compares replicas (check.go) and isolates a table that fails
+// (quarantine.go, unplayable.go, lineage.go, stalled.go). Unlike the round, it may differ between replicas.
 type supervision struct {
+	facts
 	commands  uint64 // number of commands applied; counted only at a checked table
 	verified  uint64 // the value of commands at the last Check that matched; not in snapshots
 	confirmed uint32 // the last finished hand that a Check has covered
@@ -17,31 +20,16 @@ type supervision struct {
 	fault      *Fault              // the newest fault; TakeFault clears it
 	found      bool                // this process has begun the quarantine, so its build may be the cause
 	suspended  bool                // the leader has logged a Pause for the stalled match
-
-	used   handUse
-	script scriptUse
 }
 
 func loadSupervision(m *tablepb.Table) supervision {
-	return supervision{
-		commands: m.GetCommands(), confirmed: m.GetConfirmed(), inherited: m.GetInherited(), quarantine: m.GetQuarantine(),
-		used:   handUse{events: m.GetEvents(), idleSteps: m.GetIdleSteps(), shares: loadShares(m)},
-		script: scriptUse{m.GetScriptFailures(), m.GetScriptRecorded(), m.GetScriptStreamed()},
-	}
+	return supervision{commands: m.GetCommands(), confirmed: m.GetConfirmed(), inherited: m.GetInherited(), quarantine: m.GetQuarantine()}
 }
 
 // save is the inverse of loadSupervision.
 func (s *supervision) save(m *tablepb.Table) {
 	m.Commands, m.Confirmed, m.Quarantine = s.commands, s.confirmed, s.quarantine
 	m.Inherited = s.inherited && m.GetTiming().GetPinned() != nil
-	m.Events, m.IdleSteps = s.used.events, s.used.idleSteps
-	s.used.shares.save(m)
-	m.ScriptFailures, m.ScriptRecorded, m.ScriptStreamed = s.script.failures, s.script.recorded, s.script.streamed
-}
-
-// deal resets the counters for a new hand. It clears inherited, unless the hand gets a value carried over from the previous one.
-func (s *supervision) deal(carries bool) {
-	s.inherited, s.used, s.script = s.inherited && carries, handUse{}, scriptUse{}
 }
 
 // accept records that the table equals the leader's, up to a finished hand.

@@ -1,9 +1,9 @@
 package table
 
 import (
+	"cmp"
 	"fmt"
 
-	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/panics"
@@ -22,12 +22,28 @@ const MaxSeats = 8
 // secretBytes is the length of a table secret and of a hand's seed.
 const secretBytes = 32
 
-// Table is one table. It coordinates its parts, each of which owns its state.
+// Table is one table. It applies commands by calling its parts, each of which owns its state.
 type Table struct {
 	terms
 	round
-	supervision supervision
-	saving      saving
+
+	// play is the current hand. It is kept after its end until the next deal, so that a player who
+	// attaches late sees how it ended. The hand is open while phase is PLAYING.
+	play   game.Hand
+	cause  ending.Cause // why the open hand has ended; zero if by a move, a timeout or the end of a phase
+	record record       // the open hand's commands, for its archive
+
+	events      events      // the members' event streams
+	clock       clocks      // deadlines, auto-play and time credits
+	seeds       seeds       // commitments and nonces (fair.go)
+	offers      offers      // draw offers and aborts
+	inventories inventories // the table's copies of the players' inventories
+	results     results     // places, quitters and ratings
+	pending     pending     // hands that wait for their settlement
+	meter       meter       // the hand's limits and the seats' shares (budget.go, share.go)
+	match       match       // what only a correspondence match has (saving.go, pause.go)
+	spectators  spectators  // the recording of the last hand (public.go)
+	supervision supervision // checks and quarantine
 
 	cmd     command
 	witness witness // observes a replay
@@ -44,7 +60,6 @@ type command struct {
 	noOutput bool
 	outcome  *tablepb.Outcome
 	compact  []byte        // the move to record, if it is shorter than the one in the command
-	marked   int           // the number of pushes to keep if the game fails; see guard
 	prompts  []game.Prompt // each seat's prompt after the game's last step
 	out      Output
 }
@@ -141,23 +156,23 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	t := &Table{
 		terms: terms{
 			game: g, version: spec.GetGameVersion(), id: game.TableID(spec.GetTable()), secret: spec.GetSecret(), rules: b.rules, stored: stored,
-			hands: spec.GetHands(), stake: max(spec.GetStake(), 1), queue: spec.GetQueue(), timing: c.GetTiming(),
+			stake: max(spec.GetStake(), 1), queue: spec.GetQueue(), timing: c.GetTiming(),
 			scoring: traits.Scoring.Wire(), data: spec.GetData(), key: spec.GetKey(),
 		},
-		round: round{next: int(spec.GetDealer()), phase: tablepb.Phase_WAITING},
+		round: round{hands: spec.GetHands(), next: int(spec.GetDealer()), phase: tablepb.Phase_WAITING},
 		cmd:   command{now: nowMS},
 	}
 	if rounds.GetOpen() == nil {
-		if err := t.fillSeats(spec); err != nil {
+		if t.seats, err = newSeats(spec); err != nil {
 			return nil, err
 		}
 	}
 	if err := policy.CheckStored(t.timing); err != nil {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}
-	t.startClock()
+	t.connect()
 	if t.policy.Sleeps {
-		t.saving.state = &tablepb.Correspondence{Match: uint64(t.id), Owner: spec.GetOwner()}
+		t.isMatch, t.match.state = true, &tablepb.Correspondence{Match: uint64(t.id), Owner: spec.GetOwner()}
 	}
 	if t.policy.Open != nil {
 		if err := t.openRoster(spec); err != nil {
@@ -165,15 +180,15 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 		}
 	}
 	t.opened = t.makeOpened()
-	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Opened{Opened: t.opened}})
+	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Opened{Opened: t.opened}})
 	if t.roster != nil {
-		t.tellSeating(false)
+		t.events.tellSeating(false)
 	}
-	t.commit()
+	t.seeds.commit(&t.events)
 	if t.clock.Complete() {
-		t.arm(1)
+		t.clock.arm(1)
 	} else {
-		t.arm(max(t.timing.GetAttachMs(), 1))
+		t.clock.arm(max(t.timing.GetAttachMs(), 1))
 	}
 	t.clock.Visit(t.cmd.now)
 	if t.Correspondence() {
@@ -188,35 +203,49 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	return t, nil
 }
 
-// fillSeats seats the players of a table whose seats never change.
-func (t *Table) fillSeats(spec *linkpb.CreateTable) error {
-	seated := make(map[uint64]bool)
+// newSeats returns the seats of a table whose seats never change.
+func newSeats(spec *linkpb.CreateTable) (all seatList, err error) {
 	for _, s := range spec.GetSeats() {
-		if p := s.GetPlayer(); p != 0 && seated[p] {
-			return game.Errorf(wirepb.Code_BAD_REQUEST, "player %d sits twice", p)
+		player := game.PlayerID(s.GetPlayer())
+		if all.index(player) >= 0 {
+			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "player %d sits twice", player)
 		}
-		seated[s.GetPlayer()] = true
-		t.seats = append(t.seats, &seat{player: game.PlayerID(s.GetPlayer()), name: s.GetName(), rating: s.GetRating(), team: s.GetTeam(), data: s.GetData()})
+		all = append(all, &seat{player: player, name: s.GetName(), rating: s.GetRating(), team: s.GetTeam(), data: s.GetData()})
 	}
-	return nil
+	return all, nil
 }
 
-// startClock derives the table's behaviour, and connects the clock to that and to the seats.
-func (t *Table) startClock() {
+// connect derives the table's behaviour and identity from its stored fields, and gives the clock its seats.
+func (t *Table) connect() {
 	if t.timing == nil {
 		t.timing = &tablepb.Timing{}
 	}
 	t.policy = policy.Of(t.timing, game.TraitsOf(t.game))
-	t.clock = clock.Clock{Policy: t.policy, Cover: t.timing.GetCover()}
+	t.isMatch, t.matchID = t.match.state != nil, cmp.Or(game.TableID(t.match.state.GetMatch()), t.id)
+	t.clock.Policy, t.clock.Cover = t.policy, t.timing.GetCover()
 	for _, s := range t.seats {
 		s.Bot = s.player == 0
 		t.clock.Seats = append(t.clock.Seats, &s.Seat)
+	}
+	t.wire()
+}
+
+// wire sets the parts' pointers into the table. A copy of a table must call it again.
+func (t *Table) wire() {
+	f := facts{&t.terms, &t.round}
+	t.seeds.facts, t.inventories.facts, t.results.facts, t.pending.facts, t.match.facts, t.supervision.facts = f, f, f, f, f, f
+	t.events.facts, t.events.cmd = f, &t.cmd
+	t.clock.facts, t.clock.cmd, t.clock.events = f, &t.cmd, &t.events
+	t.offers.facts, t.offers.events = f, &t.events
+	t.meter.facts, t.meter.record, t.meter.clock = f, &t.record, &t.clock.Clock
+	if r := t.roster; r != nil {
+		r.facts, r.cmd, r.events = f, &t.cmd, &t.events
 	}
 }
 
 func (t *Table) makeOpened() *wirepb.Opened {
 	traits := game.TraitsOf(t.game)
-	o := &wirepb.Opened{Game: t.game.Name(), Rules: t.stored, Hands: t.hands, Stake: t.stake, Json: traits.JSON, Scoring: t.scoring, Match: t.saving.state.GetMatch()}
+	o := &wirepb.Opened{Game: t.game.Name(), Rules: t.stored, Hands: t.hands, Stake: t.stake, Json: traits.JSON, Scoring: t.scoring, Match: t.match.state.GetMatch()}
 	for _, s := range t.seats {
 		info := s.info()
 		if s.Bot {
@@ -258,10 +287,10 @@ func (t *Table) Apply(e Entry) Output {
 }
 
 func (t *Table) apply(e Entry) Output {
-	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.noOutput, t.cmd.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{Pushes: e.Pushes}
+	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.noOutput, t.cmd.out = t.match.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{Pushes: e.Pushes}
 	t.cmd.behind, t.cmd.leader = e.NowMS-t.cmd.now, e.Leader
 	if t.supervise(e.Command) {
-		return t.output()
+		return t.cmd.output()
 	}
 	t.cmd.outcome = e.Command.GetOutcome()
 	ok := t.guard(func() {
@@ -273,7 +302,7 @@ func (t *Table) apply(e Entry) Output {
 	if ok {
 		t.guard(t.nextHand)
 	} else if t.Quarantined() {
-		t.refuseQuarantined(e.Command)
+		t.cmd.refuseQuarantined(e.Command)
 	} else if answers(e.Command) && !e.Unheard {
 		t.cmd.out.Reply = &Reply{Code: wirepb.Code_INTERNAL, Detail: "the table is void"}
 		if t.reason != "" {
@@ -282,51 +311,47 @@ func (t *Table) apply(e Entry) Output {
 	}
 	t.nextDeserted()
 	if t.enforced() {
-		t.shrinkStreams()
+		t.events.shrink()
 	}
 	t.compact()
-	return t.output()
+	return t.cmd.output()
 }
 
 // perform calls do for an entry's command, records the entry if it has changed the table, and ends the hand if that is over.
 func (t *Table) perform(e Entry, do func()) {
-	before := t.usage()
+	before := t.meter.usage()
 	do()
 	if t.cmd.out.changed {
-		t.forfeitAfterScript()
+		if t.scriptedHand() != nil { // a resignation may have had to wait for a worker
+			t.forfeitIfDecided()
+		}
 		t.passAbsent()
 		t.record.add(t, e)
-		t.charge(e.Command, before)
-		t.measure()
+		t.meter.charge(e.Command, before)
+		t.meter.measure(t.play)
 	}
 	t.endHand()
 }
 
 // output returns the current command's output and resets the scratch state.
-func (t *Table) output() Output {
-	out := t.cmd.out
-	t.cmd.out, t.cmd.noOutput, t.cmd.outcome, t.cmd.compact = Output{}, false, nil, nil
+func (cmd *command) output() Output {
+	out := cmd.out
+	cmd.out, cmd.noOutput, cmd.outcome, cmd.compact = Output{}, false, nil, nil
 	return out
 }
 
 // guard runs f. If f panics, the events that f has added are removed, and the table is voided or quarantined.
 func (t *Table) guard(f func()) (ok bool) {
-	t.markStreams()
+	t.events.mark()
 	defer func() {
 		p := recover()
 		if p == nil {
 			return
 		}
-		t.cmd.out.Pushes = t.cmd.out.Pushes[:t.cmd.marked]
+		t.events.rollBack()
 		t.clock.Continues = false
-		for _, s := range t.members {
-			s.stream.rollBack(s.mark)
-		}
-		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // other replicas may not hang, so quarantine; a replay (no secret) is voided
-			t.quarantineAfterFault(describe(p))
-			return
-		}
-		if t.stallsOn(p) {
+		_, hung := p.(*panics.Hang) // other replicas may not hang, so quarantine; a replay (no secret) is voided
+		if hung && t.secret != nil || t.supervision.stallsOn(p, t.cmd.leader) {
 			t.quarantineAfterFault(describe(p))
 			return
 		}
@@ -345,14 +370,6 @@ func (t *Table) guard(f func()) (ok bool) {
 	}()
 	f()
 	return true
-}
-
-// markStreams sets the point to which guard rolls back.
-func (t *Table) markStreams() {
-	t.cmd.marked = len(t.cmd.out.Pushes)
-	for _, s := range t.members {
-		s.mark = s.stream.last()
-	}
 }
 
 // brokenGame is the panic value used when the game breaks its contract; guard recovers it.
@@ -374,11 +391,11 @@ func answers(c *tablepb.Command) bool {
 func (t *Table) dispatch(c *tablepb.Command) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Move:
-		t.reply(t.move(b.Move))
+		t.cmd.reply(t.move(b.Move))
 	case *tablepb.Command_Bot:
-		t.reply(nil, t.bot(b.Bot))
+		t.cmd.reply(nil, t.bot(b.Bot))
 	case *tablepb.Command_Step:
-		t.reply(nil, t.step())
+		t.cmd.reply(nil, t.step())
 	case *tablepb.Command_Deadline:
 		t.deadline(b.Deadline)
 	case *tablepb.Command_Attach:
@@ -388,27 +405,26 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	case *tablepb.Command_Displace:
 		t.displace(b.Displace)
 	case *tablepb.Command_Leave:
-		t.reply(nil, t.leave(b.Leave))
+		t.cmd.reply(nil, t.leave(b.Leave))
 		if r := t.cmd.out.Reply; r != nil && r.Code == wirepb.Code_OK {
 			r.Held = t.Leaving(game.PlayerID(b.Leave.GetPlayer()))
 		}
 	case *tablepb.Command_Arrive:
-		t.reply(nil, t.arrive(b.Arrive))
+		t.cmd.reply(nil, t.arrive(b.Arrive))
 	case *tablepb.Command_Inventories:
-		t.adoptInventories(b.Inventories)
+		t.inventories.adopt(b.Inventories)
 	case *tablepb.Command_Bystanders:
-		t.adoptBystanders(b.Bystanders)
+		t.roster.adoptBystanders(b.Bystanders)
 	case *tablepb.Command_Reported:
-		t.roster.reported(b.Reported.GetNews())
-		t.roster.attendanceReported(b.Reported)
+		t.roster.reported(b.Reported)
 	case *tablepb.Command_End:
-		t.reply(nil, t.applyEnd(b.End))
+		t.cmd.reply(nil, t.applyEnd(b.End))
 	case *tablepb.Command_Forfeit:
 		t.expel(b.Forfeit)
-		t.reply(nil, nil)
+		t.cmd.reply(nil, nil)
 	case *tablepb.Command_Pause:
 		t.pause(b.Pause)
-		t.reply(nil, nil)
+		t.cmd.reply(nil, nil)
 	case *tablepb.Command_Resign:
 		t.resignStalled(b.Resign)
 	case *tablepb.Command_Clocks:
@@ -416,7 +432,7 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	case *tablepb.Command_Budget:
 		t.adoptBudget()
 	case *tablepb.Command_TookOver:
-		t.tookOver()
+		t.clock.tookOver()
 	case *tablepb.Command_Restored:
 		t.restart()
 	case *tablepb.Command_Settled:
@@ -432,27 +448,27 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	}
 }
 
-func (t *Table) reply(payload []byte, err error) {
+func (cmd *command) reply(payload []byte, err error) {
 	switch {
-	case t.cmd.noOutput:
+	case cmd.noOutput:
 		return
 	case err != nil:
-		t.cmd.out.Reply = &Reply{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
+		cmd.out.Reply = &Reply{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
 		return
 	}
-	t.cmd.out.Reply = &Reply{Payload: payload}
+	cmd.out.Reply = &Reply{Payload: payload}
 }
 
 // void stops the round at once. The open hand is discarded; hands that have ended keep their results.
 func (t *Table) void(why string) {
 	t.cmd.out.Void = why
 	t.voided, t.offers.draw, t.offers.drawn = true, nil, false
-	t.play, t.record, t.cause = nil, record{}, ending.Cause{}
+	t.play, t.record, t.spectators, t.cause = nil, record{}, spectators{}, ending.Cause{}
 	t.clock.Stop()
 	t.resume()
 	if t.phase < tablepb.Phase_SETTLING {
 		t.phase = tablepb.Phase_SETTLING
-		t.timerDue = 0
+		t.clock.timerDue = 0
 		t.endRound()
 	}
 }

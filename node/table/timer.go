@@ -6,9 +6,7 @@ import (
 	"time"
 
 	"teahouse/node/table/internal/clock"
-	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -26,7 +24,7 @@ func (t *Table) Declared() bool { return t.policy.FullContract }
 
 // Elapsed returns how long a seat's prompt has been open at a log time.
 func (t *Table) Elapsed(seat int, nowMS uint64) time.Duration {
-	return t.clock.Elapsed(seat, t.ownTime(t.matchTime(nowMS)))
+	return t.clock.Elapsed(seat, t.match.ownTime(t.match.matchTime(nowMS)))
 }
 
 // NextDeadline returns the log time (milliseconds) at which the table needs its next Deadline command.
@@ -34,21 +32,21 @@ func (t *Table) NextDeadline() (ms uint64, ok bool) {
 	if t.Quarantined() || t.Paused() {
 		return 0, false
 	}
-	if ms = clock.Sooner(t.timerDue, t.clock.Next()); !t.Over() {
+	if ms = clock.Sooner(t.clock.timerDue, t.clock.Next()); !t.Over() {
 		ms = clock.Sooner(ms, clock.Sooner(t.clock.DesertedDue, t.waitDue()))
 	}
-	return t.logTime(ms), ms != 0
+	return t.match.logTime(ms), ms != 0
 }
 
 // Due returns the Deadline commands that are due at nowMS.
 func (t *Table) Due(nowMS uint64) []*tablepb.Deadline {
-	nowMS = t.matchTime(nowMS)
+	nowMS = t.match.matchTime(nowMS)
 	due := t.clock.Due(nowMS)
-	if t.timerDue != 0 && t.timerDue <= nowMS {
-		due = append(due, &tablepb.Deadline{Timer: t.timer})
+	if t.clock.timerDue != 0 && t.clock.timerDue <= nowMS {
+		due = append(due, &tablepb.Deadline{Timer: t.clock.timer})
 	}
-	if t.desertionDue(nowMS) {
-		due = append(due, &tablepb.Deadline{Deserted: true, Steps: t.stepsAtOnce()})
+	if t.clock.desertionDue(nowMS) {
+		due = append(due, &tablepb.Deadline{Deserted: true, Steps: t.meter.stepsAtOnce()})
 	}
 	if at := t.waitDue(); at != 0 && at <= nowMS && len(due) == 0 { // these timers run on any command, so an empty Deadline is enough
 		due = append(due, &tablepb.Deadline{})
@@ -57,16 +55,7 @@ func (t *Table) Due(nowMS uint64) []*tablepb.Deadline {
 }
 
 // waitDue returns the next time at which a wait for players or for their inventories changes; 0 = never.
-func (t *Table) waitDue() uint64 { return clock.Sooner(t.rosterDue(), t.inventoryDue()) }
-
-// arm starts the table's timer; 0 ms stops it.
-func (t *Table) arm(ms uint32) {
-	t.timerDue = 0
-	if ms > 0 {
-		t.timer++
-		t.timerDue = t.cmd.now + uint64(ms)
-	}
-}
+func (t *Table) waitDue() uint64 { return clock.Sooner(t.roster.due(), t.inventories.due()) }
 
 // deadline applies a Deadline command. It has an effect only if it names a prompt, phase or timer that is open and due.
 // Anything that was due earlier times out first.
@@ -94,8 +83,8 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 				return
 			}
 		}
-	case d.GetTimer() == t.timer && t.timerDue != 0 && t.timerDue <= t.cmd.now:
-		t.timerDue = 0
+	case d.GetTimer() == t.clock.timer && t.clock.timerDue != 0 && t.clock.timerDue <= t.cmd.now:
+		t.clock.timerDue = 0
 		t.cmd.out.changed = true
 		t.fireTimer()
 	}
@@ -106,7 +95,7 @@ func (t *Table) fireTimer() {
 	switch t.phase {
 	case tablepb.Phase_PLAYING:
 		step, err := t.play.Release()
-		t.must(err, "release")
+		t.meter.must(err, "release")
 		t.emitStep(step)
 		t.updatePrompts()
 	case tablepb.Phase_RELEASED:
@@ -115,9 +104,9 @@ func (t *Table) fireTimer() {
 }
 
 // must panics if the game has refused a call that it has to accept. guard then voids or quarantines the table.
-func (t *Table) must(err error, format string, args ...any) {
+func (m *meter) must(err error, format string, args ...any) {
 	if err != nil {
-		t.voidIfExceeded(err)
+		m.voidIfExceeded(err)
 		broken(format+": %v", append(args, err)...)
 	}
 }
@@ -127,14 +116,14 @@ func (t *Table) expire() {
 	for i, s := range t.seats {
 		if s.Prompt.Required() {
 			t.noteMoved(i)
-			t.noteExpiry(s)
+			t.results.noteExpiry(s, t.clock.Phase.Serial)
 		}
 	}
-	t.outdateOffer()
+	t.offers.outdate()
 	ended := t.clock.Phase.Serial
 	t.clock.Phase.Due = 0
 	step, err := t.play.(game.Phased).Expire()
-	t.must(err, "end of a phase")
+	t.meter.must(err, "end of a phase")
 	t.emitStep(step)
 	t.updatePrompts()
 	if t.clock.Phase.Serial == ended && !t.Waiting() {
@@ -157,7 +146,7 @@ func (t *Table) timeOut(seats []int, early bool) {
 		step, err := t.attempt(func() (game.Step, error) { return h.Timeouts(seats) })
 		forgiven := err != nil && t.forgives()
 		if !forgiven && !errors.Is(err, errors.ErrUnsupported) {
-			t.must(err, "time-out of seats %v", seats)
+			t.meter.must(err, "time-out of seats %v", seats)
 			t.emitStep(step)
 			for _, i := range seats {
 				t.missed(i, t.seats[i].Prompt.Secret)
@@ -193,7 +182,7 @@ func (t *Table) answerByClock(i int) {
 		}
 		step, err = t.standIn(i, err)
 	}
-	t.must(err, "time-out of seat %d", i)
+	t.meter.must(err, "time-out of seat %d", i)
 	t.emitStep(step)
 	t.missed(i, secret)
 	t.updatePrompts()
@@ -204,61 +193,20 @@ func (t *Table) missed(i int, secret bool) {
 	if t.witness.late != nil {
 		t.witness.late = append(t.witness.late, Timeout{i, t.seats[i].Prompt.Number})
 	}
-	t.supervision.used.shares.payer = 0
-	t.countAutoMove(t.seats[i])
-	t.noteTimeout(t.seats[i])
-	t.noteLate(i)
+	t.meter.shares.payer = 0
+	t.results.countAutoMove(t.seats[i], t.play)
+	t.results.noteTimeout(t.seats[i], t.play)
+	t.results.noteLate(t.play, i)
 	t.noteMoved(i)
 	if !secret {
 		t.seats[i].countMiss()
-		t.outdateOffer()
+		t.offers.outdate()
 	}
 	auto, shown := t.clock.Missed(i, secret)
 	if auto {
-		t.setAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
+		t.clock.setAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
 	}
 	if shown {
-		t.broadcastAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
+		t.clock.broadcastAuto(i, true, wirepb.AutoPlayChanged_TIMEOUTS)
 	}
-}
-
-// tookOver applies a TookOver command, at the start of a leader's term. The policy says how much time the seats get back.
-func (t *Table) tookOver() {
-	if t.policy.Takeover == policy.NothingBack {
-		return
-	}
-	if planted.Is(planted.TimeCarriedOver) {
-		t.cmd.out.changed = true
-		return
-	}
-	giveBack := t.clock.Extend
-	if t.policy.Takeover == policy.FullTime {
-		giveBack = t.clock.Refill
-	}
-	e := giveBack(t.cmd.now)
-	t.cmd.out.changed = e.Changed
-	t.tellExtension(e)
-}
-
-// tellExtension sends the times that an extension has changed.
-func (t *Table) tellExtension(e clock.Extension) {
-	for _, i := range e.Seats {
-		p := &t.seats[i].Prompt
-		t.emit(i, encode(t.prolonged(p.Number, p.Timer)))
-	}
-	switch {
-	case !e.Turn:
-	case t.policy.Takeover == policy.FullTime:
-		t.broadcast(t.prolonged(0, t.clock.Turn.Timer))
-	default:
-		t.broadcastTurn()
-	}
-}
-
-func (t *Table) broadcastTurn() { t.broadcast(&wirepb.TableEvent{Turn: t.clock.Message(t.cmd.now)}) }
-
-// prolonged returns the event that states the remaining time of a prompt, or of the turn if prompt is 0.
-func (t *Table) prolonged(prompt uint64, timer clock.Timer) *wirepb.TableEvent {
-	limit, reserve := timer.Left(t.cmd.now)
-	return &wirepb.TableEvent{Body: &wirepb.TableEvent_Prolonged{Prolonged: &wirepb.Prolonged{Prompt: prompt, LimitMs: limit, ReserveMs: reserve}}}
 }

@@ -66,7 +66,7 @@ func (t *Table) Position() uint64 {
 	if t.phase != tablepb.Phase_PLAYING || t.play == nil {
 		return 0
 	}
-	return uint64(t.hand)<<32 | uint64(t.supervision.used.events)
+	return uint64(t.hand)<<32 | uint64(t.meter.events)
 }
 
 // Mover returns the seat of a Move or Bot. ok is false if the table would refuse the command without asking the game for the move.
@@ -83,15 +83,15 @@ func (t *Table) Mover(c *tablepb.Command) (seat int, ok bool) {
 	if err != nil || s.Prompt.Number == 0 || s.Gone() {
 		return seat, false
 	}
-	reaches := !t.Scripted() || t.reaches(s, m) // a Go game's Lists may fail too, so it is part of the Trial
-	return seat, reaches && m.GetNumber() == s.number+1 && m.GetEpoch() >= s.epoch && t.affords(seat, 0)
+	reaches := !t.Scripted() || s.reaches(t.play, m) // a Go game's Lists may fail too, so it is part of the Trial
+	return seat, reaches && m.GetNumber() == s.number+1 && m.GetEpoch() >= s.epoch && t.meter.affords(seat, 0)
 }
 
 // checkTrial returns the error with which the leader's Trial refuses the Go game's move that is being applied.
-func (t *Table) checkTrial() error {
-	switch o := t.cmd.outcome; {
+func (cmd *command) checkTrial(position uint64) error {
+	switch o := cmd.outcome; {
 	case o == nil:
-	case o.GetBase() != t.Position():
+	case o.GetBase() != position:
 		return errStale
 	case o.GetRejection() != 0:
 		return game.Errorf(game.Code(o.GetRejection()), "%s", o.GetDetail())
@@ -128,11 +128,9 @@ func (t *Table) Trial() *Trial {
 		m.Play = t.play.Snapshot()
 	}
 	m.Pending = nil
-	for _, s := range streamsOf(m) {
-		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
-	}
+	dropEvents(m)
 	return &Trial{
-		Base: t.Position(), Match: t.Correspondence(), Scripted: t.Scripted(), Unplayed: t.policy.FairResults && !t.answered,
+		Base: t.Position(), Match: t.Correspondence(), Scripted: t.Scripted(), Unplayed: t.policy.FairResults && !t.results.answered,
 		game: t.game, table: m, fork: fork, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
 	}
 }
@@ -209,10 +207,10 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 			err = &Failure{What: describe(p), Hung: hung, limit: limit}
 		}
 	}()
-	nowMS = t.matchTime(nowMS)
-	t.cmd = command{now: t.ownTime(nowMS), outcome: c.GetOutcome()}
+	nowMS = t.match.matchTime(nowMS)
+	t.cmd = command{now: t.match.ownTime(nowMS), outcome: c.GetOutcome()}
 	t.cmd.behind = nowMS - t.cmd.now
-	g.From = t.load()
+	g.From = t.meter.load(t.ownHand())
 	t.perform(Entry{NowMS: nowMS, Command: c}, func() { t.dispatch(c) })
 	switch r := t.cmd.out.Reply; r.Code {
 	case wirepb.Code_OK:
@@ -224,7 +222,7 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 	if t.play == nil {
 		return g, nil
 	}
-	load := t.load()
+	load := t.meter.load(t.ownHand())
 	if t.phase == tablepb.Phase_PLAYING {
 		g.To = load
 	}
@@ -258,7 +256,7 @@ func (tr *Trial) Awaited() (awaited []Awaited, full bool) {
 			if s.Bot || s.Gone() || !s.Prompt.Required() {
 				continue
 			}
-			listed, _ := t.listed(t.play.Prompt(i).Payload)
+			listed, _ := listedMoves(t.opened, t.play.Prompt(i).Payload)
 			awaited = append(awaited, Awaited{i, listed, tr.lastMoves(i), uint64(s.player), s.epoch, s.number, s.Prompt.Number})
 		}
 		full = t.nearlyFull()
@@ -272,14 +270,14 @@ func (tr *Trial) Listed(seat int) (moves []json.RawMessage, required bool) {
 	if err != nil {
 		return nil, false
 	}
-	t.Inspect(func() { moves, _ = t.listed(t.play.Prompt(seat).Payload) })
+	t.Inspect(func() { moves, _ = listedMoves(t.opened, t.play.Prompt(seat).Payload) })
 	return moves, t.seats[seat].Prompt.Required()
 }
 
-// listed returns the moves in a prompt's payload. ok is false if it has no list.
-func (t *Table) listed(payload []byte) (moves []json.RawMessage, ok bool) {
+// listedMoves returns the moves in a prompt's payload. ok is false if it has no list.
+func listedMoves(o *wirepb.Opened, payload []byte) (moves []json.RawMessage, ok bool) {
 	var prompt struct{ Moves []json.RawMessage }
-	if !t.opened.GetJson() || json.Unmarshal(payload, &prompt) != nil {
+	if !o.GetJson() || json.Unmarshal(payload, &prompt) != nil {
 		return nil, false
 	}
 	return prompt.Moves, prompt.Moves != nil

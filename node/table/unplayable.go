@@ -27,9 +27,11 @@ func (t *Table) Unplayable() bool {
 }
 
 // Incompatible reports whether this build has failed to continue a table of an earlier build of the game.
-func (t *Table) Incompatible() bool {
-	version := t.supervision.quarantine.GetIncompatible()
-	return version != 0 && version == buildOf(t.game)
+func (t *Table) Incompatible() bool { return t.supervision.incompatible() }
+
+func (s *supervision) incompatible() bool {
+	version := s.quarantine.GetIncompatible()
+	return version != 0 && version == buildOf(s.game)
 }
 
 // Abstains reports whether this replica takes the table's results from the leader, and so cannot confirm them.
@@ -45,7 +47,7 @@ func (t *Table) startFollowing(why error) {
 	}
 	t.enterQuarantine(why.Error())
 	t.supervision.quarantine.Following = true
-	t.blameBuild(t.version, UnknownBuild)
+	t.supervision.blameBuild(t.version, UnknownBuild)
 }
 
 // follow applies the parts of a command that need no game.
@@ -53,7 +55,7 @@ func (t *Table) follow(c *tablepb.Command) {
 	t.supervision.commands++
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Settled:
-		t.pending = slices.DeleteFunc(slices.Clone(t.pending), func(p *tablepb.Pending) bool { return p.GetHand() == b.Settled.GetHand() })
+		t.pending.remove(b.Settled.GetHand())
 	case *tablepb.Command_Move: // the leader may have acknowledged the move, and a seat's move number must never decrease
 		if _, s, err := t.member(b.Move.GetPlayer()); err == nil && b.Move.GetNumber() == s.number+1 {
 			s.number, s.hash = b.Move.GetNumber(), 0
@@ -65,9 +67,7 @@ func (t *Table) follow(c *tablepb.Command) {
 func (t *Table) checkpoint() *tablepb.Table {
 	m := t.Message()
 	m.Play, m.Deal, m.Seed, m.Entries = nil, nil, nil, nil
-	for _, s := range streamsOf(m) {
-		s.Dropped, s.Events, s.Happened = s.Dropped+uint64(len(s.Events)), nil, nil
-	}
+	dropEvents(m)
 	m.Pending = packArchives(m.Pending, t.supervision.confirmed)
 	return m
 }
@@ -83,9 +83,9 @@ func (t *Table) followCheck(c *tablepb.Check) {
 	if !t.replace(m) {
 		return
 	}
-	t.supervision.accept(t.lastPending())
+	t.supervision.accept(t.pending.last())
 	t.supervision.quarantine = nil
-	if !t.Over() || len(t.pending) < len(m.GetPending()) {
+	if !t.Over() || len(t.pending.list) < len(m.GetPending()) {
 		t.enterQuarantine("")
 		t.supervision.quarantine = q
 	}
@@ -110,12 +110,12 @@ func withArchive(p *tablepb.Pending, archive []byte) *tablepb.Pending {
 }
 
 // unpackArchives completes packed hands from this replica's own. It omits a hand for which it has no archive.
-func (t *Table) unpackArchives(packed []*tablepb.Pending) (pending []*tablepb.Pending) {
+func (pd *pending) unpackArchives(packed []*tablepb.Pending) (pending []*tablepb.Pending) {
 	for _, p := range packed {
 		if len(p.GetArchive()) > 0 {
 			pending = append(pending, p)
-		} else if i := slices.IndexFunc(t.pending, func(own *tablepb.Pending) bool { return own.GetHand() == p.GetHand() }); i >= 0 {
-			pending = append(pending, withArchive(p, t.pending[i].GetArchive()))
+		} else if own := pd.find(p.GetHand()); own != nil {
+			pending = append(pending, withArchive(p, own.GetArchive()))
 		}
 	}
 	return pending
@@ -128,9 +128,10 @@ func (t *Table) replace(m *tablepb.Table) bool {
 		return false
 	}
 	now := t.cmd.now + t.cmd.behind // the unpaused time, because one copy may be paused and the other not
-	next.cmd = command{now: next.ownTime(now), term: t.cmd.term, room: t.cmd.room, others: t.cmd.others, noOutput: t.cmd.noOutput}
+	next.cmd = command{now: next.match.ownTime(now), term: t.cmd.term, room: t.cmd.room, others: t.cmd.others, noOutput: t.cmd.noOutput}
 	next.cmd.behind = now - next.cmd.now
-	next.pending = t.unpackArchives(next.pending)
+	next.pending.list = t.pending.unpackArchives(next.pending.list)
 	*t = *next
+	t.wire()
 	return true
 }

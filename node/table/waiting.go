@@ -38,9 +38,9 @@ func (t *Table) tendRoster() {
 	if !playing {
 		t.awaitPlayers()
 	}
-	t.updateAttendance()
+	t.roster.updateAttendance()
 	t.showBystanders(r.state.TooFew != wasTooFew || r.offersMove() != offered)
-	if t.passed(clock.Sooner(r.state.EmptyDueMs, r.state.StallDueMs)) {
+	if t.cmd.passed(clock.Sooner(r.state.EmptyDueMs, r.state.StallDueMs)) {
 		t.closeOpenTable()
 	}
 }
@@ -52,46 +52,46 @@ func (t *Table) review(i int, s *seat) {
 	case s.Finished != 0:
 		t.depart(i, s, game.LeftFinished)
 	case s.stay.Misses >= t.policy.AutoAfter:
-		t.setSitsOut(i, s, true)
-	case !t.dealsIn(s) && t.passed(s.stay.IdleDueMs):
+		t.roster.setSitsOut(i, s, true)
+	case !t.roster.dealsIn(s) && t.cmd.passed(s.stay.IdleDueMs):
 		t.depart(i, s, game.LeftAbsent)
 	}
-	if s.Departed || !s.expected() || t.passed(s.stay.ExpectedDueMs) {
+	if s.Departed || !s.expected() || t.cmd.passed(s.stay.ExpectedDueMs) {
 		s.stay.ExpectedDueMs = 0
 	}
-	t.runWhile(!s.Departed && t.idles(s), &s.stay.IdleDueMs, removeAfter)
+	t.cmd.runWhile(!s.Departed && t.roster.idles(s), &s.stay.IdleDueMs, removeAfter)
 	if s.Departed {
-		t.closeStay(s)
+		t.roster.closeStay(s)
 	}
 }
 
 // idles reports whether a player's idle timer runs. It is reset only when the player is dealt in, or is ready to play while the
 // table has too few players. Without policy.TracksPresence, being ready is enough.
-func (t *Table) idles(s *seat) bool {
-	if !t.dealsIn(s) {
+func (r *roster) idles(s *seat) bool {
+	if !r.dealsIn(s) {
 		return true
 	}
-	return !planted.Is(planted.SitInKeepsChair) && t.policy.TracksPresence && t.nextSize() >= int(t.policy.Open.GetMinSeats())
+	return !planted.Is(planted.SitInKeepsChair) && r.policy.TracksPresence && r.nextSize() >= int(r.policy.Open.GetMinSeats())
 }
 
 // awaitPlayers tracks the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers
 // to attach, and then for their nonces.
 func (t *Table) awaitPlayers() {
-	state, holders, open := t.roster.state, t.holders(), t.policy.Open
-	tooFew := t.nextSize() < int(open.GetMinSeats())
+	state, holders, open := t.roster.state, t.roster.holders(), t.policy.Open
+	tooFew := t.roster.nextSize() < int(open.GetMinSeats())
 	if state.TooFew && !tooFew {
 		state.GatherDueMs = t.cmd.now + uint64(max(t.timing.GetAttachMs(), 1))
 	}
 	state.TooFew = tooFew
-	gathered := tooFew || t.passed(state.GatherDueMs) || !slices.ContainsFunc(holders, (*seat).expected)
+	gathered := tooFew || t.cmd.passed(state.GatherDueMs) || !slices.ContainsFunc(holders, (*seat).expected)
 	if state.GatherDueMs != 0 && gathered {
 		state.GatherDueMs = 0
-		if nonces := t.timing.GetNonceMs(); t.timerDue < t.cmd.now+uint64(nonces) {
-			t.arm(nonces)
+		if nonces := t.timing.GetNonceMs(); t.clock.timerDue < t.cmd.now+uint64(nonces) {
+			t.clock.arm(nonces)
 		}
 	}
-	t.runWhile(len(holders) == 0, &state.EmptyDueMs, open.GetCloseAfterMs())
-	t.runWhile(tooFew, &state.StallDueMs, max(open.GetCloseAfterMs(), stallAfter))
+	t.cmd.runWhile(len(holders) == 0, &state.EmptyDueMs, open.GetCloseAfterMs())
+	t.cmd.runWhile(tooFew, &state.StallDueMs, max(open.GetCloseAfterMs(), stallAfter))
 	t.clock.Deserted, t.clock.DesertedDue = false, 0 // an open table counts as deserted only during a hand, not between hands
 	for _, s := range t.seats {
 		s.comings = 0 // reset the limit on presence events: the wait may be long, and it adds to no record
@@ -99,15 +99,15 @@ func (t *Table) awaitPlayers() {
 }
 
 // runWhile keeps a deadline running for as long as its condition holds.
-func (t *Table) runWhile(condition bool, due *uint64, ms uint32) {
+func (cmd *command) runWhile(condition bool, due *uint64, ms uint32) {
 	if condition {
-		*due = cmp.Or(*due, t.cmd.now+uint64(ms))
+		*due = cmp.Or(*due, cmd.now+uint64(ms))
 	} else {
 		*due = 0
 	}
 }
 
-func (t *Table) passed(due uint64) bool { return due != 0 && due <= t.cmd.now }
+func (cmd *command) passed(due uint64) bool { return due != 0 && due <= cmd.now }
 
 // holdsDeal reports whether the next hand waits for players.
 func (r *roster) holdsDeal() bool {
@@ -117,17 +117,17 @@ func (r *roster) holdsDeal() bool {
 	return r.state.TooFew || r.state.GatherDueMs != 0
 }
 
-// rosterDue returns when tendRoster has to run next; 0 = never.
-func (t *Table) rosterDue() (due uint64) {
-	if t.roster == nil || t.Over() {
+// due returns when tendRoster has to run next; 0 = never.
+func (r *roster) due() (due uint64) {
+	if r == nil || r.Over() {
 		return 0
 	}
-	for _, s := range t.members {
-		if !t.dealsIn(s) {
+	for _, s := range r.members {
+		if !r.dealsIn(s) {
 			due = clock.Sooner(due, clock.Sooner(s.stay.IdleDueMs, s.stay.ExpectedDueMs))
 		}
 	}
-	state := t.roster.state
+	state := r.state
 	if !state.GetAttendance().GetStranded() {
 		due = clock.Sooner(due, state.StrandedDueMs)
 	}
@@ -145,18 +145,18 @@ func (t *Table) sitOut(i int, s *seat, out bool) error {
 	default:
 		s.switches++
 	}
-	t.setSitsOut(i, s, out)
+	t.roster.setSitsOut(i, s, out)
 	if i != noSeat && !out {
-		t.switchTo(i, false, wirepb.AutoPlayChanged_ASKED)
+		t.clock.switchTo(i, false, wirepb.AutoPlayChanged_ASKED)
 	}
 	return nil
 }
 
-func (t *Table) setSitsOut(i int, s *seat, out bool) {
+func (r *roster) setSitsOut(i int, s *seat, out bool) {
 	changed := s.stay.SitsOut != out
 	s.stay.SitsOut, s.stay.Misses = out, 0
 	if changed && i != noSeat {
-		t.tellStatus(i)
+		r.events.tellStatus(i)
 	}
 }
 
@@ -187,7 +187,7 @@ func (t *Table) closeAfterHand() {
 
 // closeOpenTable closes an open table between hands.
 func (t *Table) closeOpenTable() {
-	t.phase, t.timerDue, t.ending = tablepb.Phase_SETTLING, 0, wirepb.Ending_ENDING_PLAYED
-	t.keepFinalView()
+	t.phase, t.clock.timerDue, t.results.ending = tablepb.Phase_SETTLING, 0, wirepb.Ending_ENDING_PLAYED
+	t.results.keepFinalView(t.play)
 	t.endRound()
 }
