@@ -105,7 +105,6 @@ func (n *node) connect(cfg link.Config) (err error) {
 		},
 		Ended:   func(player, family uint64) bool { return n.roster.Ended(player, family) },
 		Names:   n.names().Of,
-		Level:   n.clusterLevel,
 		Blocked: func(name string) bool { return n.words.Words().Hide(name) != name },
 	})
 	if err != nil {

@@ -8,10 +8,8 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/node/coordinator/state"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -29,14 +27,11 @@ type matchSeat struct {
 }
 
 // keepsMatches reports whether a ban that ends at until lets each match's shard decide whether the player resigns.
-func (s *Service) keepsMatches(until time.Time) bool {
-	view := s.cfg.Shards.View
-	return !until.IsZero() && view != nil && versions.Growth.At(state.Level(view().Members))
-}
+func keepsMatches(until time.Time) bool { return !until.IsZero() }
 
 // closeAccount keeps an account and its bots from logging in.
 func (s *Service) closeAccount(ctx context.Context, player game.PlayerID, until time.Time) error {
-	if s.keepsMatches(until) {
+	if keepsMatches(until) {
 		return s.cfg.Accounts.Suspend(ctx, player)
 	}
 	return s.cfg.Accounts.Close(ctx, player, true)
@@ -60,7 +55,7 @@ func (s *Service) matchSeats(ctx context.Context, players []store.Account) (seat
 
 // resignMatches applies a ban to seats, and returns how many of them resign.
 func (s *Service) resignMatches(ctx context.Context, seats []matchSeat, until time.Time) int {
-	if !s.keepsMatches(until) {
+	if !keepsMatches(until) {
 		return len(seats)
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), queryTimeout)

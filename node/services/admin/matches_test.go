@@ -15,7 +15,6 @@ import (
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -24,7 +23,6 @@ import (
 // would not. The third shard is unreachable, and the fourth refuses.
 type matchCluster struct {
 	*fake
-	level     uint32
 	orders    *linkpb.MatchClocks
 	suspended bool
 	unbanned  bool
@@ -32,7 +30,7 @@ type matchCluster struct {
 
 func (c *matchCluster) View() coordinator.View {
 	return coordinator.View{
-		Members: &linkpb.Members{Level: c.level}, Shards: []coordinator.Shard{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}, Message: &coordpb.View{MatchClocks: c.orders},
+		Members: &linkpb.Members{}, Shards: []coordinator.Shard{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}, Message: &coordpb.View{MatchClocks: c.orders},
 	}
 }
 
@@ -67,8 +65,8 @@ func (c *matchCluster) call(_ context.Context, group game.GroupID, _ *linkpb.Req
 	return service.OK(&linkpb.ForfeitReply{Kept: group == 2}), nil
 }
 
-func newMatchCluster(t *testing.T, level uint32) (*matchCluster, *Service) {
-	c := &matchCluster{fake: &fake{leads: true}, level: level}
+func newMatchCluster(t *testing.T) (*matchCluster, *Service) {
+	c := &matchCluster{fake: &fake{leads: true}}
 	s := c.service(t)
 	s.cfg.Shards, s.cfg.Clocks, s.cfg.Accounts, s.cfg.Enforcement.Bans = Shards{View: c.View, Call: c.call}, c, c, c
 	return c, s
@@ -84,15 +82,13 @@ func request(s *Service, method string, body, reply proto.Message) error {
 
 func TestTemporaryBanKeepsTheMatchesThatCanWait(t *testing.T) {
 	for name, want := range map[string]struct {
-		level          uint32
 		lasts          time.Duration
 		resigned, kept uint32
 	}{
-		"temporary":      {versions.Growth.Level(), time.Hour, 1, 4},
-		"permanent":      {versions.Growth.Level(), 0, 5, 0},
-		"below level 12": {versions.Growth.Level() - 1, time.Hour, 5, 0},
+		"temporary": {time.Hour, 1, 4},
+		"permanent": {0, 5, 0},
 	} {
-		c, s := newMatchCluster(t, want.level)
+		c, s := newMatchCluster(t)
 		got := new(linkpb.BanReply)
 		err := request(s, link.MethodBan, &linkpb.Ban{Player: 7, LastsMs: uint64(want.lasts.Milliseconds())}, got)
 		if err != nil || got.MatchesResigned != want.resigned || got.MatchesKept != want.kept || c.suspended != (want.kept > 0) {
@@ -102,7 +98,7 @@ func TestTemporaryBanKeepsTheMatchesThatCanWait(t *testing.T) {
 }
 
 func TestBanOfAnUnknownPlayerLeavesNothing(t *testing.T) {
-	c, s := newMatchCluster(t, versions.Growth.Level())
+	c, s := newMatchCluster(t)
 	s.cfg.Enforcement.Revoke = func(_ game.PlayerID, _ token.Ban, reply service.Reply) {
 		reply(service.Refuse(wirepb.Code_NOT_FOUND, ""))
 	}
@@ -113,7 +109,7 @@ func TestBanOfAnUnknownPlayerLeavesNothing(t *testing.T) {
 }
 
 func TestOperatorSetsTheMatchClocks(t *testing.T) {
-	c, s := newMatchCluster(t, versions.Growth.Level())
+	c, s := newMatchCluster(t)
 	for _, step := range []struct {
 		ask  *linkpb.SetMatchClocks
 		want string
@@ -136,7 +132,7 @@ func TestOperatorSetsTheMatchClocks(t *testing.T) {
 func TestEndingAMatchThatHasLeftItsTable(t *testing.T) {
 	match := game.MakeTableID(4, 1)
 	for now, want := range map[game.TableID]wirepb.Code{match: wirepb.Code_NOT_FOUND, 0: wirepb.Code_NOT_FOUND, game.MakeTableID(1, 5): wirepb.Code_UNAVAILABLE} {
-		_, s := newMatchCluster(t, versions.Growth.Level())
+		_, s := newMatchCluster(t)
 		tables := []game.TableID{match, now}
 		s.cfg.Shards.MatchTable = func(game.TableID) (table game.TableID, open bool) {
 			table, tables = tables[0], tables[1:]

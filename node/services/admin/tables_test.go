@@ -12,7 +12,6 @@ import (
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -22,7 +21,7 @@ func askShards(t *testing.T, f *fake, method string, body proto.Message) *linkpb
 	s := f.service(t)
 	s.cfg.Shards.View = func() coordinator.View {
 		node := &linkpb.Member{Name: "a", Versions: &linkpb.Versions{Games: []*linkpb.GameVersion{{Name: "quiz", Newest: 1}}}}
-		return coordinator.View{Members: &linkpb.Members{Level: versions.LevelBudgets, Members: []*linkpb.Member{node}}, Shards: []coordinator.Shard{{ID: 1}, {ID: 2}, {ID: 3}}}
+		return coordinator.View{Members: &linkpb.Members{Members: []*linkpb.Member{node}}, Shards: []coordinator.Shard{{ID: 1}, {ID: 2}, {ID: 3}}}
 	}
 	s.cfg.Shards.Call = func(_ context.Context, shard game.GroupID, _ *linkpb.Request) (*linkpb.Response, error) {
 		if shard == 3 {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"teahouse/node/services/idp"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -44,7 +43,6 @@ func (u anonymousUsers) SaveVisits(_ context.Context, names map[game.PlayerID]st
 
 func TestAnonymousUserKeepsItsGuest(t *testing.T) {
 	w, anonymous := withProvider(t), true
-	w.s.cfg.Level = versions.Growth.Level
 	w.s.cfg.Ways.Users = anonymousUsers{w.s.cfg.Ways.Users.(*users), make(map[store.ExternalLogin]game.PlayerID), make(map[game.PlayerID]string)}
 	w.s.cfg.Ways.Traits = func(string) idp.Traits { return idp.Traits{Anonymous: anonymous} }
 	w.s.cfg.Names = func(context.Context, ...game.PlayerID) map[game.PlayerID]string {

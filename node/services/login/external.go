@@ -14,7 +14,6 @@ import (
 
 	"teahouse/node/services/idp"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -116,7 +115,7 @@ func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wi
 		return nil, game.Errorf(wirepb.Code_TOKEN_INVALID, "the ID token lacks the claim oid, which identifies a user across clients; request the scope profile")
 	case unknown && user.Anonymous && accountless && s.cfg.Ways.NoGuests && own.Player == 0:
 		return nil, disabled("guest")
-	case unknown && user.Anonymous && accountless && versions.Growth.At(s.cfg.Level()): // older nodes cannot read the mapping
+	case unknown && user.Anonymous && accountless:
 		return s.anonymous(ctx, v, user, own)
 	case own.Player != 0 && !guest:
 		a, err = s.promote(ctx, own, user)

@@ -168,8 +168,8 @@ func TestDisabledLogins(t *testing.T) {
 
 func TestAnonymousUsersFollowTheGuestSetting(t *testing.T) {
 	w := withProvider(t)
+	old := w.enter("auth.oidc", idToken("ann"), 1) // an account, as release 0.4.0 gave one to an anonymous user too
 	w.s.cfg.Ways.Traits = func(string) idp.Traits { return idp.Traits{Anonymous: true} }
-	old := w.enter("auth.oidc", idToken("ann"), 1) // below cluster level 12, it gets an account
 	w.s.cfg.Ways.NoGuests = true
 	if got := w.call("auth.oidc", nil, 1, idToken("bo"), nil); got != wirepb.Code_BAD_REQUEST {
 		t.Errorf("a new anonymous user: got %v", got)

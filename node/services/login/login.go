@@ -45,7 +45,6 @@ type Config struct {
 	// Names returns the names that the coordinator has for players, so that a guest who links an external login can keep the name. It may be
 	// nil.
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
-	Level   func() uint32    // the cluster level; default 0
 	Ways    Ways             // the enabled login methods
 	Cost    Cost             // the cost of hashing a password
 	Tries   Tries            // counts failures across all nodes; nil = each node counts its own
@@ -75,9 +74,6 @@ func New(cfg Config) (*Service, error) {
 	}
 	if cfg.Blocked == nil {
 		cfg.Blocked = func(string) bool { return false }
-	}
-	if cfg.Level == nil {
-		cfg.Level = func() uint32 { return 0 }
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now

@@ -18,8 +18,7 @@ func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) 
 	return s.setClosed(ctx, player, closed, s.resign)
 }
 
-// Suspend is Close for a ban with an end. It withdraws the bots' tickets, but leaves their correspondence matches to the caller. It
-// needs cluster level 12.
+// Suspend is Close for a ban with an end. It withdraws the bots' tickets, but leaves their correspondence matches to the caller.
 func (s *Service) Suspend(ctx context.Context, player game.PlayerID) error {
 	return s.setClosed(ctx, player, true, func(ctx context.Context, bot game.PlayerID, name string) error {
 		return s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(bot)}, &linkpb.Rename{Name: name, Resign: true, KeepsMatches: true}, nil)

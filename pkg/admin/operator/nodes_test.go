@@ -48,19 +48,18 @@ func TestNodesOfReply(t *testing.T) {
 func TestLostWaitsForTheRestoreUnlessItIsBlocked(t *testing.T) {
 	led, leaderless := &linkpb.Placement{Group: 2, Leader: "a"}, &linkpb.Placement{Group: 3}
 	for name, c := range map[string]struct {
-		level, failed uint32
-		shards        []*linkpb.Placement
-		waits         bool
+		failed uint32
+		shards []*linkpb.Placement
+		waits  bool
 	}{
-		"one lost shard":          {11, 0, []*linkpb.Placement{led}, true},
-		"two lost shards":         {12, 1, []*linkpb.Placement{led, leaderless}, true},
-		"two at level 11":         {11, 0, []*linkpb.Placement{led, leaderless}, false},
-		"no working shard":        {12, 0, []*linkpb.Placement{leaderless}, false},
-		"only a retiring shard":   {12, 0, []*linkpb.Placement{{Group: 2, Leader: "a", Retiring: true}, leaderless}, false},
-		"all matches have failed": {12, 2, []*linkpb.Placement{led}, false},
+		"one lost shard":          {0, []*linkpb.Placement{led}, true},
+		"two lost shards":         {1, []*linkpb.Placement{led, leaderless}, true},
+		"no working shard":        {0, []*linkpb.Placement{leaderless}, false},
+		"only a retiring shard":   {0, []*linkpb.Placement{{Group: 2, Leader: "a", Retiring: true}, leaderless}, false},
+		"all matches have failed": {2, []*linkpb.Placement{led}, false},
 	} {
 		r := members("a")
-		r.Members.Level, r.Restoring = c.level, &linkpb.Restoring{Waiting: 2, Failed: c.failed}
+		r.Restoring = &linkpb.Restoring{Waiting: 2, Failed: c.failed}
 		r.Shards = append(c.shards, &linkpb.Placement{Leader: "a"})
 		if missing, err := newNodes(r).Undone(&linkpb.Nodes{Lost: 1}); (missing != "") != c.waits || err != nil {
 			t.Errorf("%s: waits for %q, %v", name, missing, err)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -62,11 +61,10 @@ func (n Nodes) unrestored() string {
 	return r.String()
 }
 
-// restoreBlocked reports whether restoring matches may have to wait until another leaderless shard is declared lost too. From cluster
-// version 12 on, they are restored on any working shard instead.
+// restoreBlocked reports whether restoring matches may have to wait until another leaderless shard is declared lost too. That is so
+// only if no shard works.
 func (n Nodes) restoreBlocked() bool {
 	leaderless := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Leader == "" })
 	working := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Group != 0 && s.Leader != "" && !s.Retiring })
-	rerouted := working && versions.Growth.At(n.Level)
-	return leaderless && !rerouted
+	return leaderless && !working
 }
