@@ -62,7 +62,7 @@ type Config struct {
 		// Parties describes the caller, the other players, and the accounts with the given names, in this order. With an error it
 		// returns the caller and the others with only their last known blocks, or nil if those are unknown.
 		Parties(caller game.PlayerID, others []game.PlayerID, names []string, done func([]*coordpb.ChallengeParty, error))
-		// Finished returns the Players, Summary and Settings of a player's finished match, or game.ErrNotFound.
+		// Finished returns the Players, Summary and Settings of a player's finished match, or store.ErrNotFound.
 		Finished(player game.PlayerID, match game.TableID, done func(store.MatchResult, error))
 		// SaveEvents stores webhooks, and skips those that it already has.
 		SaveEvents(events []store.ChallengeEvent, done func(error))
@@ -171,7 +171,7 @@ type Birth struct {
 	Cluster string // its id
 	Members []*linkpb.Member
 	Level   uint32 // of the cluster, which all members must know; 0 = 1
-	Log     uint64 // log time to begin with, see game.Birth
+	Log     uint64 // log time to begin with, see store.Birth
 
 	// Commands are applied in the entry of the bootstrap, so that the cluster never runs without them.
 	Commands []*coordpb.Command

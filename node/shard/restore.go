@@ -108,7 +108,7 @@ func (s *Shard) await(c *tablepb.Command, req *linkpb.Request) *linkpb.Response 
 	}
 }
 
-// load completes a creation from the match's checkpoint, and tries it out. game.ErrNotFound means that the match has finished.
+// load completes a creation from the match's checkpoint, and tries it out. store.ErrNotFound means that the match has finished.
 func (s *Shard) load(create *tablepb.Create, arrived time.Time) error {
 	spec := create.GetSpec()
 	if s.cfg.Checkpoints == nil {

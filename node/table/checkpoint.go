@@ -69,7 +69,7 @@ func encodeCheckpoint(m *tablepb.Table) store.Checkpoint {
 // errDamaged gives no details, because they might reveal hidden state.
 var errDamaged = errors.New("the checkpoint is damaged")
 
-// ReadCheckpoint decodes game.Checkpoint.State and checks that it belongs to the match.
+// ReadCheckpoint decodes store.Checkpoint.State and checks that it belongs to the match.
 func ReadCheckpoint(state []byte, match game.TableID) (*tablepb.Table, error) {
 	if len(state) == 0 {
 		return nil, errDamaged

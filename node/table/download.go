@@ -117,7 +117,7 @@ func Players(archive []byte) ([]game.PlayerID, error) {
 	return players, err
 }
 
-// SeatOf returns a player's seat in a table's archive, or game.ErrNotFound.
+// SeatOf returns a player's seat in a table's archive, or store.ErrNotFound.
 func SeatOf(archive []byte, player game.PlayerID) (int, error) {
 	players, err := Players(archive)
 	if err != nil {

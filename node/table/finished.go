@@ -31,7 +31,7 @@ func (t *Table) noteFinished() {
 // mayDepart reports whether a player can depart, that is, leave before the round is over without resigning.
 func (s *seat) mayDepart() bool { return s.Finished != 0 || s.stay != nil }
 
-// depart records a player's departure. reason is a game.StayEvent reason.
+// depart records a player's departure. reason is a store.StayEvent reason.
 func (t *Table) depart(i int, s *seat, reason string) {
 	s.Departed = true
 	if s.stay != nil {

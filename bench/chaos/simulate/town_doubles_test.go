@@ -168,7 +168,7 @@ func (g gate) Withdraw(session uint64) {
 	}
 }
 
-// townDatabase implements coordinator.Config.Challenges and game.Checkpoints for a node. Every player has an account.
+// townDatabase implements coordinator.Config.Challenges and store.Checkpoints for a node. Every player has an account.
 type townDatabase struct {
 	t *town
 	n *node

@@ -45,7 +45,7 @@ func (s *State) party(t *tables.Table, id game.PlayerID) tables.Party {
 	return party
 }
 
-// departure is a stay that a shard has ended, with the reason of game.StayEvent.
+// departure is a stay that a shard has ended, with the reason of store.StayEvent.
 type departure struct {
 	tables.Stay
 	reason string

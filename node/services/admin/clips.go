@@ -20,7 +20,7 @@ import (
 // clipTitle is the header in which node/storage/buckets stores a clip's title.
 const clipTitle = "X-Amz-Meta-Title"
 
-// clipsBucket returns the id of the bucket that holds clips, or game.ErrNotFound until the first clip is uploaded.
+// clipsBucket returns the id of the bucket that holds clips, or store.ErrNotFound until the first clip is uploaded.
 func (s *Service) clipsBucket(ctx context.Context) (uint64, error) {
 	all, err := s.cfg.Moderation.Clips.Buckets(ctx)
 	if err != nil {

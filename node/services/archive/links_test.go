@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// links is a fake game.Links that stores one share link. Player 8 has a hidden name.
+// links is a fake store.Links that stores one share link. Player 8 has a hidden name.
 type links struct {
 	link  store.Link
 	had   int

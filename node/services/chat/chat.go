@@ -52,7 +52,7 @@ const (
 	newest = 1<<64 - 1 // a number above that of every message
 )
 
-// Blocks stores the players that each player has blocked. It is a part of game.People.
+// Blocks stores the players that each player has blocked. It is a part of store.People.
 type Blocks interface {
 	Block(ctx context.Context, player, other game.PlayerID, on bool, most int, now time.Time) error
 	Blocked(context.Context, game.PlayerID) ([]game.PlayerID, error)
@@ -101,7 +101,7 @@ type Service struct {
 	lobby    *lobby
 	speakers limiters
 	sitters  limiters     // rate limits for messages at tables and in rooms
-	limit    atomic.Int64 // the last known game.ChatLimit
+	limit    atomic.Int64 // the last known store.ChatLimit
 
 	said, unkept, whispers, refused atomic.Uint64
 }

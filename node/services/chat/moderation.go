@@ -86,7 +86,7 @@ func (s *Service) mutedUntil(ctx context.Context, player game.PlayerID) error {
 }
 
 // admission returns a function that refuses those of the players who may not post to public chat. While the database is down,
-// the last known requirement (game.ChatLimit) applies, and no player can be shown to meet it.
+// the last known requirement (store.ChatLimit) applies, and no player can be shown to meet it.
 func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(game.PlayerID) error {
 	limit, checked := store.ChatLimit(s.limit.Load()), false
 	var admitted []game.PlayerID

@@ -39,7 +39,7 @@ type Challenges struct {
 	Cluster    string
 	Pool       home.Pool
 	Remembered func(game.PlayerID) string                           // the name that the coordinator has for a player; "" = none
-	Find       func(context.Context, string) (game.PlayerID, error) // the account with a name, or game.ErrNotFound
+	Find       func(context.Context, string) (game.PlayerID, error) // the account with a name, or store.ErrNotFound
 }
 
 // Parties describes the caller, the other players, and the accounts with the given names, in this order. If the lookup fails,
@@ -107,7 +107,7 @@ func (d Challenges) describe(ctx context.Context, players []game.PlayerID) (part
 	return parties, nil
 }
 
-// Finished returns a finished match of a player with its settings, or game.ErrNotFound.
+// Finished returns a finished match of a player with its settings, or store.ErrNotFound.
 func (d Challenges) Finished(player game.PlayerID, match game.TableID, done func(store.MatchResult, error)) {
 	workers.Within(d.Pool, identifyWithin, func(ctx context.Context) (store.MatchResult, error) {
 		return d.Matches.FinishedMatch(ctx, d.Cluster, player, match)

@@ -21,7 +21,7 @@ const newBots = "\x00new bots"
 // botKeyPrefix is the prefix of a bot's stored key. Keys are random, so a fast hash is enough, and bots use none of the hashing slots.
 const botKeyPrefix = "sha256:"
 
-// botName returns the name of a bot account. It starts with game.BotName, so that players can recognize bots.
+// botName returns the name of a bot account. It starts with store.BotName, so that players can recognize bots.
 func botName(name string) (shown, key string, err error) {
 	name = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(name), store.BotName))
 	return readName(store.BotName + name)

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/store"
 )
 
-// Find returns the player or bot whose account has a name, ignoring case. Otherwise the error is game.ErrNotFound.
+// Find returns the player or bot whose account has a name, ignoring case. Otherwise the error is store.ErrNotFound.
 func (s *Service) Find(ctx context.Context, name string) (game.PlayerID, error) {
 	a, err := s.named(ctx, lookup(name))
 	return a.Player, err

@@ -70,7 +70,7 @@ func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 	}
 }
 
-// registered returns nil if an account holds the name or a lookalike, and game.ErrNotFound if none does.
+// registered returns nil if an account holds the name or a lookalike, and store.ErrNotFound if none does.
 func (s *Service) registered(ctx context.Context, name string) error {
 	held, err := s.cfg.Accounts.NameHeld(ctx, []string{keyOf(name), lookOf(name)}, s.cfg.Now())
 	if err == nil && !held {

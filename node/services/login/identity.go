@@ -42,7 +42,7 @@ func (u externalUser) logins() []store.ExternalLogin {
 	return []store.ExternalLogin{u.ExternalLogin, idp.Alias(u.Issuer, u.ObjectID)}
 }
 
-// accountOf returns a user's account, or game.ErrNotFound. It adds the keys that the account lacks, also if it is banned.
+// accountOf returns a user's account, or store.ErrNotFound. It adds the keys that the account lacks, also if it is banned.
 //
 // Earlier releases stored only subjects, so a user may have one account per client. Each stays reachable by its subject. The first to
 // log in gets the alias, and a ban of that one also keeps the user out of the others.

@@ -20,7 +20,7 @@ func (s *Service) RevokeIDTokens(ctx context.Context, player game.PlayerID) erro
 	return s.cutOff(ctx, player)
 }
 
-// cutOff sets game.Account.Revoked. That revokes the ID tokens so far, and the logins so far that the account does not list.
+// cutOff sets store.Account.Revoked. That revokes the ID tokens so far, and the logins so far that the account does not list.
 func (s *Service) cutOff(ctx context.Context, player game.PlayerID) error {
 	_, err := s.change(ctx, player, func(a *store.Account) error {
 		a.Revoked = later(a.Revoked, s.cfg.Now())

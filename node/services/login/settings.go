@@ -219,7 +219,7 @@ func (s *Service) delete(ctx context.Context, req *linkpb.Request, want *wirepb.
 	return new(wirepb.DeleteReply), s.removeWithBots(ctx, a)
 }
 
-// Delete deletes an account and its bots for an operator. The error is game.ErrNotFound for a guest.
+// Delete deletes an account and its bots for an operator. The error is store.ErrNotFound for a guest.
 func (s *Service) Delete(ctx context.Context, player game.PlayerID) error {
 	a, err := s.cfg.Accounts.Account(ctx, player)
 	if err != nil {

@@ -60,7 +60,7 @@ type Config struct {
 	Names   home.Names   // required
 	// Standings is store.Standings.Standings. Required.
 	Standings func(ctx context.Context, players []game.PlayerID, since int) ([]store.Standing, error)
-	// Find returns the player whose account has a name, else game.ErrNotFound. Required.
+	// Find returns the player whose account has a name, else store.ErrNotFound. Required.
 	Find func(ctx context.Context, name string) (game.PlayerID, error)
 	// FriendsOf returns the friends of several players, without open requests. Default: one call of People.Friends for each player.
 	FriendsOf func(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
@@ -253,7 +253,7 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 	return new(wirepb.AskFriendReply), nil
 }
 
-// checkNotBlocked returns game.ErrBlocked if the player has blocked the other. It takes as long if the other does not exist.
+// checkNotBlocked returns store.ErrBlocked if the player has blocked the other. It takes as long if the other does not exist.
 func (s *Service) checkNotBlocked(ctx context.Context, player, other game.PlayerID) error {
 	blocked, err := s.cfg.People.Blocked(ctx, player)
 	if slices.Contains(blocked, other) {

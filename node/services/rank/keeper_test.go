@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/store"
 )
 
-// database is a fake game.Standings in which each change gives a player one point.
+// database is a fake store.Standings in which each change gives a player one point.
 type database struct {
 	points  map[game.PlayerID]int64
 	changed map[game.PlayerID]int64
@@ -84,7 +84,7 @@ func (d *database) Names(_ context.Context, players []game.PlayerID) (map[game.P
 	return names, nil
 }
 
-// memory is a game.Boards with one board.
+// memory is a store.Boards with one board.
 type memory struct {
 	mark   string
 	points map[game.PlayerID]int64

@@ -18,7 +18,7 @@ const (
 	lastMonth = "last-month"
 )
 
-// period is a time span with its own leaderboards, in days since 1970; end is exclusive. Times are those of game.DayClock.
+// period is a time span with its own leaderboards, in days since 1970; end is exclusive. Times are those of store.DayClock.
 type period struct {
 	name      string // the prefix of its boards' names
 	from, end int

@@ -124,7 +124,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// broken is a game.Boards whose Page panics.
+// broken is a store.Boards whose Page panics.
 type broken struct{ store.Boards }
 
 func (broken) Page(context.Context, string, game.PlayerID, int64, int64, int64) (store.BoardPage, error) {

@@ -87,7 +87,7 @@ func (c *Cache) Close() error {
 	return nil
 }
 
-// Profile returns a player's profile, or game.ErrNotFound.
+// Profile returns a player's profile, or store.ErrNotFound.
 func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (store.Profile, error) {
 	// An entry that is invalidated while it loads is loaded again.
 	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (cachedProfile, error) {

@@ -30,9 +30,9 @@ var (
 // Record is what a node's data directory says that its database must hold.
 type Record struct {
 	file string
-	log  uint64 // game.Birth.Log
+	log  uint64 // store.Birth.Log
 
-	// CreatedMs is game.Birth.Created. It tells apart clusters that were started with the same keys, and so have one id.
+	// CreatedMs is store.Birth.Created. It tells apart clusters that were started with the same keys, and so have one id.
 	CreatedMs int64  `json:"created_ms"`
 	Disk      string `json:"disk"` // names the node's stamp
 	StampMs   int64  `json:"stamp_ms"`

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/store/gormstore"
 )
 
-// shelf is a game.Retention that holds only a count of expired rows for each kind.
+// shelf is a store.Retention that holds only a count of expired rows for each kind.
 type shelf struct {
 	mu    sync.Mutex
 	term  uint64

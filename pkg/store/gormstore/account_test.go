@@ -210,7 +210,7 @@ func testBotsAtOnce(t *testing.T, open handles) {
 	}
 }
 
-// NameHeld, if the store has it, finds an account's name by its Key and by its Look, and a former name for game.NameKept.
+// NameHeld, if the store has it, finds an account's name by its Key and by its Look, and a former name for store.NameKept.
 func testNameHeld(t *testing.T, open handles) {
 	s, ctx := open(), t.Context()
 	a := someone(1, "Ann")

@@ -28,7 +28,7 @@ func bannedAmong(db *gorm.DB, ids []int64) (banned []int64, err error) {
 	return banned, err
 }
 
-// Ban records or replaces a ban and has the leaderboards updated. For an account, set game.Account.Banned first.
+// Ban records or replaces a ban and has the leaderboards updated. For an account, set store.Account.Banned first.
 func (s *AccountStore) Ban(ctx context.Context, b store.Ban) error {
 	row := ban{int64(b.Player), b.Name, b.Guest, forGood}
 	if !b.Until.IsZero() {
@@ -37,7 +37,7 @@ func (s *AccountStore) Ban(ctx context.Context, b store.Ban) error {
 	return s.changeBan(ctx, row.Player, -1, func(tx *gorm.DB) error { return upsert(tx, []ban{row}) })
 }
 
-// Unban reverses Ban. For an account, clear game.Account.Banned first.
+// Unban reverses Ban. For an account, clear store.Account.Banned first.
 func (s *AccountStore) Unban(ctx context.Context, player game.PlayerID) error {
 	return s.changeBan(ctx, int64(player), -2, func(tx *gorm.DB) error { return tx.Where("player = ?", int64(player)).Delete(&ban{}).Error })
 }

@@ -30,7 +30,7 @@ type match struct {
 	Parts   int
 	SavedMs int64
 	EndedMs int64  // 0 = it is open
-	Spec    []byte // of an open match: as in game.Checkpoint; of a finished one: game.MatchResult.Settings
+	Spec    []byte // of an open match: as in store.Checkpoint; of a finished one: store.MatchResult.Settings
 
 	Summary, FinalView []byte // without the players' names
 }

@@ -96,7 +96,7 @@ func (c *cleanup) renameInReports(tx, reports *gorm.DB) error {
 	if err != nil {
 		return err
 	}
-	// The start of a game.Line's name as JSON. A message's text cannot imitate it, because its quotes are escaped.
+	// The start of a store.Line's name as JSON. A message's text cannot imitate it, because its quotes are escaped.
 	field := fmt.Sprintf(`"Player":%d,"Name":`, uint64(c.Player))
 	named, renamed := regexp.MustCompile(field+`"(?:[^"\\]|\\.)*"`), field+string(name)
 	var rows []chatReport

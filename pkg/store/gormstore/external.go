@@ -63,7 +63,7 @@ func (s *AccountStore) LinkExternal(ctx context.Context, player game.PlayerID, l
 	}))
 }
 
-// LinkGuest maps an anonymous user to a guest. The error is game.ErrLinked if either is mapped already.
+// LinkGuest maps an anonymous user to a guest. The error is store.ErrLinked if either is mapped already.
 func (s *AccountStore) LinkGuest(ctx context.Context, player game.PlayerID, l store.ExternalLogin) error {
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error { return linkExternal(tx, player, l) }))
 }

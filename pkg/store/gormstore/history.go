@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// History is Hands with each hand's game, opponents, places, rating change and match. Id is game.HandLine.ID.
+// History is Hands with each hand's game, opponents, places, rating change and match. Id is store.HandLine.ID.
 func (s *ResultStore) History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
 	rows, err := s.playedHands(ctx, player, before, limit)
 	if err != nil || len(rows) == 0 {

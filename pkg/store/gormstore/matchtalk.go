@@ -36,7 +36,7 @@ func linesOfMatch(db *gorm.DB, id game.TableID) *gorm.DB {
 }
 
 // SayInMatch stores a message of a correspondence match. A repeated key returns the earlier message. told lists the other
-// players that receive a new message. The error is game.ErrMuted for a muted or banned player.
+// players that receive a new message. The error is store.ErrMuted for a muted or banned player.
 func (s *MatchStore) SayInMatch(ctx context.Context, l store.MatchLine) (said store.Line, told []game.PlayerID, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) (err error) {
 		said, told, err = s.sayInMatch(tx, l)

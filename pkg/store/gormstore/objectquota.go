@@ -51,7 +51,7 @@ func refund(tx *gorm.DB, id int64) error {
 	return tx.Model(&bucket{}).Where("id = ?", row.Bucket).Update("used", gorm.Expr("used - ?", size)).Error
 }
 
-// checkAllowance returns game.ErrAllowance if a new upload does not fit.
+// checkAllowance returns store.ErrAllowance if a new upload does not fit.
 func checkAllowance(tx *gorm.DB, upload object, most store.Allowance) error {
 	count, size, refunded := int64(1), upload.Size, int64(0)
 	// Query uploads and published objects separately, so that each query can use the index for the name prefix. Uploads come

@@ -369,7 +369,7 @@ func (s *BucketStore) Publish(ctx context.Context, o store.Object, parts []uint6
 	return s.publishObject(ctx, o, parts, gone, nil)
 }
 
-// PublishOver is Publish if the name still belongs to the object with the ID previous (0 = to none). Otherwise it returns game.ErrReplaced.
+// PublishOver is Publish if the name still belongs to the object with the ID previous (0 = to none). Otherwise it returns store.ErrReplaced.
 func (s *BucketStore) PublishOver(ctx context.Context, o store.Object, parts []uint64, gone time.Time, previous uint64) error {
 	return s.publishObject(ctx, o, parts, gone, &previous)
 }
@@ -446,7 +446,7 @@ func removeCurrent(tx *gorm.DB, id uint64, gone time.Time) error {
 	return done.Error
 }
 
-// RemoveCurrent is Remove for a published object. It returns game.ErrReplaced if another request has replaced or deleted the object.
+// RemoveCurrent is Remove for a published object. It returns store.ErrReplaced if another request has replaced or deleted the object.
 func (s *BucketStore) RemoveCurrent(ctx context.Context, id uint64, gone time.Time) error {
 	if err := s.write(ctx, func(tx *gorm.DB) error { return removeCurrent(tx, id, gone) }); err != nil {
 		return fmt.Errorf("gormstore: object %d: %w", id, err)

@@ -302,7 +302,7 @@ func (s *PeopleStore) BlocksAfter(ctx context.Context, after store.Block, limit 
 	return all[:min(len(all), limit)], nil
 }
 
-// checkBlocks reports whether the recipient has blocked the sender. It fails with game.ErrBlocked if the sender has blocked the
+// checkBlocks reports whether the recipient has blocked the sender. It fails with store.ErrBlocked if the sender has blocked the
 // recipient, whatever the recipient has done.
 func checkBlocks(db *gorm.DB, sender, recipient game.PlayerID) (blocked bool, err error) {
 	var blockers []int64

@@ -16,7 +16,7 @@ import (
 
 const (
 	// inDoubtMs covers the transactions that were open when a dump began, and the skew of the nodes' clocks. A dump may hold any
-	// subset of the results of its last inDoubtMs, so a restore lists those that it holds in game.Restore.Later, up to maxLater.
+	// subset of the results of its last inDoubtMs, so a restore lists those that it holds in store.Restore.Later, up to maxLater.
 	inDoubtMs = 5000
 	maxLater  = 500
 )

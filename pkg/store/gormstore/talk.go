@@ -212,7 +212,7 @@ func shownLines(db *gorm.DB) *gorm.DB {
 	return db.Select("low, high, number, player, text, emote, at_ms, say_key, COALESCE(" + pendingName(renameInMessages, "chat_lines") + ", name) AS name")
 }
 
-// value converts the row to a game.Line.
+// value converts the row to a store.Line.
 func (r chatLine) value(player game.PlayerID) store.Line {
 	l := store.Line{
 		Number: uint64(r.Number), Player: game.PlayerID(r.Player), Name: r.Name, Text: r.Text, Emote: r.Emote,

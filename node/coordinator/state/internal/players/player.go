@@ -62,7 +62,7 @@ type Lost struct {
 	Code   game.Code
 }
 
-// Unseated names an open table that has removed the player. Reason is a game.StayEvent reason.
+// Unseated names an open table that has removed the player. Reason is a store.StayEvent reason.
 type Unseated struct {
 	Table  game.TableID
 	Reason string
