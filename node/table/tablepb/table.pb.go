@@ -4758,7 +4758,7 @@ type Stay struct {
 	SitsOut   bool                   `protobuf:"varint,7,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"`
 	Misses    uint32                 `protobuf:"varint,8,opt,name=misses,proto3" json:"misses,omitempty"`                          // public prompts in a row that have timed out
 	IdleDueMs uint64                 `protobuf:"varint,9,opt,name=idle_due_ms,json=idleDueMs,proto3" json:"idle_due_ms,omitempty"` // log time at which the player is removed for not playing; 0 = never
-	Reason    string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in game.StayEvent
+	Reason    string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in store.StayEvent
 	Closed    bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and has been added to Roster.news
 	Spent     bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so the player's next stay starts with a total of 0
 	// Level 13.
@@ -6431,7 +6431,7 @@ type Pending struct {
 	// Level 12.
 	Drawn            bool     `protobuf:"varint,4,opt,name=drawn,proto3" json:"drawn,omitempty"`
 	Seats            []*Seat  `protobuf:"bytes,5,rep,name=seats,proto3" json:"seats,omitempty"`                                               // at an open table: the hand's players, with their names and the numbers of their stays
-	InventoryChanges [][]byte `protobuf:"bytes,6,rep,name=inventory_changes,json=inventoryChanges,proto3" json:"inventory_changes,omitempty"` // level 15: as in game.HandResult
+	InventoryChanges [][]byte `protobuf:"bytes,6,rep,name=inventory_changes,json=inventoryChanges,proto3" json:"inventory_changes,omitempty"` // level 15: as in store.HandResult
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
