@@ -13,7 +13,7 @@ import (
 )
 
 // Close bans an account and its bots, or lifts the ban. A ban ends the bots' sessions and correspondence matches, but not those of the
-// account itself. The error is game.ErrNotFound for a guest.
+// account itself. The error is store.ErrNotFound for a guest.
 func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) error {
 	return s.setClosed(ctx, player, closed, s.resign)
 }
@@ -52,7 +52,7 @@ const resetLasts = 24 * time.Hour
 
 // Reset creates a recovery code for a player who has lost the password and all codes. It works once, within a day, and only until
 // the account gets new codes or a new password.
-// The error is game.ErrNotFound for a guest.
+// The error is store.ErrNotFound for a guest.
 func (s *Service) Reset(ctx context.Context, player game.PlayerID) (code string, err error) {
 	code, hash := newCode()
 	_, err = s.change(ctx, player, func(a *store.Account) error {
