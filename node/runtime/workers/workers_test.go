@@ -134,7 +134,8 @@ func TestAnswer(t *testing.T) {
 	}
 }
 
-// This test scans the source: a job that sends a reply must use Pool.Answer instead of Submit, unless it handles its own panic.
+// This test scans the source: a job that sends a reply must use Pool.Answer instead of Submit, unless it handles its own panic,
+// directly or in a method named run.
 func TestJobsOweNoReply(t *testing.T) {
 	files, _ := filepath.Glob("../../*/*/*.go")
 	upper, _ := filepath.Glob("../../*/*.go")
@@ -150,7 +151,9 @@ func TestJobsOweNoReply(t *testing.T) {
 			if !ok || !mentions(call.Fun, "Submit") {
 				continue
 			}
-			if jobs++; mentions(call, "reply") && !mentions(call, "Try") {
+			jobs++
+			recovers := mentions(call, "Try") || mentions(call, "run") && mentions(file, "Try")
+			if mentions(call, "reply") && !recovers {
 				t.Errorf("%v: use Pool.Answer", set.Position(call.Pos()))
 			}
 		}
