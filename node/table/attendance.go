@@ -48,7 +48,7 @@ func (r *roster) updateAttendance() {
 
 // losesNothing reports whether a player can change tables without losing a total, a buy-in or a share of the value carried between hands.
 func (r *roster) losesNothing(s *seat) bool {
-	carries := s.stay.Played && len(r.memory.carried) > 0
+	carries := s.stay.Played && len(r.carryover.carried) > 0
 	noTotal := s.total == 0 || planted.Is(planted.MoveLosesTotal)
 	return noTotal && len(s.data) == 0 && !carries && !s.stay.Heir
 }

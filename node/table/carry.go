@@ -10,8 +10,8 @@ import (
 // maxIdleHands is how many hands in a row an open-ended round plays without any player.
 const maxIdleHands = 32
 
-// memory is what a round passes from hand to hand besides the totals. Its size does not depend on the number of hands.
-type memory struct {
+// carryover is what a round passes from hand to hand besides the totals. Its size does not depend on the number of hands.
+type carryover struct {
 	carried []byte // the last hand's game.Result.Carry, hidden from players; replaced, never modified
 
 	// Only in an open-ended round:
@@ -36,7 +36,7 @@ func (t *Table) setup(seed [32]byte) game.Setup {
 	}
 	if t.policy.Remembers {
 		setup.Endings, setup.StrictMoves = t.policy.Endings, t.policy.StrictMoves
-		setup.Hand, setup.Carried, setup.OpenSeats = int(t.hand), slices.Clone(t.memory.carried), t.policy.Open != nil
+		setup.Hand, setup.Carried, setup.OpenSeats = int(t.hand), slices.Clone(t.carryover.carried), t.policy.Open != nil
 	}
 	return setup
 }
@@ -47,13 +47,13 @@ func (t *Table) remember(r game.Result) (last bool) {
 		return false
 	}
 	t.meter.limit("the carried value", len(r.Carry), budget.Carry)
-	t.memory.carried = append([]byte(nil), r.Carry...)
+	t.carryover.carried = append([]byte(nil), r.Carry...)
 	attends := func(s *seat) bool { return s.Attached && !s.Auto }
 	mayIdle := t.policy.OpenEnded && t.policy.Open == nil && t.clock.People() > 0 // an open table deals to no absent player
 	if mayIdle && !slices.ContainsFunc(t.seats, attends) {
-		t.memory.idleHands++
+		t.carryover.idleHands++
 	} else {
-		t.memory.idleHands = 0
+		t.carryover.idleHands = 0
 	}
-	return r.EndsRound || t.memory.idleHands >= maxIdleHands
+	return r.EndsRound || t.carryover.idleHands >= maxIdleHands
 }

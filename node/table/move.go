@@ -108,7 +108,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	}
 	s.attend()
 	t.credit(i, step)
-	t.meter.idleSteps, t.memory.idleHands = 0, 0
+	t.meter.idleSteps, t.carryover.idleHands = 0, 0
 	t.meter.notePayer(i)
 	t.match.moved(i)
 	t.emitStep(step)

@@ -80,7 +80,7 @@ func (t *Table) deal(seed [32]byte) {
 	t.seeds.recordMix()
 	t.delayed, t.offers.drawn = false, false
 	t.hand++
-	t.supervision.inherited = t.supervision.inherited && len(t.memory.carried) > 0
+	t.supervision.inherited = t.supervision.inherited && len(t.carryover.carried) > 0
 	t.meter.handUse = handUse{}
 	t.dealer = t.next
 	t.phase = tablepb.Phase_PLAYING

@@ -83,7 +83,7 @@ func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	}
 	t.offers.cancel()
 	if t.policy.OpenEnded {
-		t.memory.resignedIn = t.hand
+		t.carryover.resignedIn = t.hand
 	}
 	final := t.policy.AutoPlay == policy.Never && t.results.decided() // if so, auto-play makes no further move for any seat
 	for _, i := range seats {

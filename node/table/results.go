@@ -28,8 +28,8 @@ type results struct {
 // standing describes the round to package ending. It calls no code of the game.
 func (rs *results) standing() ending.Round {
 	r := ending.Round{
-		Scoring: game.Scoring(rs.scoring), Seats: make([]ending.Seat, len(rs.seats)), Dealer: rs.dealer, Carried: rs.memory.carried,
-		Resumes: rs.memory.resignedIn == rs.hand, Legacy: !rs.policy.Endings, Ranking: convert[int](rs.fixedPlaces),
+		Scoring: game.Scoring(rs.scoring), Seats: make([]ending.Seat, len(rs.seats)), Dealer: rs.dealer, Carried: rs.carryover.carried,
+		Resumes: rs.carryover.resignedIn == rs.hand, Legacy: !rs.policy.Endings, Ranking: convert[int](rs.fixedPlaces),
 	}
 	for i, s := range rs.seats {
 		inOpenHand := s.Finished == rs.hand && rs.phase == tablepb.Phase_PLAYING

@@ -36,9 +36,9 @@ type terms struct {
 
 // round is the seats, and how far their hands have been played. It is equal on all replicas that run the table.
 type round struct {
-	seats  seatList // the seats of the current or last hand; empty at an open table before its first deal
-	roster *roster  // nil = the seats never change
-	memory memory
+	seats     seatList // the seats of the current or last hand; empty at an open table before its first deal
+	roster    *roster  // nil = the seats never change
+	carryover carryover
 
 	phase    tablepb.Phase // increases, except from BETWEEN back to PLAYING at each deal
 	hand     uint32        // number of the current or last hand, 0 before the first

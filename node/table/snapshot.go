@@ -43,7 +43,7 @@ func (t *Table) withoutPlay() *tablepb.Table {
 	m.Committed, m.Mixes, m.Delayed = t.seeds.committed, t.seeds.mixes[:len(t.seeds.mixes):len(t.seeds.mixes)], t.delayed
 	m.Key, m.Ending, m.FinalView, m.Unrated = t.key, t.results.ending, t.results.finalView, t.results.unrated
 	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
-	m.Carried, m.Roster = t.memory.carried, t.roster.message()
+	m.Carried, m.Roster = t.carryover.carried, t.roster.message()
 	m.Places, m.Answered, m.InventoryWaitMs, m.EndDelayed = t.results.fixedPlaces, t.results.answered, t.inventories.waitingSince, t.endDelayed
 	m.PlayedPast, m.PlayedHand = t.results.playedPast, t.results.playedHand
 	if t.policy.Endings { // an older table never keeps a hand's end cause between commands, and its replicas may not know the fields
@@ -134,7 +134,7 @@ func (t *Table) withoutSecrets() *tablepb.Table {
 		m.Correspondence = &tablepb.Correspondence{Match: match, Clocks: t.match.state.GetClocks()}
 	}
 	if !t.Scripted() { // a scripted hand replays from its recorded positions, and needs no carried value
-		m.Carried = t.memory.carried
+		m.Carried = t.carryover.carried
 	}
 	if t.roster != nil {
 		m.Roster = &tablepb.Roster{Shown: t.roster.state.Shown}
@@ -156,7 +156,7 @@ func (t *Table) message() *tablepb.Table {
 		Timing: t.timing, Phase: t.phase, Hand: t.hand, Dealer: uint32(t.dealer), NextDealer: uint32(t.next),
 		Voided: t.voided, Timer: t.clock.timer, TimerDueMs: t.clock.timerDue,
 		Data: t.data, Scoring: t.scoring, LastHand: t.lastHand,
-		IdleHands: t.memory.idleHands, ResignedIn: t.memory.resignedIn,
+		IdleHands: t.carryover.idleHands, ResignedIn: t.carryover.resignedIn,
 	}
 	for _, s := range t.seats {
 		m.Seats = append(m.Seats, s.message())
@@ -208,7 +208,7 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 		round: round{
 			phase: m.GetPhase(), hand: m.GetHand(), hands: m.GetHands(), lastHand: m.GetLastHand(), dealer: int(m.GetDealer()), next: int(m.GetNextDealer()),
 			delayed: m.GetDelayed(), endDelayed: m.GetEndDelayed(), voided: m.GetVoided(), reason: m.GetReason(),
-			roster: loadRoster(m.GetRoster()), memory: memory{m.GetCarried(), m.GetIdleHands(), m.GetResignedIn()},
+			roster: loadRoster(m.GetRoster()), carryover: carryover{m.GetCarried(), m.GetIdleHands(), m.GetResignedIn()},
 		},
 		cause:  ending.Cause{Reason: game.EndReason(m.GetEndReason()), Seats: convert[int](m.GetEndSeats())},
 		record: record{deal: m.GetDeal(), seed: m.GetSeed(), entries: m.GetEntries(), packed: s.record.packed, bytes: s.record.bytes},

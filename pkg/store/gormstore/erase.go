@@ -28,8 +28,8 @@ func unfinished(db *gorm.DB) *gorm.DB {
 	return db.Model(&erasure{}).Where("(settlement_id > ? OR say_key > ?)", int64(math.MinInt64), int64(math.MinInt64))
 }
 
-// identities holds the current state of some players' names.
-type identities struct {
+// currentNames holds the current state of some players' names.
+type currentNames struct {
 	current  map[int64]string // the names of accounts that exist
 	deleted  map[int64]string // the placeholder names of deleted ones
 	replaced map[int64]string // the names that moderators have given to guests
@@ -37,8 +37,8 @@ type identities struct {
 
 // identify must come before any write that stores a player's name or a row that Delete removes. It takes a shared lock on
 // the accounts, so a concurrent deletion either is seen here or waits and then sees the write.
-func (s *connection) identify(tx *gorm.DB, players ...game.PlayerID) (identities, error) {
-	who := identities{make(map[int64]string), make(map[int64]string), make(map[int64]string)}
+func (s *connection) identify(tx *gorm.DB, players ...game.PlayerID) (currentNames, error) {
+	who := currentNames{make(map[int64]string), make(map[int64]string), make(map[int64]string)}
 	ids := slices.DeleteFunc(signed(players), func(id int64) bool { return id == 0 })
 	if len(ids) == 0 {
 		return who, nil

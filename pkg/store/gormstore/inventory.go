@@ -237,7 +237,7 @@ func (s *InventoryStore) SkippedChange(after time.Time) error {
 
 // changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips in
 // part. It locks the rows in the order of their players, as every transaction does.
-func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who identities) error {
+func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who currentNames) error {
 	type key struct {
 		player int64
 		game   string

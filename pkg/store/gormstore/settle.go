@@ -232,7 +232,7 @@ func insertSettlements(tx *gorm.DB, hands []*unsettled) (fresh []*unsettled, err
 }
 
 // scoresOf returns the seats of hands that have been rated.
-func scoresOf(hands []*unsettled, who identities) (scores []score) {
+func scoresOf(hands []*unsettled, who currentNames) (scores []score) {
 	for _, h := range hands {
 		for seat, id := range signed(h.Players) {
 			row := score{h.row, seat, id, cmp.Or(who.deleted[id], h.Names[seat]), h.Scores[seat], placeIn(h.HandResult, seat), nil, nil}
@@ -310,7 +310,7 @@ func (s *ResultStore) listed(tx *gorm.DB, rows any, cluster string, tables ...ga
 
 // addTotals adds hands to their players' standings. Every transaction locks player rows in ascending
 // order, so no two can deadlock.
-func (s *ResultStore) addTotals(tx *gorm.DB, hands []*unsettled, who identities) error {
+func (s *ResultStore) addTotals(tx *gorm.DB, hands []*unsettled, who currentNames) error {
 	won := make(map[int64]player) // what the hands bring, with the newest name
 	last := make(map[int64]int64) // settlement
 	for _, h := range hands {
