@@ -101,7 +101,7 @@ func probe(ctx context.Context, file string, spec roleSpec) (said readiness, err
 	err = cmp.Or(err, json.NewDecoder(bytes.NewReader(out)).Decode(&said))
 	switch {
 	case err != nil:
-		return said, fmt.Errorf("%s is not a Teahouse cluster binary that runs on this machine: %v: %.200q", file, err, append(out, printed.Bytes()...))
+		return said, fmt.Errorf("%s is not teahouse-local or a game's program that runs on this machine: %v: %.200q", file, err, append(out, printed.Bytes()...))
 	case said.Error != "":
 		return said, errors.New(said.Error)
 	}
