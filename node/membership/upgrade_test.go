@@ -3,6 +3,7 @@ package membership
 import (
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/pkg/cluster/link/linkpb"
@@ -44,6 +45,7 @@ func TestEarlierReleaseCountsOnlyBelowTheBaseLevel(t *testing.T) {
 		}
 		c.start("node-4") // it knows only the level in the bootstrap record
 		time.Sleep(time.Second)
+		synctest.Wait()
 		alone := c.machines["node-4"]
 		if err := alone.admitRaft(earlier); !errors.Is(err, peer.ErrRefused) {
 			c.Errorf("below the base level, an earlier release's Raft connection gets %v", err)

@@ -100,7 +100,9 @@ func startGateway(ctx context.Context, cfg Config, dir, flags string, insecure b
 
 // proxied is the setup of a TCP proxy in front of the echo server.
 func proxied(cfg Config, name string, program func(dir, listen, to string) (child.Program, error)) setup {
-	return setup{name, plainly, func(ctx context.Context, dir string) (*runningSetup, error) { return startPlain(ctx, cfg, dir, program) }}
+	return setup{name, plainly, func(ctx context.Context, dir string) (*runningSetup, error) {
+		return startPlain(ctx, cfg, dir, program)
+	}}
 }
 
 // startPlain starts the echo server and, if program is set, a proxy in front of it.
