@@ -117,3 +117,23 @@ func TestSpectatorsKeepAnEndedHandOnlyWhileWatching(t *testing.T) {
 		t.Errorf("the kept recording is %+v", got)
 	}
 }
+
+func TestTurnGoesWithEachSeatsLastEvent(t *testing.T) {
+	ev := events{facts: twoSeats(&policy.Behaviour{}), cmd: &command{}}
+	shared := []byte("to both")
+	step := game.Step{Events: []game.Event{{Seats: [][]byte{shared, shared}}, {Seats: [][]byte{[]byte("to seat 0"), nil}}}}
+	ev.sendStep(step, encode(&wirepb.TableEvent{Turn: &wirepb.Turn{}}))
+	for seat, want := range [][]bool{{false, true}, {true}} {
+		var hasTurn []bool
+		for _, payload := range ev.seats[seat].stream.events {
+			var e wirepb.TableEvent
+			if err := proto.Unmarshal(payload, &e); err != nil {
+				t.Fatal(err)
+			}
+			hasTurn = append(hasTurn, e.Turn != nil)
+		}
+		if !slices.Equal(hasTurn, want) {
+			t.Errorf("the events of seat %d have the turn: %v, want %v", seat, hasTurn, want)
+		}
+	}
+}

@@ -37,7 +37,7 @@ func TestSecret(t *testing.T) {
 		return Secret(path, raw)
 	}
 	textfiletest.Check(t, "pass word\n", "pass word", read)
-	for _, secret := range []string{"p\xe4ss", "a\x00b", "a\rb"} {
+	for _, secret := range []string{"p\xe4ss", "long p\xe4ssword", "a\x00b", "a\rb"} {
 		if got, err := Secret("f", []byte(secret+"\n")); got != secret || err != nil {
 			t.Errorf("%q is read as %q, %v", secret, got, err)
 		}
@@ -178,5 +178,24 @@ func TestJSONReadsIntegersByValue(t *testing.T) {
 	err := JSON("", []byte("{\"A\": 2.000000000,\n\"B\":\n2.5\n}"), &v, JSONOptions{})
 	if v.A != 2 || err == nil || !strings.Contains(err.Error(), "line 3: B: expected a 64-bit integer") {
 		t.Errorf("got %+v, %v", v, err)
+	}
+}
+
+func TestJSONRefusesOnlyTypos(t *testing.T) {
+	type Limits struct{ Most int }
+	var v struct {
+		Rules  int `json:"rules"`
+		Limits `json:"limits"`
+	}
+	for text, want := range map[string]string{
+		`{"rule": 1}`:             `did you mean "rules"?`,
+		`{"limit": {}}`:           `did you mean "limits"?`,
+		`{"comment": 1}`:          "",
+		`{"rule": 1, "rules": 1}`: "",
+	} {
+		err := JSON("f", []byte(text), &v, JSONOptions{AllowUnknown: true, RefuseTypos: true})
+		if (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: %v, want %q", text, err, want)
+		}
 	}
 }
