@@ -114,6 +114,8 @@ type readiness struct {
 	Migrating bool `json:"migrating,omitempty"`
 	// Games is the answer of a probe: the version of each game.
 	Games map[string]uint32 `json:"games,omitempty"`
+	// MaxLevel is a probe's highest cluster level. Release 0.9.0 reports none.
+	MaxLevel uint32 `json:"max_level,omitempty"`
 	// Notice is a message for the author of a scripted game. It may come at any time.
 	Notice string `json:"notice,omitempty"`
 }

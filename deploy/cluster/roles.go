@@ -31,6 +31,7 @@ import (
 	"teahouse/node/services/login"
 	"teahouse/pkg/base/teardown"
 	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/gamepipe"
 	"teahouse/pkg/process"
@@ -328,7 +329,7 @@ func runRole(ctx context.Context, stdin io.Reader, stdout io.Writer, rpcs app.Ha
 	ctx = gormstore.WithProgress(ctx, func() { say(readiness{Migrating: true}) })
 	if spec.Role == roleProbe {
 		newest, err := spec.Scripts.GameVersions(context.WithoutCancel(ctx), games, slog.New(slog.DiscardHandler)) // its stdin is closed already
-		said := readiness{Games: newest}
+		said := readiness{Games: newest, MaxLevel: versions.Levels().Max}
 		if err != nil {
 			said.Error = err.Error()
 		}

@@ -17,6 +17,7 @@ import (
 
 	"teahouse/node/host"
 	"teahouse/pkg/admin/operator"
+	"teahouse/pkg/cluster/versions"
 )
 
 // tablesWithin is how long a rollout waits for the live tables of a game version that its release lacks.
@@ -58,6 +59,21 @@ func (c *Client) awaitWithdrawn(ctx context.Context, limit time.Duration, say fu
 		}
 		return strings.Join(nodes, "; ") + withdrawnRemedy, nil
 	})
+}
+
+// checkLevel fails if binary does not support the cluster's level, so that its nodes would halt.
+func (s State) checkLevel(ctx context.Context, binary string) error {
+	said, err := probe(ctx, binary, roleSpec{Role: roleProbe})
+	if err != nil {
+		return err
+	}
+	supported := cmp.Or(said.MaxLevel, versions.BaseLevel)
+	for _, status := range s.Statuses(ctx) {
+		if status.Level > supported {
+			return fmt.Errorf("%s does not support the cluster's level, %d; to go back, restore a backup from before the raise", binary, status.Level)
+		}
+	}
+	return nil
 }
 
 // checkRelease fails if binary ("" = the current one) cannot load the scripts on disk. For a single node, it also fails if they lack

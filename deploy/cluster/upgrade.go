@@ -77,6 +77,9 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		if err != nil {
 			return err
 		}
+		if err := state.checkLevel(ctx, binary); err != nil {
+			return fmt.Errorf("nothing was restarted: %w", err)
+		}
 	}
 	if err := c.checkRelease(ctx, state, binary, len(nodes) == 1); err != nil {
 		return fmt.Errorf("nothing was restarted: %w", err)

@@ -66,8 +66,10 @@ the same --data, --db and --archive.`,
 // startAdvice says how to start a restored cluster. It repeats no DSN or URL, because those may hold a secret.
 func startAdvice(cfg cluster.Config) string {
 	command := fmt.Sprintf("%s --data %s", invocation.Local(), invocation.Quote(cfg.Data))
+	advice := "start the cluster with its usual flags: "
 	switch cfg.Database {
 	case "":
+		advice = "the database is SQLite; for another, restore again with --db and --replace. Otherwise " + advice
 	case cluster.MariaDB:
 		command += " --db " + cluster.MariaDB
 	default:
@@ -76,5 +78,5 @@ func startAdvice(cfg cluster.Config) string {
 	if cfg.Archive != "" {
 		command += " --archive THE_SAME_STORE"
 	}
-	return "start the cluster with its usual flags: " + command
+	return advice + command
 }

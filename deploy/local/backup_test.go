@@ -14,8 +14,12 @@ func TestStartAdviceNamesTheStores(t *testing.T) {
 		"--data new --db THE_SAME_DATABASE --archive THE_SAME_STORE": {Database: "root:secret@tcp(db)/teahouse", Archive: "s3://key:secret@host/bucket"},
 	} {
 		cfg.Data = "new"
-		if got := startAdvice(cfg); !strings.HasSuffix(got, want) {
+		got := startAdvice(cfg)
+		if !strings.HasSuffix(got, want) {
 			t.Errorf("%q, want %q at its end", got, want)
+		}
+		if strings.Contains(got, "SQLite") != (cfg.Database == "") {
+			t.Errorf("with the database %q, the advice is %q", cfg.Database, got)
 		}
 	}
 }

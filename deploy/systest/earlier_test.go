@@ -57,6 +57,11 @@ func upgradeEarlierBuild(t *testing.T, bin string, flags ...string) {
 		}
 		return level.Level == versions.Levels().Max
 	})
+	err = c.Upgrade(t.Context(), filepath.Join(dir, "local"), func(what string) { t.Error(what) })
+	if err == nil || !strings.Contains(err.Error(), "nothing was restarted") {
+		t.Errorf("a rollback after the raise: %v", err)
+	}
+	runs(t, c, this)
 	for _, mode := range []string{"xuezhan", "gomoku"} {
 		swarm := exec.CommandContext(t.Context(), filepath.Join(bin, "bench"), "swarm", "--state", state, "--mode", mode, "--players", "8", "--duration", "1s", "--pace", "2ms")
 		if out, err := swarm.CombinedOutput(); err != nil {
