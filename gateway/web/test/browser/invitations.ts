@@ -27,12 +27,17 @@ async function invite(from: Player, to: Player): Promise<void> {
   await shown(to, "[data-invited]", await roomCode(from));
 }
 
-/** Both players see the host's room at the start. */
-export async function invitations(url: string, host: Player, guest: Player): Promise<void> {
+/** Both players see the host's room. The host's page must not be loading: it shows no toast for a request that it finds in its list. */
+export async function befriend(host: Player, guest: Player): Promise<void> {
   await guest.tap(".room li:first-child b button");
   await guest.page.getByRole("button", { name: /Add friend|加好友/ }).click();
   await host.tap(".toast .button");
+  await guest.page.getByRole("button", { name: /Remove friend|删除好友/ }).waitFor();
   await guest.tap("dialog header button");
+}
+
+/** The two friends see the host's room at the start. */
+export async function invitations(url: string, host: Player, guest: Player): Promise<void> {
   await leave(guest);
 
   // A link during practice asks first, and the room does not wait for the guest meanwhile.

@@ -5,7 +5,7 @@ import { tableName } from "../../src/model/id.ts";
 import { EnvelopeSchema } from "../../src/proto/wire.ts";
 import { closePages } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
-import { invitations } from "./invitations.ts";
+import { befriend, invitations } from "./invitations.ts";
 import { Player } from "./player.ts";
 import { absence, listedRoom, spectatedRoom } from "./rooms.ts";
 
@@ -71,6 +71,7 @@ test("a replay in step, then invitations to a busy player", async () => {
     await p.check("together");
     await p.page.evaluate(() => (location.hash = "#/room"));
   }
+  await befriend(host, guest);
   await host.page.reload(); // ends the hurry
   await on.cluster.editQueues(/("bots_after": *)"1s"/g, '$1"10m"');
   await invitations(on.cluster.url, host, guest);
