@@ -36,7 +36,7 @@ const (
 |---|---|
 | Time to confirm a move, with {steady.players} players | {steady.p50_ms} ms at the median, {steady.p99_ms} ms at the 99th percentile |
 | Pause after a node is killed | {small.pause_ms} ms with {small.players} players, {large.pause_ms} ms with {large.players} |
-| An elastic day with `--autoscale`: 30, 180 and 30 players of a game whose move costs 50 ms | 3, 7 and 3 nodes. Moves take 273 ms at the 99th percentile, and no connection is lost |
+| An elastic day with autoscaling: 30, 180 and 30 players of a game whose move costs 50 ms | 3, 7 and 3 nodes. Moves take 273 ms at the 99th percentile, and no connection is lost |
 | Throughput with 3, 6 and 12 nodes, in a simulation in which a move costs 50 ms | 60, 120 and 240 moves per second |
 | Overload in that simulation: 260 players on three nodes | The seated players' p90 is about 0.2 s, no turn is lost, and the others wait |
 | Players on the one coordinator, which handles logins and matchmaking | {coordinator_large.players}, with simulated gateways and tables. Its leader uses {coordinator_large.leader_cores} cores and peaks at {coordinator_large.leader_peak_mib} MiB. If nodes fail and catch up, the highest peak of any replica is {coordinator_large.voter_peak_mib} MiB |
@@ -49,7 +49,7 @@ The elastic day was measured at commit b9cf226c, the coordinator at {coordinator
 |---|---|
 | 一次操作的确认时间（{steady.players} 名玩家） | 中位数 {steady.p50_ms} ms，P99 {steady.p99_ms} ms |
 | 杀掉一个节点后的停顿 | {small.players} 名玩家时 {small.pause_ms} ms，{large.players} 名时 {large.pause_ms} ms |
-| 弹性伸缩的一天（`--autoscale`，每次操作耗时 50 ms）：玩家依次为 30、180、30 名 | 节点依次为 3、7、3 个；操作确认时间 P99 为 273 ms，没有连接中断 |
+| 弹性伸缩的一天（每次操作耗时 50 ms）：玩家依次为 30、180、30 名 | 节点依次为 3、7、3 个；操作确认时间 P99 为 273 ms，没有连接中断 |
 | 3、6、12 个节点的吞吐量（模拟：每次操作耗时 50 ms） | 每秒 60、120、240 次操作 |
 | 同一模拟中的过载：三个节点、260 名玩家 | 已入座玩家的 P90 约 0.2 s，不丢回合，其余玩家排队 |
 | 单个协调器（负责登录和匹配）承载的玩家 | {coordinator_large.players} 名（网关和牌桌为模拟）。主节点占用 {coordinator_large.leader_cores} 核，内存峰值 {coordinator_large.leader_peak_mib} MiB；计入节点故障和追赶过程，各副本的最高峰值为 {coordinator_large.voter_peak_mib} MiB |
