@@ -164,6 +164,7 @@ func (r *round) create() {
 	c := &tablepb.Create{Spec: spec, Timing: &tablepb.Timing{AttachMs: 10_000, IntermissionMs: 3000, AutoMs: 500, Clock: &tablepb.Clock{}}}
 	policy.Resolve(c.Timing, policy.Game{Traits: game.TraitsOf(r.g), Seats: r.g.Seats()}, spec, r.level)
 	c.Timing.Rounds.Aborts = !r.open
+	c.Timing.Rounds.JudgesQuitters, c.Timing.Rounds.Leavers = false, false // checkPlaces omits those rules, which package table tests
 	if g, is := r.g.(*script.Game); is {
 		c.Script = g.Encoded()
 	}
