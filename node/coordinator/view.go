@@ -122,6 +122,17 @@ func (v View) KeptBy(node string, onDisk bool) bool {
 	return Shard{Replicas: v.Voters, Arranging: v.Arranging}.KeptBy(node, onDisk)
 }
 
+// Unused returns the members that no group needs: they have no replica, and no group is still changing its nodes.
+func (v View) Unused() (names []string) {
+	for _, m := range v.Members.GetMembers() {
+		keeps := func(s Shard) bool { return s.KeptBy(m.Name, true) }
+		if !v.KeptBy(m.Name, true) && !slices.ContainsFunc(v.Shards, keeps) {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
 // Surplus returns those of the groups on a node's disk that it is to keep no longer.
 func (v View) Surplus(groups []raftgroup.GroupID, node string) (ids []raftgroup.GroupID) {
 	if v.Cluster == "" {

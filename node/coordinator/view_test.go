@@ -53,3 +53,17 @@ func TestSurplus(t *testing.T) {
 		t.Errorf("before it knows the cluster: %v", got)
 	}
 }
+
+func TestUnused(t *testing.T) {
+	v := View{Members: &linkpb.Members{}, Voters: []string{"a"}, Shards: []Shard{{ID: 1, Replicas: []string{"b"}}}}
+	for _, name := range []string{"a", "b", "c"} {
+		v.Members.Members = append(v.Members.Members, &linkpb.Member{Name: name})
+	}
+	if got := v.Unused(); !slices.Equal(got, []string{"c"}) {
+		t.Errorf("%v, want the node without a replica", got)
+	}
+	v.Shards[0].Arranging = 7
+	if got := v.Unused(); got != nil {
+		t.Errorf("%v while a shard may still need any node", got)
+	}
+}

@@ -76,7 +76,8 @@ func (n *node) healthReport() *linkpb.NodeReport {
 	own := n.monitor.Report()
 	own.MaxLevel, own.TokenKeys, own.Settings = n.cfg.levels().Max, [][]byte{n.signingKey()}, n.sharedSettings()
 	own.RestartObstacles = append(own.RestartObstacles, addressObstacle(n.cfg.LinkListen, n.proposals())...)
-	return &linkpb.NodeReport{Name: n.name, Process: own, Members: n.member.View().Members, Gateways: n.traffic.Heard()}
+	view := n.member.View()
+	return &linkpb.NodeReport{Name: n.name, Process: own, Members: view.Members, Unused: view.Unused(), Gateways: n.traffic.Heard()}
 }
 
 func addressObstacle(listen string, registry signed.Stats) []string {

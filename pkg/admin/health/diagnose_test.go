@@ -59,6 +59,15 @@ func keys(all ...string) (keys [][]byte) {
 
 const nodes, everyone = "node-1 node-2 node-3", "node-1 node-2 node-3 gateway-1 gateway-2"
 
+// loseUnused adds a member that is down, and that these nodes know to have no replica.
+func (c *cluster) loseUnused(name, knowing string) {
+	c.members.Members = append(c.members.Members, &linkpb.Member{Name: name})
+	c.lose(name, syscall.ECONNREFUSED)
+	for node := range strings.FieldsSeq(knowing) {
+		c.Nodes[node].Report.Unused = []string{name}
+	}
+}
+
 // have gives the processes a condition of this age in seconds, once for each of about.
 func (c *cluster) have(processes, name string, age float64, about ...string) {
 	if about == nil {
@@ -126,6 +135,12 @@ func TestDiagnose(t *testing.T) {
 			c.members.Members[1].Stopped = true
 			c.lose("node-2", syscall.ECONNREFUSED)
 		}, "ticket ProcessDown node-2 60", "is not running"},
+		"crashed node whose replicas are rebuilt": {func(c *cluster) { c.loseUnused("node-4", nodes) }, "ticket ProcessDown node-4 60", "admin drain node-4 --dead"},
+		"the same, before all nodes know":         {func(c *cluster) { c.loseUnused("node-4", "node-1") }, "ticket ProcessDown node-4 60", "play may stop"},
+		"the same, and a needed node": {func(c *cluster) {
+			c.loseUnused("node-4", nodes)
+			c.lose("node-2", timeout)
+		}, "ticket ProcessDown node-2 60; ticket ProcessDown node-4 60", "if another node fails, play stops"},
 		"bare quorum": {func(c *cluster) { c.lose("node-2", timeout) }, "ticket ProcessDown node-2 60", "if another node fails, play stops"},
 		"quorum lost a moment ago": {func(c *cluster) {
 			c.lose("node-2", timeout)

@@ -25,11 +25,18 @@ func outOfDate(err error) bool {
 
 // callNodes accounts for the members without a report.
 func (d *diagnosis) callNodes() {
-	var lost []Problem
+	var lost, replaced []Problem
 	for _, name := range d.Members() {
 		a, where := d.Nodes[name], label(peer.RoleNode, name)
 		since, hasPeer := d.lastLink(name)
-		down := func(kind, what string) { lost = append(lost, newProblem(kind, since, what, where)) }
+		down := func(kind, what string) {
+			if d.unused(name) {
+				what += fmt.Sprintf("; no group needs it, so start it or remove it with: admin drain %s --dead", name)
+				replaced = append(replaced, newProblem(kind, since, what, where))
+			} else {
+				lost = append(lost, newProblem(kind, since, what, where))
+			}
+		}
 		switch {
 		case a.Report.GetProcess() != nil:
 		case refused(a.Err) && (a.Report != nil || !hasPeer):
@@ -44,7 +51,7 @@ func (d *diagnosis) callNodes() {
 			down(ProcessDown, fmt.Sprintf("does not answer: it is down, frozen, starting or cut off (%v)", a.Err))
 		}
 	}
-	margin, urgent := quorumMargin(len(d.Members()), len(lost))
+	margin, urgent := quorumMargin(len(d.Members())-len(replaced), len(lost))
 	for _, p := range lost {
 		p.What += margin
 		if urgent {
@@ -52,6 +59,23 @@ func (d *diagnosis) callNodes() {
 		}
 		d.add(p, true)
 	}
+	for _, p := range replaced {
+		d.add(p, true)
+	}
+}
+
+// unused reports whether the nodes that have answered agree that no group needs a member.
+func (d *diagnosis) unused(name string) (agreed bool) {
+	for _, a := range d.Nodes {
+		if !a.Answered() {
+			continue
+		}
+		if !slices.Contains(a.Report.Unused, name) {
+			return false
+		}
+		agreed = true
+	}
+	return agreed
 }
 
 // quorumMargin says what the lost members mean for play, if the others are at most a bare quorum. With more than three members, that

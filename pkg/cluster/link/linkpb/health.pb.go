@@ -121,6 +121,7 @@ type NodeReport struct {
 	OldRelease    bool                   `protobuf:"varint,4,opt,name=old_release,json=oldRelease,proto3" json:"old_release,omitempty"` // it answers, but runs release 0.7.0 or earlier
 	Members       *Members               `protobuf:"bytes,5,opt,name=members,proto3" json:"members,omitempty"`
 	Gateways      []*HeardGateway        `protobuf:"bytes,6,rep,name=gateways,proto3" json:"gateways,omitempty"`
+	Unused        []string               `protobuf:"bytes,7,rep,name=unused,proto3" json:"unused,omitempty"` // the members that no group needs; release 0.9.0 sends none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -193,6 +194,13 @@ func (x *NodeReport) GetMembers() *Members {
 func (x *NodeReport) GetGateways() []*HeardGateway {
 	if x != nil {
 		return x.Gateways
+	}
+	return nil
+}
+
+func (x *NodeReport) GetUnused() []string {
+	if x != nil {
+		return x.Unused
 	}
 	return nil
 }
@@ -692,7 +700,7 @@ const file_pkg_cluster_link_linkpb_health_proto_rawDesc = "" +
 	"\vHealthQuery\x12\x14\n" +
 	"\x05relay\x18\x01 \x03(\tR\x05relay\"A\n" +
 	"\vHealthReply\x122\n" +
-	"\x05nodes\x18\x01 \x03(\v2\x1c.teahouse.link.v1.NodeReportR\x05nodes\"\x87\x02\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x1c.teahouse.link.v1.NodeReportR\x05nodes\"\x9f\x02\n" +
 	"\n" +
 	"NodeReport\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x129\n" +
@@ -701,7 +709,8 @@ const file_pkg_cluster_link_linkpb_health_proto_rawDesc = "" +
 	"\vold_release\x18\x04 \x01(\bR\n" +
 	"oldRelease\x123\n" +
 	"\amembers\x18\x05 \x01(\v2\x19.teahouse.link.v1.MembersR\amembers\x12:\n" +
-	"\bgateways\x18\x06 \x03(\v2\x1e.teahouse.link.v1.HeardGatewayR\bgateways\"\xc0\x01\n" +
+	"\bgateways\x18\x06 \x03(\v2\x1e.teahouse.link.v1.HeardGatewayR\bgateways\x12\x16\n" +
+	"\x06unused\x18\a \x03(\tR\x06unused\"\xc0\x01\n" +
 	"\fHeardGateway\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x129\n" +
 	"\aprocess\x18\x02 \x01(\v2\x1f.teahouse.link.v1.ProcessReportR\aprocess\x12\x15\n" +
