@@ -118,7 +118,8 @@ func Restore(ctx context.Context, b *backup.Backup, cfg Config, target backup.Ta
 		}
 	}
 
-	target.Database, target.Objects, target.Home = (&Supervisor{cfg: cfg, data: data}).dsn(), true, data
+	next := &Supervisor{cfg: cfg, data: data}
+	target.Database, target.Objects, target.Home = next.dsn(), true, data
 	target.Data, err = nodeFolders(data)
 	if err != nil {
 		return err
@@ -139,7 +140,41 @@ func Restore(ctx context.Context, b *backup.Backup, cfg Config, target backup.Ta
 	if err := plan.Run(ctx); err != nil {
 		return err
 	}
+	if err := durable.Replace(filepath.Join(data, restoredFile), []byte(next.databaseKind()), 0o600); err != nil {
+		return err
+	}
 	return newRoster(cfg.Nodes).write(data)
+}
+
+// restoredFile holds the databaseKind of a restore until the next start. The nodes' directories are empty then, so they would
+// bootstrap a new cluster in a wrong database.
+const restoredFile = "restored-database"
+
+// databaseKind tells the default database from others. A DSN would not do: it may hold a secret, and nodes use another account.
+func (s *Supervisor) databaseKind() string {
+	if s.dsn() == "sqlite:"+s.sqliteFile() {
+		return "default"
+	}
+	return "other"
+}
+
+// checkRestoredDatabase refuses the first start after a restore if it has the other kind of database.
+func (s *Supervisor) checkRestoredDatabase() error {
+	file := filepath.Join(s.data, restoredFile)
+	kind, err := os.ReadFile(file)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	switch string(kind) {
+	case s.databaseKind():
+		return os.Remove(file)
+	case "default":
+		return fmt.Errorf("data directory %s was restored into SQLite; start without --db, or restore again with your --db and --replace", s.data)
+	}
+	return fmt.Errorf("data directory %s was restored into another database; start with the restore's --db", s.data)
 }
 
 // restoreKeys gives a data directory the backup's keys, or else a new CA for the backup's cluster.

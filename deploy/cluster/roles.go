@@ -226,14 +226,14 @@ const database = "teahouse"
 
 func (s *Supervisor) sqliteFile() string { return filepath.Join(s.data, database+".db") }
 
-// checkDatabase refuses to begin an empty SQLite database beside the cluster's own MariaDB.
+// checkDatabase refuses to begin an empty SQLite database beside the cluster's own MariaDB, or any beside a restored one.
 func (s *Supervisor) checkDatabase() error {
 	_, noSQLite := os.Stat(s.sqliteFile())
 	_, noMariaDB := os.Stat(filepath.Join(s.data, MariaDB))
 	if s.cfg.Database == "" && noSQLite != nil && noMariaDB == nil {
 		return fmt.Errorf("data directory %s holds a MariaDB database; start with --db %s", s.data, MariaDB)
 	}
-	return nil
+	return s.checkRestoredDatabase()
 }
 
 // accounts returns the directory with the DSN files of the cluster's own MariaDB.

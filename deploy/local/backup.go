@@ -69,7 +69,7 @@ func startAdvice(cfg cluster.Config) string {
 	advice := "start the cluster with its usual flags: "
 	switch cfg.Database {
 	case "":
-		advice = "the database is SQLite; for another, restore again with --db and --replace. Otherwise " + advice
+		advice = "the database is SQLite; for another, restore again with --db and --replace. Otherwise start the cluster without --db: "
 	case cluster.MariaDB:
 		command += " --db " + cluster.MariaDB
 	default:

@@ -76,6 +76,10 @@ func TestABackupRestoresTheCluster(t *testing.T) {
 	r.must(cluster.Restore(r.ctx, b, cluster.Config{Data: data, Nodes: 1}, backup.Target{Out: t.Output()}))
 	r.exec(filepath.Join(data, "teahouse.db"), fmt.Sprintf("INSERT INTO erasures VALUES (%d, 'deleted', 0, 0)", eve.Player()))
 
+	if _, err := cluster.New(cluster.Config{Nodes: 1, Data: data, State: filepath.Join(t.TempDir(), "state.json"), Database: "file:other.dsn"}); !strings.Contains(fmt.Sprint(err), "restored into SQLite") {
+		t.Fatalf("a start with another database: %v", err)
+	}
+
 	r = newRestoring(t, cluster.Config{Nodes: 1, Data: data})
 	eventually(t, "the report of the missing game", func() bool {
 		out := r.admin("members")
