@@ -23,7 +23,7 @@ type Start struct {
 // bootstrap. Each admin command that removes a difference has an indented line of its own.
 func (s Start) Differences(level uint32, queues []byte) (all []string) {
 	if level < s.Level {
-		all = append(all, fmt.Sprintf("The cluster keeps level %d of an earlier release, so some features and fixes stay off. "+
+		all = append(all, fmt.Sprintf("The cluster runs at level %d, so some features and fixes stay off. "+
 			"To raise the level to %d, which cannot be undone:\n  admin level raise", level, s.Level))
 	}
 	if s.File == "" {
