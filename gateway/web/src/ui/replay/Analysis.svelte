@@ -97,6 +97,8 @@
     <p>{t("noAnalysis")}</p>
   {:else if !own}
     <p>{t("thinks")}</p>
+  {:else if own.choices === 0}
+    <p class="accuracy">{t("noChoices")}</p>
   {:else}
     <p class="accuracy"><b>{t("percent", { n: Math.round(own.accuracy * 100) })}</b> {t("accuracySays", { n: own.choices })}</p>
     <h2>{t("worst")}</h2>

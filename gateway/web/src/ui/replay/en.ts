@@ -75,6 +75,7 @@ export const en = {
     other: "{played} (about {points} points lost). Better: {hint}",
   },
   noneWorst: "None. Every move matched the bot's.",
+  noChoices: "This player made no decision of their own.",
   noAnalysis: "Analysis is temporarily unavailable.",
   thinks: "Analyzing…",
   playOn: "Play from here",

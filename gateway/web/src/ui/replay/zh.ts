@@ -70,6 +70,7 @@ export const zh = {
   worst: "主要失误",
   worstMove: "{played}，损失约 {points} 分。建议{hint}",
   noneWorst: "没有失误，每一步都与机器人一致。",
+  noChoices: "该玩家没有自己做出的选择。",
   noAnalysis: "分析暂不可用。",
   thinks: "正在分析…",
   playOn: "从这里试打",
