@@ -76,7 +76,8 @@ func TestABackupRestoresTheCluster(t *testing.T) {
 	r.must(cluster.Restore(r.ctx, b, cluster.Config{Data: data, Nodes: 1}, backup.Target{Out: t.Output()}))
 	r.exec(filepath.Join(data, "teahouse.db"), fmt.Sprintf("INSERT INTO erasures VALUES (%d, 'deleted', 0, 0)", eve.Player()))
 
-	if _, err := cluster.New(cluster.Config{Nodes: 1, Data: data, State: filepath.Join(t.TempDir(), "state.json"), Database: "file:other.dsn"}); !strings.Contains(fmt.Sprint(err), "restored into SQLite") {
+	elsewhere := cluster.Config{Executable: os.Args[0], Data: data, State: filepath.Join(t.TempDir(), "state.json"), Database: "file:other.dsn"}
+	if _, err := cluster.New(elsewhere); !strings.Contains(fmt.Sprint(err), "restored into SQLite") {
 		t.Fatalf("a start with another database: %v", err)
 	}
 
