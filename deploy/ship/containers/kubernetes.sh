@@ -159,6 +159,7 @@ scenario_upgrade() { # from the chart and image of the last release
   uninstall_chart
   once start_kubernetes
   image_golang "$input/previous-bin"
+  docker tag golang:1.27 "$(grep -om1 'golang:[0-9.]*' ../previous/deploy/docker/Dockerfile)"
   (cd ../previous && docker build -f deploy/docker/Dockerfile -t registry.example.com/teahouse:0 .)
   docker push registry.example.com/teahouse:0
   image_golang
