@@ -336,6 +336,8 @@ func (st *watchedTable) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Wa
 		seen.Items, seen.Over = append(seen.Items, news.Items...), news.Over
 		st.seen.Watched = wire.ThinWatched(seen, seen.Items)
 		return news
+	default: // the show is behind, as after a leader change, but its chat is not repeated
+		return &wirepb.Watched{Table: seen.Table, Hand: seen.Hand, From: uint32(len(seen.Items)), Said: news.Said}
 	}
 	return &wirepb.Watched{}
 }

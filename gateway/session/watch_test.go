@@ -159,6 +159,10 @@ func TestWatchersTalk(t *testing.T) {
 	if m := two.watched(wirepb.Code_OK); len(m.Said) != 2 || len(m.Items) != 1 {
 		t.Errorf("who comes later is shown %v", m)
 	}
+	d.asked(table, 2, 1).answer(wirepb.Code_OK, say(seen(2, 0, 0), 7)) // a new leader's show is behind the gateway's
+	if m := one.notice().GetWatched(); len(m.Said) != 1 || m.Said[0].Number != 7 || m.Table != uint64(table) || m.Hand != 2 || m.From != 1 {
+		t.Errorf("while the show is behind, the spectator gets %v", m)
+	}
 }
 
 // A failed poll is retried, and the cached hand is kept. Spectators learn at once that a table is gone.
