@@ -58,6 +58,13 @@ test.each(sample(looks, 0))("a hand again, $size, $theme, $language", async (loo
   await page.locator("footer input").press("End"); // the link leads to the moment at which it was shared
   await expect.poll(async () => (await page.locator("[data-seat] .score").allTextContents()).sort()).toEqual(scores);
   await p.check("replay-stranger", page);
+
+  // The analysis of a hand on auto-play is empty.
+  await p.page.route("**/archive/analyse?*", (route) => route.fulfill({ body: "", contentType: "application/protobuf", headers: { "X-Request-Id": "A".repeat(26) } }));
+  await p.page.reload();
+  await p.page.locator("[data-seat]").first().waitFor();
+  if (!(await p.page.locator("aside").isVisible())) await p.tap("header [aria-pressed]");
+  expect(await p.page.locator("aside .accuracy").innerText()).not.toContain("%");
   expect(errors).toEqual([]);
   expect(p.wrong).toEqual({});
 });
