@@ -186,6 +186,7 @@ type cluster struct {
 	sync   bool
 	modify func(*Config)
 	net    *simnet.Net // nil = loopback
+	files  bool        // the logs are real files even if the network is simulated
 
 	mu    sync.Mutex
 	addrs map[ServerID]string
@@ -210,6 +211,17 @@ func newCluster(t testing.TB, n int, sync bool, modify func(*Config)) *cluster {
 	return (&cluster{t: t, sync: sync, modify: modify}).begin(n)
 }
 
+// newSimulated is newCluster for a synctest bubble, in which only the faults that a test causes change a leader.
+func newSimulated(t testing.TB, n int, sync bool, modify func(*Config)) *cluster {
+	t.Helper()
+	return (&cluster{t: t, sync: sync, net: simnet.New(1), files: true, modify: func(cfg *Config) {
+		cfg.Timings = usualTimings()
+		if modify != nil {
+			modify(cfg)
+		}
+	}}).begin(n)
+}
+
 func (c *cluster) begin(n int) *cluster {
 	c.addrs = make(map[ServerID]string)
 	for range n {
@@ -225,7 +237,7 @@ func (c *cluster) begin(n int) *cluster {
 
 func (c *cluster) add() *node {
 	nd := &node{c: c, dir: c.t.TempDir(), machines: make(map[GroupID]*tally)}
-	if c.net != nil {
+	if c.net != nil && !c.files {
 		nd.fs = newSlowDisk(vfs.NewCrashableMem())
 	}
 	c.nodes = append(c.nodes, nd)
@@ -420,6 +432,7 @@ func (c *cluster) propose(id GroupID, s string) {
 		if ctx.Err() != nil {
 			c.t.Fatalf("proposing %q: %v", s, err)
 		}
+		time.Sleep(time.Millisecond) // a busy loop would stop a simulated clock
 	}
 }
 

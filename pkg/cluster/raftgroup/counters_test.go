@@ -2,11 +2,14 @@ package raftgroup
 
 import (
 	"testing"
+	"testing/synctest"
 )
 
 // A leader counts what it sends: at least one append request to each follower per entry, and its bytes.
-func TestNetworkCounters(t *testing.T) {
-	c := newCluster(t, 3, false, nil)
+func TestNetworkCounters(t *testing.T) { synctest.Test(t, testNetworkCounters) }
+
+func testNetworkCounters(t *testing.T) {
+	c := newSimulated(t, 3, false, nil)
 	c.startAll(1)
 	leader := c.leader(1)
 	before := leader.host.Counters()

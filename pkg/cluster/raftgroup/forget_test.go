@@ -1,13 +1,13 @@
 package raftgroup
 
 import (
-	"context"
 	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/pkg/cluster/raftgroup/transport"
@@ -61,9 +61,10 @@ func elect(t *testing.T, from, to *node, id GroupID, term uint64) bool {
 
 // TestForget: a server that has deleted its replica votes for nobody until it has caught up, also after a
 // restart, and is a full member afterwards. Its other groups notice nothing.
-func TestForget(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 4, false, func(cfg *Config) {
+func TestForget(t *testing.T) { synctest.Test(t, testForget) }
+
+func testForget(t *testing.T) {
+	c := newSimulated(t, 4, false, func(cfg *Config) {
 		cfg.Rewound = func(id ServerID) { t.Errorf("%s is said to have lost entries", id) }
 	})
 	c.startAll(1, 2)
@@ -137,13 +138,7 @@ func TestForget(t *testing.T) {
 	c.propose(1, "after")
 	gone.machines[1].awaitEntry(t, "after")
 	c.step(1, Change{Kind: PromoteMember, Server: gone.id})
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-	defer cancel()
-	for !g.State().Leading {
-		if err := c.leader(1).group(1).Transfer(ctx, gone.id); ctx.Err() != nil {
-			t.Fatalf("it cannot lead: %v", err)
-		}
-	}
+	c.lead(1, gone)
 	if _, found, err := g.log.Tombstone(); found || err != nil {
 		t.Errorf("its tombstone remains: %v", err)
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -53,9 +54,10 @@ func (c *cluster) become(id GroupID, nodes ...*node) {
 
 // TestGrowAndShrink: a group keeps all that it has acknowledged while all its members change, and servers
 // that come back with the disk on which they had deleted their replicas are full members.
-func TestGrowAndShrink(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 5, false, nil)
+func TestGrowAndShrink(t *testing.T) { synctest.Test(t, testGrowAndShrink) }
+
+func testGrowAndShrink(t *testing.T) {
+	c := newSimulated(t, 5, false, nil)
 	n := c.nodes
 	for _, nd := range n[:3] {
 		nd.start(1, c.members()[:3])
@@ -82,9 +84,10 @@ func TestGrowAndShrink(t *testing.T) {
 
 // TestComesBackWithAHigherTerm: a server that was dropped while it was cut off may have campaigned in the meantime. Added again, with its old
 // replica, it costs the group one election at most, and then leaves the leader alone.
-func TestComesBackWithAHigherTerm(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 4, false, nil)
+func TestComesBackWithAHigherTerm(t *testing.T) { synctest.Test(t, testComesBackWithAHigherTerm) }
+
+func testComesBackWithAHigherTerm(t *testing.T) {
+	c := newSimulated(t, 4, false, nil)
 	c.startAll(1)
 	c.propose(1, "all four")
 	leader := c.leader(1)

@@ -8,6 +8,7 @@ import (
 	"math"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -96,57 +97,60 @@ func (nd *node) silent(id GroupID) {
 }
 
 func TestHalt(t *testing.T) {
-	t.Parallel()
 	for _, leads := range []bool{false, true} {
 		t.Run(fmt.Sprint("leading=", leads), func(t *testing.T) {
-			c := newCluster(t, 3, false, nil)
-			c.startAll(1, 2)
-			c.propose(1, "before")
-			nd := c.leader(1)
-			if !leads {
-				nd = c.others(nd)[0]
-			}
-			m := nd.machines[1]
-			m.awaitEntry(t, "before")
-			m.mu.Lock()
-			m.unknown = "new"
-			m.mu.Unlock()
-
-			f := c.leader(1).group(1).Propose([]byte("new"))
-			_, err := f.Wait(t.Context())
-			if want := map[bool]error{true: ErrUnknown}[leads]; !errors.Is(err, want) {
-				t.Fatalf("the proposal that halts: %v, want %v", err, want)
-			}
-			if why := nd.awaitHalt(1); !strings.Contains(why, "entry new") {
-				t.Fatalf("halted: %q", why)
-			}
-			nd.silent(1)
-			// The others go on, and so does the other group of this host.
-			host := nd.host
-			nd.host = nil // leave it out when looking for a leader
-			c.propose(1, "after")
-			nd.host = host
-			c.propose(2, "elsewhere")
-			nd.machines[2].awaitEntry(t, "elsewhere")
-			if got := m.entries(); len(got) != 1 {
-				t.Fatalf("a halted replica applied %q", got)
-			}
-			applied := nd.group(1).Status().Applied
-
-			// The same binary halts at the same entry; one that knows it continues from the log.
-			nd.reopen("new", versions.Range{}, 1, 2)
-			nd.awaitHalt(1)
-			if now := nd.group(1).Status().Applied; now != applied {
-				t.Fatalf("halted again at %d, the first time at %d", now, applied)
-			}
-			nd.reopen("", versions.Range{}, 1, 2)
-			nd.machines[1].awaitEntry(t, "after")
-			if got := strings.Join(nd.machines[1].entries(), " "); got != "before new after" {
-				t.Fatalf("the log after the restart: %q", got)
-			}
-			c.leader(1)
+			synctest.Test(t, func(t *testing.T) { testHalt(t, leads) })
 		})
 	}
+}
+
+func testHalt(t *testing.T, leads bool) {
+	c := newSimulated(t, 3, false, nil)
+	c.startAll(1, 2)
+	c.propose(1, "before")
+	nd := c.leader(1)
+	if !leads {
+		nd = c.others(nd)[0]
+	}
+	m := nd.machines[1]
+	m.awaitEntry(t, "before")
+	m.mu.Lock()
+	m.unknown = "new"
+	m.mu.Unlock()
+
+	f := c.leader(1).group(1).Propose([]byte("new"))
+	_, err := f.Wait(t.Context())
+	if want := map[bool]error{true: ErrUnknown}[leads]; !errors.Is(err, want) {
+		t.Fatalf("the proposal that halts: %v, want %v", err, want)
+	}
+	if why := nd.awaitHalt(1); !strings.Contains(why, "entry new") {
+		t.Fatalf("halted: %q", why)
+	}
+	nd.silent(1)
+	// The others go on, and so does the other group of this host.
+	host := nd.host
+	nd.host = nil // leave it out when looking for a leader
+	c.propose(1, "after")
+	nd.host = host
+	c.propose(2, "elsewhere")
+	nd.machines[2].awaitEntry(t, "elsewhere")
+	if got := m.entries(); len(got) != 1 {
+		t.Fatalf("a halted replica applied %q", got)
+	}
+	applied := nd.group(1).Status().Applied
+
+	// The same binary halts at the same entry; one that knows it continues from the log.
+	nd.reopen("new", versions.Range{}, 1, 2)
+	nd.awaitHalt(1)
+	if now := nd.group(1).Status().Applied; now != applied {
+		t.Fatalf("halted again at %d, the first time at %d", now, applied)
+	}
+	nd.reopen("", versions.Range{}, 1, 2)
+	nd.machines[1].awaitEntry(t, "after")
+	if got := strings.Join(nd.machines[1].entries(), " "); got != "before new after" {
+		t.Fatalf("the log after the restart: %q", got)
+	}
+	c.leader(1)
 }
 
 // A replica that meets something unknown in its snapshot halts and does not use an older one instead.
@@ -196,10 +200,11 @@ func (nd *node) highest(id GroupID) (level uint32) {
 	return level
 }
 
-func TestLevelAboveAMember(t *testing.T) {
-	t.Parallel()
+func TestLevelAboveAMember(t *testing.T) { synctest.Test(t, testLevelAboveAMember) }
+
+func testLevelAboveAMember(t *testing.T) {
 	two := versions.Range{Min: 1, Max: 2}
-	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 1 })
+	c := newSimulated(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 1 })
 	for _, nd := range c.nodes {
 		nd.reopen("", two)
 	}

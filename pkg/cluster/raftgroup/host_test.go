@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -109,9 +110,10 @@ func (c *cluster) accepted(id GroupID, data func(try int) []byte) (leader *node,
 }
 
 // On a leader that is cut off from its followers, a proposal fails with ErrUnknown, and no later one succeeds.
-func TestLostLeadershipIsUnknown(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, false, nil)
+func TestLostLeadershipIsUnknown(t *testing.T) { synctest.Test(t, testLostLeadershipIsUnknown) }
+
+func testLostLeadershipIsUnknown(t *testing.T) {
+	c := newSimulated(t, 3, false, nil)
 	c.startAll(1)
 	leader := c.leader(1)
 	leader.vanish()
@@ -134,19 +136,12 @@ func TestLostLeadershipIsUnknown(t *testing.T) {
 
 // TestFailover kills leaders and checks that acknowledged entries are not lost.
 func TestFailover(t *testing.T) {
-	t.Parallel()
-	tries := 6
-	if raceEnabled {
-		tries = 3
-	}
-	// The fastest failover must beat the heartbeat timeout, which raft's timeouts alone could not do. A slow machine gets more tries.
-	var took []time.Duration
-	for limit, more := DefaultTimings().Heartbeat, 5; len(took) == 0 || took[0] > limit && more > 0; more-- {
-		took = failovers(t, false, tries)
-		if took[0] > limit && more == 1 {
-			t.Errorf("fastest failover took %v, want less than %v", took[0], limit)
+	synctest.Test(t, func(t *testing.T) {
+		took := failovers(t, newSimulated(t, 3, false, nil), 6)
+		if limit := usualTimings().Heartbeat; slices.Max(took) >= limit { // raft's timeouts alone could not be this fast
+			t.Errorf("failovers took %v, want less than %v", took, limit)
 		}
-	}
+	})
 }
 
 // BenchmarkFailover reports the time until there is a leader again after the leader's
@@ -155,7 +150,7 @@ func BenchmarkFailover(b *testing.B) {
 	for _, sync := range []bool{true, false} {
 		b.Run(fmt.Sprintf("sync=%v", sync), func(b *testing.B) {
 			for b.Loop() {
-				took := failovers(b, sync, 50)
+				took := failovers(b, newCluster(b, 3, sync, nil), 50)
 				ms := func(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 				b.ReportMetric(ms(took[len(took)/2]), "median-ms")
 				b.ReportMetric(ms(took[len(took)-2]), "p98-ms")
@@ -167,8 +162,7 @@ func BenchmarkFailover(b *testing.B) {
 
 // failovers kills the leader of a group under load again and again, checks
 // that no acknowledged entry is lost, and returns the sorted times to a new leader.
-func failovers(t testing.TB, sync bool, tries int) []time.Duration {
-	c := newCluster(t, 3, sync, nil)
+func failovers(t testing.TB, c *cluster, tries int) []time.Duration {
 	c.startAll(1, 2)
 	var took []time.Duration
 	var acked []string
@@ -286,9 +280,10 @@ func TestRestart(t *testing.T) {
 
 // A follower that has missed more entries than the leader keeps, and a server that joins, get a snapshot
 // in several chunks.
-func TestSnapshotInstall(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 5 })
+func TestSnapshotInstall(t *testing.T) { synctest.Test(t, testSnapshotInstall) }
+
+func testSnapshotInstall(t *testing.T) {
+	c := newSimulated(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 5 })
 	c.startAll(1, 2)
 	for _, nd := range c.nodes {
 		nd.machines[1].pad = 5*(128<<10) + 1
@@ -314,9 +309,8 @@ func TestSnapshotInstall(t *testing.T) {
 	late.start(2, nil)
 	late.machines[1].await(t, 50)
 
-	change := func(to Change) { // the transfer of a snapshot may have cost the leader its lease
+	change := func(to Change) {
 		t.Helper()
-		leader = c.leader(1)
 		if err := leader.group(1).applyChange(to, leader.group(1).Status().Config); err != nil {
 			t.Fatal(err)
 		}
@@ -350,8 +344,10 @@ func TestSnapshotInstall(t *testing.T) {
 	fresh.machines[1].await(t, 51)
 }
 
-func TestTransfer(t *testing.T) {
-	c := newCluster(t, 3, false, nil)
+func TestTransfer(t *testing.T) { synctest.Test(t, testTransfer) }
+
+func testTransfer(t *testing.T) {
+	c := newSimulated(t, 3, false, nil)
 	c.startAll(1)
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
@@ -479,8 +475,10 @@ func TestFileModes(t *testing.T) {
 }
 
 // A peer that comes back is used at once, although raft's own pauses have become long by then.
-func TestPeerComesBack(t *testing.T) {
-	c := newCluster(t, 3, false, nil)
+func TestPeerComesBack(t *testing.T) { synctest.Test(t, testPeerComesBack) }
+
+func testPeerComesBack(t *testing.T) {
+	c := newSimulated(t, 3, false, nil)
 	c.startAll(1)
 	leader := c.leader(1)
 	follower := c.nodes[0]
@@ -489,11 +487,12 @@ func TestPeerComesBack(t *testing.T) {
 	}
 	follower.kill()
 	c.fill(1, "a", 200)
+	time.Sleep(time.Minute)
 	follower.open()
 	start := time.Now()
 	follower.start(1, nil)
 	follower.machines[1].await(t, 200)
-	if d := time.Since(start); d > testTimeout/10 {
+	if d := time.Since(start); d > time.Second {
 		t.Errorf("level after %v", d)
 	}
 }

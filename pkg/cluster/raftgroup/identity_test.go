@@ -4,14 +4,16 @@ import (
 	"errors"
 	"os"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
 // A follower's directory is replaced by an older copy within one term. The leader must notice, and stop relying on that follower.
-func TestRewoundMember(t *testing.T) {
-	t.Parallel()
+func TestRewoundMember(t *testing.T) { synctest.Test(t, testRewoundMember) }
+
+func testRewoundMember(t *testing.T) {
 	rewound := make(chan ServerID, 16)
-	c := newCluster(t, 3, true, func(cfg *Config) {
+	c := newSimulated(t, 3, true, func(cfg *Config) {
 		cfg.Rewound = func(id ServerID) {
 			select {
 			case rewound <- id:

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 	"unicode"
 
@@ -307,8 +308,10 @@ func TestWhyIsSaidOnce(t *testing.T) {
 
 // Concurrent calls of Align make a change only once. A duplicate promotion that ran later could make a server a voter again
 // that was removed meanwhile, when no caller checks the group any more.
-func TestOneStepAtATime(t *testing.T) {
-	c := newCluster(t, 3, false, nil)
+func TestOneStepAtATime(t *testing.T) { synctest.Test(t, testOneStepAtATime) }
+
+func testOneStepAtATime(t *testing.T) {
+	c := newSimulated(t, 3, false, nil)
 	c.startAll(1)
 	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
@@ -344,9 +347,10 @@ func TestOneStepAtATime(t *testing.T) {
 
 // TestLateStep: a step that was decided for an earlier configuration does nothing, also if the group has been
 // restarted since and the configuration is only in its snapshots.
-func TestLateStep(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 1 })
+func TestLateStep(t *testing.T) { synctest.Test(t, testLateStep) }
+
+func testLateStep(t *testing.T) {
+	c := newSimulated(t, 3, false, func(cfg *Config) { cfg.TrailingEntries = 1 })
 	c.startAll(1)
 	c.propose(1, "first")
 	g := c.leader(1).group(1)
@@ -386,9 +390,10 @@ func TestLateStep(t *testing.T) {
 
 // TestAlign: a lost disk is replaced by a new one step by step, the new one's vote counts, and a server
 // that comes back with the old disk can neither lead nor disturb the group.
-func TestAlign(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, false, nil)
+func TestAlign(t *testing.T) { synctest.Test(t, testAlign) }
+
+func testAlign(t *testing.T) {
+	c := newSimulated(t, 3, false, nil)
 	c.startAll(1)
 	c.fill(1, "before", 100)
 	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)

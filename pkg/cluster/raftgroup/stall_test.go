@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -61,7 +62,7 @@ func (g *gate) release() {
 
 // gated makes a cluster whose first node leads the groups and has a gate in front of a store.
 func gated(t *testing.T, sync bool, store string, modify func(*Config), ids ...GroupID) (*cluster, *node, *gate) {
-	c := newCluster(t, 3, sync, modify)
+	c := newSimulated(t, 3, sync, modify)
 	nd, g := c.nodes[0], &gate{store: store}
 	nd.close()
 	nd.fs = errorfs.Wrap(vfs.Default, g)
@@ -79,7 +80,7 @@ func (c *cluster) lead(id GroupID, nd *node) {
 	c.t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
-	for c.leader(id) != nd {
+	for ; c.leader(id) != nd; time.Sleep(time.Millisecond) {
 		if err := c.leader(id).group(id).Transfer(ctx, nd.id); err != nil && ctx.Err() != nil {
 			c.t.Fatal(err)
 		}
@@ -89,56 +90,57 @@ func (c *cluster) lead(id GroupID, nd *node) {
 // A leader whose log store stalls gives its leadership away, although it could go on sending heartbeats. It
 // acknowledges nothing that its successor does not have, and follows when the stall is over.
 func TestStalledStore(t *testing.T) {
-	t.Parallel()
 	for _, sync := range []bool{true, false} {
 		t.Run(fmt.Sprintf("sync=%v", sync), func(t *testing.T) {
-			c, nd, gate := gated(t, sync, logDir, nil, 1)
-			load := startLoad(nd.group(1), "a")
-			load.await(t, 20)
-			start := time.Now()
-			gate.close()
-			t.Logf("another leader after %v", c.nextLeader(1, nd, start))
-			var stuck []*Future
-			for i := range 10 {
-				stuck = append(stuck, nd.group(1).Propose(fmt.Append(nil, "stuck", i)))
-			}
-			next := c.nodes[1].group(1)
-			if !next.State().Leading {
-				next = c.nodes[2].group(1)
-			}
-			var acked []string
-			for i := range 20 {
-				s := fmt.Sprint("meanwhile", i)
-				if _, _, _, err := next.Propose([]byte(s)).Result(); err != nil {
-					t.Fatalf("while the store stalls: %v", err)
+			synctest.Test(t, func(t *testing.T) {
+				c, nd, gate := gated(t, sync, logDir, nil, 1)
+				load := startLoad(nd.group(1), "a")
+				load.await(t, 20)
+				start := time.Now()
+				gate.close()
+				t.Logf("another leader after %v", c.nextLeader(1, nd, start))
+				var stuck []*Future
+				for i := range 10 {
+					stuck = append(stuck, nd.group(1).Propose(fmt.Append(nil, "stuck", i)))
 				}
-				acked = append(acked, s)
-			}
-			if stalled := nd.host.cfg.Disk.StalledFor(); stalled < DefaultTimings().Stall {
-				t.Errorf("a store that stalls says %v", stalled)
-			}
-			gate.release()
-			acked = append(acked, load.stop()...)
-			for i, f := range stuck {
-				if _, _, _, err := f.Result(); err == nil {
-					acked = append(acked, fmt.Sprint("stuck", i))
-				} else if !errors.Is(err, ErrUnknown) && !errors.Is(err, ErrNotLeader) {
-					t.Errorf("proposal %d during the stall: %v", i, err)
+				next := c.nodes[1].group(1)
+				if !next.State().Leading {
+					next = c.nodes[2].group(1)
 				}
-			}
-			c.propose(1, "after")
-			for _, nd := range c.nodes {
-				nd.machines[1].awaitEntry(t, "after")
-				for _, s := range acked {
-					if !nd.machines[1].has(s) {
-						t.Fatalf("acknowledged entry %s is lost on %s", s, nd.id)
+				var acked []string
+				for i := range 20 {
+					s := fmt.Sprint("meanwhile", i)
+					if _, _, _, err := next.Propose([]byte(s)).Result(); err != nil {
+						t.Fatalf("while the store stalls: %v", err)
+					}
+					acked = append(acked, s)
+				}
+				if stalled := nd.host.cfg.Disk.StalledFor(); stalled < usualTimings().Stall {
+					t.Errorf("a store that stalls says %v", stalled)
+				}
+				gate.release()
+				acked = append(acked, load.stop()...)
+				for i, f := range stuck {
+					if _, _, _, err := f.Result(); err == nil {
+						acked = append(acked, fmt.Sprint("stuck", i))
+					} else if !errors.Is(err, ErrUnknown) && !errors.Is(err, ErrNotLeader) {
+						t.Errorf("proposal %d during the stall: %v", i, err)
 					}
 				}
-				a, b := nd.machines[1].entries(), c.nodes[1].machines[1].entries()
-				if n := min(len(a), len(b)); !slices.Equal(a[:n], b[:n]) {
-					t.Errorf("%s differs", nd.id)
+				c.propose(1, "after")
+				for _, nd := range c.nodes {
+					nd.machines[1].awaitEntry(t, "after")
+					for _, s := range acked {
+						if !nd.machines[1].has(s) {
+							t.Fatalf("acknowledged entry %s is lost on %s", s, nd.id)
+						}
+					}
+					a, b := nd.machines[1].entries(), c.nodes[1].machines[1].entries()
+					if n := min(len(a), len(b)); !slices.Equal(a[:n], b[:n]) {
+						t.Errorf("%s differs", nd.id)
+					}
 				}
-			}
+			})
 		})
 	}
 }
@@ -146,114 +148,89 @@ func TestStalledStore(t *testing.T) {
 // If the coordinator has a store of its own, a stall of one store does not affect the leaderships of
 // groups in the other.
 func TestStallOfOneStore(t *testing.T) {
-	t.Parallel()
 	for _, tt := range []struct {
 		store          string
 		moves, remains GroupID
 	}{{logDir, 1, Coordinator}, {coordinatorDir, Coordinator, 1}} {
 		t.Run(tt.store, func(t *testing.T) {
-			c, nd, gate := gated(t, false, tt.store, nil, Coordinator, 1)
-			before := nd.group(tt.remains).State()
-			gate.close()
-			nd.group(tt.moves).Propose([]byte("stuck"))
-			c.nextLeader(tt.moves, nd, time.Now())
-			for i := range 10 {
-				if _, _, _, err := nd.group(tt.remains).Propose(fmt.Append(nil, i)).Result(); err != nil {
-					t.Errorf("group %d, whose store is well: %v", tt.remains, err)
+			synctest.Test(t, func(t *testing.T) {
+				c, nd, gate := gated(t, false, tt.store, nil, Coordinator, 1)
+				before := nd.group(tt.remains).State()
+				gate.close()
+				nd.group(tt.moves).Propose([]byte("stuck"))
+				c.nextLeader(tt.moves, nd, time.Now())
+				for i := range 10 {
+					if _, _, _, err := nd.group(tt.remains).Propose(fmt.Append(nil, i)).Result(); err != nil {
+						t.Errorf("group %d, whose store is well: %v", tt.remains, err)
+					}
 				}
-			}
-			if now := nd.group(tt.remains).State(); now != before {
-				t.Errorf("group %d: %+v, it was %+v", tt.remains, now, before)
-			}
-			gate.release()
-			c.propose(tt.moves, "after")
-			nd.machines[tt.moves].awaitEntry(t, "after")
+				if now := nd.group(tt.remains).State(); now != before {
+					t.Errorf("group %d: %+v, it was %+v", tt.remains, now, before)
+				}
+				gate.release()
+				c.propose(tt.moves, "after")
+				nd.machines[tt.moves].awaitEntry(t, "after")
+			})
 		})
 	}
 }
 
 // A leader's disk stall that is shorter than Timings.Stall changes no leadership, however many heartbeats it lasts; nor does a
-// follower's stall. A slow machine may change leaders even without a stall, so one successful try out of several is enough.
+// follower's stall.
 func TestShortStall(t *testing.T) {
-	t.Parallel()
-	c, nd, gate := gated(t, true, logDir, func(cfg *Config) { cfg.Timings.Stall = testTimeout }, 1)
-	for _, leader := range []*node{nd, c.nodes[1]} {
-		var err error
-		for range 10 {
-			if err = shortStall(c, leader, gate); err == nil {
-				break
-			}
-			t.Log(err)
-		}
-		if err != nil {
-			t.Errorf("led by %s: every time", leader.id)
-		}
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c, nd, gate := gated(t, true, logDir, func(cfg *Config) { cfg.Timings.Stall = testTimeout }, 1)
+		c.keepsLeaders(gate, 2*usualTimings().Heartbeat, nd)
+		c.keepsLeaders(gate, 2*usualTimings().Heartbeat, c.nodes[1])
+	})
 }
 
-func shortStall(c *cluster, leader *node, gate *gate) error {
-	c.lead(1, leader)
-	c.propose(1, "before the stall")
-	before := leader.group(1).State()
-	gate.close()
-	f := leader.group(1).Propose([]byte("waits"))
-	time.Sleep(2 * DefaultTimings().Heartbeat) // the stall itself
-	during := leader.group(1).State()
-	gate.release()
-	if during != before {
-		return fmt.Errorf("%+v, it was %+v", during, before)
-	}
-	if _, _, _, err := f.Result(); err != nil {
-		return fmt.Errorf("a proposal that waited for the disk: %w", err)
-	}
-	if now := leader.group(1).State(); now != before {
-		return fmt.Errorf("afterwards %+v, it was %+v", now, before)
-	}
-	return nil
-}
-
-// If all log stores stall at once, as on a shared disk, the leader stays, because no other replica could commit either. As in
-// TestShortStall, one successful try out of several is enough.
+// If all log stores stall at once, as on a shared disk, the leader stays, because no other replica could commit either.
 func TestStallOfAll(t *testing.T) {
-	t.Parallel()
-	c, shared := newCluster(t, 3, true, nil), &gate{store: logDir}
-	for _, nd := range c.nodes {
-		nd.close()
-		nd.fs = errorfs.Wrap(vfs.Default, shared)
-		nd.open()
+	synctest.Test(t, func(t *testing.T) {
+		c, shared := newSimulated(t, 3, true, nil), &gate{store: logDir}
+		for _, nd := range c.nodes {
+			nd.close()
+			nd.fs = errorfs.Wrap(vfs.Default, shared)
+			nd.open()
+		}
+		c.startAll(1, 2, 3)
+		c.keepsLeaders(shared, 4*usualTimings().Stall, c.nodes...)
+	})
+}
+
+// keepsLeaders makes the nodes lead groups 1, 2 and so on, and shuts the gate for a while. No leadership may change, and a proposal
+// that waits for the disk must succeed.
+func (c *cluster) keepsLeaders(gate *gate, stall time.Duration, leaders ...*node) {
+	c.t.Helper()
+	before := make(map[*Group]State)
+	for i, nd := range leaders {
+		id := GroupID(i + 1)
+		c.lead(id, nd)
+		c.propose(id, "before the stall")
+		before[nd.group(id)] = nd.group(id).State()
 	}
-	c.startAll(1, 2, 3)
-	try := func() error {
-		var before []State
-		for i, nd := range c.nodes {
-			id := GroupID(i + 1)
-			c.lead(id, nd)
-			c.propose(id, "before")
-			before = append(before, nd.group(id).State())
-		}
-		shared.close()
-		var stuck []*Future
-		for i, nd := range c.nodes {
-			stuck = append(stuck, nd.group(GroupID(i+1)).Propose([]byte("waits")))
-		}
-		time.Sleep(4 * DefaultTimings().Stall) // the stall itself
-		shared.release()
-		for i, f := range stuck {
-			_, _, _, err := f.Result()
-			if now := c.nodes[i].group(GroupID(i + 1)).State(); err != nil || now != before[i] {
-				return fmt.Errorf("group %d: %+v, it was %+v; the proposal: %v", i+1, now, before[i], err)
+	unchanged := func(when string) {
+		for g, was := range before {
+			if now := g.State(); now != was {
+				c.t.Errorf("%s the stall %+v, it was %+v", when, now, was)
 			}
 		}
-		return nil
 	}
-	var err error
-	for range 10 {
-		if err = try(); err == nil {
-			return
+	gate.close()
+	var stuck []*Future
+	for g := range before {
+		stuck = append(stuck, g.Propose([]byte("waits")))
+	}
+	time.Sleep(stall)
+	unchanged("during")
+	gate.release()
+	for _, f := range stuck {
+		if _, _, _, err := f.Result(); err != nil {
+			c.t.Errorf("a proposal that waited for the disk: %v", err)
 		}
-		t.Log(err)
 	}
-	t.Errorf("every time")
+	unchanged("after")
 }
 
 // A write that spans a pause of the process counts as stalled only for the time since the process resumed.
