@@ -27,7 +27,8 @@ func simulateCommand() *cobra.Command {
 			if trace {
 				to, workers = out, 1
 			}
-			sum, err := simulate.RunMany(cmd.Context(), seed, seeds, workers, to)
+			const maxFailed = 10
+			sum, err := simulate.RunMany(cmd.Context(), seed, seeds, workers, maxFailed, to)
 			for _, r := range sum.Failed {
 				fmt.Fprintf(out, "seed %d: %s\n  %s\n", r.Seed, r.Violation, r.Command())
 			}

@@ -19,14 +19,11 @@ type Summary struct {
 	Waits, Departed int // Waiting notices sent to clients; planned changes of gateway
 	Joined, Left    int // nodes that joined; nodes that were removed
 	Landmarks       Landmarks
-	Failed          []Result // sorted by seed; runs in progress may take it past maxFailed
+	Failed          []Result // sorted by seed; runs in progress may take it past RunMany's maxFailed
 }
 
-// maxFailed is the number of failed runs after which RunMany stops.
-const maxFailed = 10
-
 // RunMany runs seeds from first on, workers at a time, until ctx ends or maxFailed have failed.
-func RunMany(ctx context.Context, first, seeds uint64, workers int, trace io.Writer) (Summary, error) {
+func RunMany(ctx context.Context, first, seeds uint64, workers, maxFailed int, trace io.Writer) (Summary, error) {
 	sum := Summary{Landmarks: Landmarks{}}
 	var mu sync.Mutex
 	var next atomic.Uint64

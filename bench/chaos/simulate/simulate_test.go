@@ -2,6 +2,7 @@ package simulate
 
 import (
 	"bytes"
+	"flag"
 	"os"
 	"reflect"
 	"runtime"
@@ -12,22 +13,27 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+var seedCount = flag.Uint64("seeds", 0, "seeds of TestSeeds (default: by the kind of run)")
+
 // TestSeeds is the part of the simulation that runs with all tests; .ci/long runs more seeds. A
 // failure names the command that repeats it.
 func TestSeeds(t *testing.T) {
 	seeds := uint64(200)
 	switch slow := os.Getenv("TEAHOUSE_SLOW") != ""; {
+	case *seedCount > 0:
+		seeds = *seedCount
 	case raceDetector: // few seeds suffice: a run has only one goroutine, so it has no races to find
 		seeds = 50
 	case slow:
 		seeds = 1_000 // .ci/long simulate runs more
 	}
-	sum, err := RunMany(t.Context(), 1, seeds, runtime.GOMAXPROCS(0), nil)
+	sum, err := RunMany(t.Context(), 1, seeds, runtime.GOMAXPROCS(0), 1, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range sum.Failed {
-		t.Errorf("seed %d: %s\n%s", r.Seed, r.Violation, r.Command())
+	if len(sum.Failed) > 0 {
+		r := sum.Failed[0]
+		t.Fatalf("seed %d: %s\n%s", r.Seed, r.Violation, r.Command())
 	}
 	if sum.Runs != seeds || uint64(sum.Moves) < 5*seeds || uint64(sum.Hands) < seeds || sum.Waits == 0 || sum.Departed == 0 || sum.Joined == 0 || sum.Left == 0 {
 		t.Errorf("not everything has happened: %+v", sum)
