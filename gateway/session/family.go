@@ -7,7 +7,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
@@ -208,7 +207,7 @@ func (h *Hub) hearRevoked(r *linkpb.Response) {
 func (s *session) endIfRevoked() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if why := s.hub.revoked.reason(uint64(s.player), s.family.known.GetNumber()); why != "" && !planted.Is(planted.EndedStays) {
+	if why := s.hub.revoked.reason(uint64(s.player), s.family.known.GetNumber()); why != "" {
 		s.byeLocked(wirepb.Code_LOGGED_OUT, why, s.hub.cfg.Now())
 	}
 }

@@ -6,7 +6,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -66,7 +65,7 @@ func (s *session) led(group game.GroupID) *linkpb.Reattach_Session {
 		s.mu.Unlock()
 		return nil
 	}
-	if s.stream.of(group) && s.stream.steady() && !planted.Is(planted.NoReattach) {
+	if s.stream.of(group) && s.stream.steady() {
 		defer s.mu.Unlock()
 		return &linkpb.Reattach_Session{
 			Table: uint64(s.stream.table), Player: uint64(s.player), Epoch: s.epoch.Load(), Session: s.id, LastEvent: s.stream.last,

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -44,8 +43,6 @@ func (s *stream) push(kind wirepb.Push_Kind, table game.TableID, number uint64) 
 		return forward
 	case kind != wirepb.Push_EVENT:
 		return drop
-	case number == s.last && planted.Is(planted.ForwardedTwice):
-		return forward
 	case number <= s.last:
 		return repeat
 	case number > s.last+1:
@@ -59,9 +56,6 @@ func (s *stream) push(kind wirepb.Push_Kind, table game.TableID, number uint64) 
 // led records that the group has a new leader, or the same leader on a new link. An attach in flight is not enough, because
 // the previous leader may be the one that answers it.
 func (s *stream) led(group game.GroupID) {
-	if planted.Is(planted.NoReattach) {
-		return
-	}
 	if s.of(group) || s.open > 0 && s.opening.Shard() == group {
 		s.wanted = true
 	}

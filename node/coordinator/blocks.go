@@ -7,7 +7,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -86,9 +85,6 @@ func (c call) putRematch(r request) {
 		}
 	}
 	c.mu.Unlock()
-	if planted.Is(planted.RematchIgnoresBlock) {
-		others = nil
-	}
 	c.putWithAvoids(r, others)
 }
 

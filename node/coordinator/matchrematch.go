@@ -10,7 +10,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/table/policy"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
@@ -82,7 +81,7 @@ func (c *Coordinator) readRematch(challenger game.PlayerID, r store.MatchResult)
 		teams = append(teams, seat.GetTeam())
 	}
 	order, dealer := policy.NextRound(r.Players, teams, last.Dealer, false)
-	if summary.Aborted && !planted.Is(planted.AbortPassesOn) {
+	if summary.Aborted {
 		order, dealer = r.Players, last.Dealer
 	}
 	draft.Dealer = dealer

@@ -2,7 +2,6 @@ package coordinator
 
 import (
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -42,7 +41,7 @@ func (c *Coordinator) keepResult(players []uint64, result *wirepb.RoundResult) {
 	defer c.mu.Unlock()
 	for _, n := range players {
 		id := game.PlayerID(n)
-		if family, ok := c.state.FamilyAt(id, game.TableID(result.Table)); ok && !planted.Is(planted.NoMissedResult) {
+		if family, ok := c.state.FamilyAt(id, game.TableID(result.Table)); ok {
 			c.results.put(id, recentResult{result, family})
 		}
 	}

@@ -5,7 +5,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
@@ -114,7 +113,7 @@ func (v View) Wanted(id game.GroupID) (members []raftgroup.Member) {
 // KeptBy reports whether a node is to run a replica of the shard: it is given one, or has one on its disk that the others still need, because the
 // group does not have its new nodes yet.
 func (s Shard) KeptBy(node string, onDisk bool) bool {
-	return slices.Contains(s.Replicas, node) || onDisk && s.Arranging != 0 && !planted.Is(planted.LeavesTooSoon)
+	return slices.Contains(s.Replicas, node) || onDisk && s.Arranging != 0
 }
 
 // KeptBy is as Shard.KeptBy, for the coordinator's group.
@@ -142,9 +141,6 @@ func (v View) Surplus(groups []raftgroup.GroupID, node string) (ids []raftgroup.
 		kept := id == raftgroup.Coordinator && v.KeptBy(node, true) || slices.ContainsFunc(v.Shards, func(s Shard) bool {
 			return s.ID == game.GroupID(id) && s.KeptBy(node, true)
 		})
-		if planted.Is(planted.KeepsForEver) && len(v.Wanted(game.GroupID(id))) == 0 {
-			kept = true
-		}
 		if !kept {
 			ids = append(ids, id)
 		}

@@ -11,7 +11,6 @@ import (
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
@@ -151,7 +150,7 @@ func (k *known) refuse(id game.TableID, player uint64, looked bool) (there bool,
 			return false, nil
 		}
 		return true, game.Errorf(wirepb.Code_NOT_SEATED, "player %d does not sit at table %v", player, id)
-	case id.Seq() <= k.created || planted.Is(planted.GoneUnasked):
+	case id.Seq() <= k.created:
 		return true, game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 	}
 	return false, nil

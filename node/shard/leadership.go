@@ -11,7 +11,6 @@ import (
 	"teahouse/node/runtime/leader"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -282,9 +281,6 @@ func (l *leadership) applied(own []item) {
 // failBatch answers the requests of a batch that failed.
 func (s *Shard) failBatch(number uint64, code game.Code) {
 	r := table.Reply{Code: code, Detail: "the leadership ended"}
-	if planted.Is(planted.AnswerInDoubt) {
-		r.Code = wirepb.Code_OK
-	}
 	for _, it := range s.proposed.claim(number) {
 		it.span.End(r.Code.String())
 		if it.answer != nil {

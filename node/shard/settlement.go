@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"teahouse/node/table"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
@@ -19,13 +18,7 @@ func (s *Shard) settle(ctx context.Context, r store.HandResult, transcribed []by
 		r.Archive = transcribed
 	}
 	r.Finished = s.cfg.Now()
-	if planted.Is(planted.SettleTimeInSum) {
-		r.Hash[0] = byte(r.Finished.UnixMilli())
-	}
 	err := s.cfg.Results.Settle(ctx, r)
-	if planted.Is(planted.SettledUnasked) {
-		return nil
-	}
 	if game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_TABLE_GONE { // no retry can succeed, and the table must be able to end
 		s.cfg.Logger.Info("hand discarded: the coordinator has voided its table", "table", r.Key.Table.String(), "hand", r.Key.Hand)
 		return nil

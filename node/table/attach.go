@@ -3,7 +3,6 @@ package table
 import (
 	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -12,7 +11,7 @@ import (
 // events if they are kept, otherwise one snapshot.
 func (t *Table) attach(a *tablepb.Attach) {
 	i, s, err := t.member(a.GetPlayer())
-	if err == nil && a.GetEpoch() < s.epoch && !planted.Is(planted.LowerEpoch) {
+	if err == nil && a.GetEpoch() < s.epoch {
 		err = game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the seat is at %d", a.GetEpoch(), s.epoch)
 	}
 	if err == nil {
@@ -60,7 +59,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	}
 	t.clock.tellExtension(times)
 	t.events.tellHere(i)
-	if !reattaches && !planted.Is(planted.AutoPlayStays) {
+	if !reattaches {
 		t.clock.returnSeat(i, s)
 	}
 }
@@ -73,10 +72,6 @@ func (ev *events) catchUp(i int, s *seat, after uint64, view []byte) {
 	case after > last:
 		ev.cmd.out.Reply.Code = wirepb.Code_RESUME_INVALID
 		ev.push(i, s, wirepb.Push_SNAPSHOT, last, view)
-	case after < s.stream.dropped && planted.Is(planted.NoSnapshot):
-		for n := s.stream.dropped + 1; n <= last; n++ {
-			ev.push(i, s, wirepb.Push_EVENT, n, s.stream.at(n))
-		}
 	case after < s.stream.dropped:
 		ev.push(i, s, wirepb.Push_SNAPSHOT, last, view)
 	default:

@@ -6,7 +6,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/policy"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -49,8 +48,7 @@ func (r *roster) updateAttendance() {
 // losesNothing reports whether a player can change tables without losing a total, a buy-in or a share of the value carried between hands.
 func (r *roster) losesNothing(s *seat) bool {
 	carries := s.stay.Played && len(r.carryover.carried) > 0
-	noTotal := s.total == 0 || planted.Is(planted.MoveLosesTotal)
-	return noTotal && len(s.data) == 0 && !carries && !s.stay.Heir
+	return s.total == 0 && len(s.data) == 0 && !carries && !s.stay.Heir
 }
 
 // offersMove reports whether the players may move to another table.
@@ -62,7 +60,7 @@ func (t *Table) regroup(m *linkpb.Regroup) {
 		return
 	}
 	now := t.roster.state.GetAttendance()
-	if !now.GetStranded() || now.GetRevision() != m.GetRevision() || planted.Is(planted.LonePlayersStay) {
+	if !now.GetStranded() || now.GetRevision() != m.GetRevision() {
 		return
 	}
 	for i, s := range t.members {

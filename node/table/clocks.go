@@ -3,7 +3,6 @@ package table
 import (
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/policy"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -44,10 +43,6 @@ func (c *clocks) awaited(seat int) (turn, ends uint64) {
 // tookOver applies a TookOver command, at the start of a leader's term. The policy says how much time the seats get back.
 func (c *clocks) tookOver() {
 	if c.policy.Takeover == policy.NothingBack {
-		return
-	}
-	if planted.Is(planted.TimeCarriedOver) {
-		c.cmd.out.changed = true
 		return
 	}
 	giveBack := c.Extend

@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/ending"
@@ -91,8 +90,7 @@ func (t *Table) endHand() {
 	t.offers.reset()
 	t.settleHand(&o)
 	t.next, t.clock.timerDue = o.Result.NextDealer, 0
-	cutShortByPlant := t.clock.Deserted && planted.Is(planted.DesertedCutShort)
-	if t.hand < t.finalHand() && !cutShortByPlant {
+	if t.hand < t.finalHand() {
 		t.phase = tablepb.Phase_BETWEEN
 		t.clock.arm(t.timing.GetIntermissionMs())
 		return

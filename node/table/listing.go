@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
@@ -39,7 +38,7 @@ func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 	if t.Over() || t.Stalled() {
 		return m
 	}
-	m.DrawOffered = t.offers.drawAwaits(i) && !planted.Is(planted.OfferUnmarked)
+	m.DrawOffered = t.offers.drawAwaits(i)
 	own, ends := t.clock.awaited(i)
 	if m.YourTurn, m.Turn = own != 0, append(m.Turn, t.clock.Turn.Seats...); own == 0 {
 		ends = t.clock.Deadline(game.Public)

@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/table/movecodec"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -22,7 +21,7 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	}
 	hash := contentHash(m)
 	switch n := m.GetNumber(); {
-	case n == s.number && n > 0 && (hash == s.hash || planted.Is(planted.ReplyWithoutHash)):
+	case n == s.number && n > 0 && hash == s.hash:
 		return t.cmd.moveReply(n), nil
 	case n == s.number && n > 0:
 		return nil, game.Errorf(wirepb.Code_NUMBER_REUSED, "number %d was another move", n)
@@ -55,9 +54,6 @@ func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 		err = t.clock.switchAuto(i, m)
 	}
 	if err != nil {
-		if planted.Is(planted.RefusalUsesNumber) {
-			s.number, s.hash = m.GetNumber(), hash
-		}
 		return nil, err
 	}
 	s.number, s.hash, s.Timeouts = m.GetNumber(), hash, 0

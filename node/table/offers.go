@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -154,7 +153,7 @@ func (o *offers) playPast(i int) {
 
 // outdate cancels the draw offer after a public step that a timeout or auto-play has made.
 func (o *offers) outdate() {
-	if o.policy.TracksPresence && !planted.Is(planted.OfferOutlasts) {
+	if o.policy.TracksPresence {
 		o.cancel()
 	}
 }

@@ -3,7 +3,6 @@ package table
 import (
 	"teahouse/node/table/policy"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -110,7 +109,7 @@ func (c *clocks) switchAuto(i int, m *tablepb.Move) error {
 	s.switches++
 	s.attend()
 	c.switchTo(i, on, wirepb.AutoPlayChanged_ASKED)
-	s.AutoChosen = on && c.policy.TracksPresence && !planted.Is(planted.ChoiceForgotten)
+	s.AutoChosen = on && c.policy.TracksPresence
 	return nil
 }
 

@@ -7,7 +7,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
 	"teahouse/pkg/game/script"
@@ -242,11 +241,6 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 		t.events.forget()
 	}
 	t.clock.Load(m)
-	if planted.Is(planted.PaceForgotten) {
-		for _, s := range t.seats {
-			s.Pace = 0
-		}
-	}
 	t.opened = t.makeOpened()
 	if t.policy.Sleeps {
 		t.record.pack()

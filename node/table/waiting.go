@@ -6,7 +6,6 @@ import (
 
 	"teahouse/node/table/internal/clock"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -71,7 +70,7 @@ func (r *roster) idles(s *seat) bool {
 	if !r.dealsIn(s) {
 		return true
 	}
-	return !planted.Is(planted.SitInKeepsChair) && r.policy.TracksPresence && r.nextSize() >= int(r.policy.Open.GetMinSeats())
+	return r.policy.TracksPresence && r.nextSize() >= int(r.policy.Open.GetMinSeats())
 }
 
 // awaitPlayers tracks the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers

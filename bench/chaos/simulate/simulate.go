@@ -29,9 +29,7 @@
 // TestWeeksOfCorrespondence plays correspondence matches on the same cluster, and TestPeople checks the outcomes for players that
 // leave, return, stall and block.
 //
-// The simulation must find each deliberate bug (pkg/base/planted), which shows that it can fail:
-//
-//	go test -tags planted ./bench/chaos/simulate
+// The deliberate bugs of deploy/systest/planted show that the simulation can fail.
 //
 // Package bench has the command; tests may import it too.
 //

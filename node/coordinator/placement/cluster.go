@@ -6,8 +6,6 @@ import (
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
-
-	"teahouse/pkg/base/planted"
 )
 
 // Member is a node.
@@ -100,12 +98,6 @@ func (l load) more(o load) int {
 
 // relieves reports whether moving one unit from l to o lowers the weighted sum of squares.
 func (l load) relieves(o load) bool {
-	if planted.Is(planted.NeverRests) {
-		return 2*l.count*o.weight > (2*o.count+1)*l.weight
-	}
-	if planted.Is(planted.StaysUneven) {
-		return false
-	}
 	return (2*l.count-1)*o.weight > (2*o.count+1)*l.weight
 }
 

@@ -4,8 +4,6 @@ import (
 	"maps"
 	"slices"
 	"time"
-
-	"teahouse/pkg/base/planted"
 )
 
 const (
@@ -335,7 +333,7 @@ func (h *Health) Lost(now time.Time, after time.Duration) (lost string) {
 		healthy = healthy || m.Answers
 		left := m.Stopped && m.failed && m.unreachable() && !crashed
 		switch {
-		case m.gone.IsZero() && !left, m.needed && !planted.Is(planted.GivesUpOneMore):
+		case m.gone.IsZero() && !left, m.needed:
 		case m.Draining:
 			return ""
 		case lost == "" && (left || now.Sub(m.gone) >= after):

@@ -3,8 +3,6 @@ package placement
 import (
 	"cmp"
 	"slices"
-
-	"teahouse/pkg/base/planted"
 )
 
 const changingVoters = "updating the coordinator's replicas"
@@ -48,12 +46,10 @@ func (p *planner) vote() Step {
 		if next == "" && dead >= 0 && p.failed(p.Voters[dead]) {
 			next = p.voterOf(p.reserve, stay)
 		}
-		switch {
-		case next != "":
-			stay = append(stay, next)
-		case gone < 0 || !planted.Is(planted.VotesTooFew):
+		if next == "" {
 			return Step{Why: p.lack("a replica of the coordinator")}
 		}
+		stay = append(stay, next)
 	} else if gone < 0 { // one too many: drop an unfit one, then one that shares a zone, else the last
 		slices.SortStableFunc(stay, func(a, b string) int {
 			return cmp.Or(truth(p.fit(b))-truth(p.fit(a)), p.clashes(without(stay, b))-p.clashes(without(stay, a)))

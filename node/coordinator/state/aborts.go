@@ -8,7 +8,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/tables"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 )
@@ -18,7 +17,7 @@ import (
 
 // noteAborters remembers the positions that players have aborted in a queue's mode. The players are still bound to the table.
 func (s *State) noteAborters(mode queueconfig.ModeKey, aborters []*linkpb.Position) {
-	if s.config.Mode(mode) == nil || planted.Is(planted.AbortForgotten) {
+	if s.config.Mode(mode) == nil {
 		return
 	}
 	for _, at := range aborters {

@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/rooms"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -18,7 +17,7 @@ import (
 // inRound reports whether the round of a member's room runs. An open table may run for days, so it counts only while the member has a chair.
 func (s *State) inRound(p *players.Player) bool {
 	t := s.tables.Get(p.Room.Table())
-	if t == nil || !s.env.Allows(versions.OpenRooms) || planted.Is(planted.RemovedInRound) {
+	if t == nil || !s.env.Allows(versions.OpenRooms) {
 		return false
 	}
 	return !t.IsOpen() || p.Table == t.ID
@@ -27,7 +26,7 @@ func (s *State) inRound(p *players.Player) bool {
 // removeAbsent takes a member that has been disconnected for too long out of the room. If that is the host and no connected member can
 // take over, the room is kept for the host. The caller calls Evict.
 func (s *State) removeAbsent(p *players.Player, e *Effects) {
-	if r := p.Room; s.env.Allows(versions.OpenRooms) && !planted.Is(planted.RoomDiesWithHost) {
+	if r := p.Room; s.env.Allows(versions.OpenRooms) {
 		s.rooms.Await(r, p.ID)
 		hosts := r.Host() == p.ID && r.AbsentHost() == 0 && !p.Revoked()
 		if hosts && !r.Has(func(m rooms.Member) bool { return !m.Away && m.Player != p.ID }) {

@@ -12,7 +12,6 @@ import (
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -225,8 +224,8 @@ func (s *State) block(b *coordpb.Block, e *Effects) {
 	id, other := game.PlayerID(b.GetPlayer()), game.PlayerID(b.GetOther())
 	for _, c := range s.challengesOf(id) {
 		switch {
-		case challenges.Seat(c, other) == nil, planted.Is(planted.BlockKeepsChallenge):
-		case challenges.Seat(c, id).Accepted, planted.Is(planted.BlockDeclines):
+		case challenges.Seat(c, other) == nil:
+		case challenges.Seat(c, id).Accepted:
 			s.leaveChallenge(c, id, b.GetUnixMs(), e)
 		default:
 			s.challenges.Hide(id, c)
@@ -341,7 +340,7 @@ var outcomeNotices = map[coordpb.Challenge_Stage]wirepb.ChallengeChanged_Kind{
 
 // closeChallenge ends a waiting challenge without a match, and notifies its players.
 func (s *State) closeChallenge(c *coordpb.Challenge, end challenges.Outcome, e *Effects) {
-	end.Listed = s.env.Allows(versions.Returns) && !planted.Is(planted.OutcomeVanishes)
+	end.Listed = s.env.Allows(versions.Returns)
 	s.notifyChallenge(c, outcomeNotices[end.Stage], end.By, e)
 	s.repin(c, s.challenges.Close(c, end))
 }

@@ -6,7 +6,6 @@ import (
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tables"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -54,7 +53,7 @@ type lost struct {
 
 func lostBy(p *players.Player) lost {
 	l := lost{ticket: p.Lost.Ticket, code: p.Lost.Code}
-	if p.Ticket == 0 && p.Table == 0 && !planted.Is(planted.NoRemovalReason) {
+	if p.Ticket == 0 && p.Table == 0 {
 		l.chair = p.Unseated
 	}
 	return l

@@ -2,7 +2,6 @@ package state
 
 import (
 	"teahouse/node/coordinator/state/internal/players"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/origin"
 	"teahouse/pkg/cluster/versions"
 )
@@ -11,7 +10,7 @@ import (
 
 // networks returns those of an origin's networks whose limits are in force.
 func (s *State) networks(from uint64) []origin.Network {
-	if !s.env.Allows(versions.Returns) || planted.Is(planted.NetworkUnlimited) {
+	if !s.env.Allows(versions.Returns) {
 		return nil
 	}
 	return origin.Networks(from)

@@ -7,7 +7,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/tickets"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -117,9 +116,6 @@ func (s *State) cancel(c *coordpb.Cancel, e *Effects) players.Answer {
 			s.endTicket(t, p.ID, wirepb.Code_OK, e)
 		case s.leadsToOpen(t): // not AT_TABLE, or the client would attach to an open table that does not know the player yet
 			return players.Answer{Code: wirepb.Code_BUSY}
-		case planted.Is(planted.CancelMatched):
-			s.live.Remove(t)
-			p.Ticket = 0
 		default: // the shard has not confirmed the table yet
 			return players.Answer{Code: wirepb.Code_AT_TABLE, Table: t.Item()}
 		}

@@ -6,7 +6,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/rooms"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -91,9 +90,7 @@ func (s *State) Strangers(id game.PlayerID, code uint32) []game.PlayerID {
 
 // OpenRooms returns the rooms of room.list in order, with their complete rules. Its time depends on the listed rooms only.
 func (s *State) OpenRooms() (all []*wirepb.ListedRoom) {
-	open := s.rooms.Open(func(r *rooms.Room) bool {
-		return s.refuseStranger(r) == wirepb.Code_OK && !planted.Is(planted.ListOmitsRooms)
-	})
+	open := s.rooms.Open(func(r *rooms.Room) bool { return s.refuseStranger(r) == wirepb.Code_OK })
 	for _, r := range open[:min(len(open), maxOpenRooms)] {
 		all = append(all, &wirepb.ListedRoom{Code: r.Code(), Host: s.person(r.Host()), Taken: uint32(len(r.Members())), Play: s.config.Show(r.Play())})
 	}

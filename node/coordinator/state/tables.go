@@ -10,7 +10,6 @@ import (
 	"teahouse/node/coordinator/state/internal/tables"
 	"teahouse/node/table/creation"
 	"teahouse/node/table/policy"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
@@ -105,13 +104,6 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) {
 		}
 		notices = s.confirmTable(s.outboxes.Take(id), e)
 	}
-	if planted.Is(planted.UnbindsAnyone) {
-		for _, n := range c.GetPlayers() {
-			if p := s.players.Get(game.PlayerID(n)); p != nil && p.Table != 0 {
-				s.release(s.tables.Get(p.Table), p.ID, e)
-			}
-		}
-	}
 	t := s.tables.Get(id)
 	if t == nil {
 		return
@@ -127,7 +119,7 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) {
 		for _, n := range c.GetPlayers() {
 			if p := s.players.Get(game.PlayerID(n)); p != nil && p.Table == id {
 				s.players.Judge(p, s.config.Queue(t.Mode.Queue), c)
-				if slices.Contains(c.GetAbsent(), n) && !planted.Is(planted.NoMissedResult) {
+				if slices.Contains(c.GetAbsent(), n) {
 					p.MissedResult = c.GetResult()
 				}
 			}

@@ -17,7 +17,6 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/creation"
 	"teahouse/node/table/tablepb"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -253,9 +252,6 @@ func (st *State) takeNumber(id game.TableID, spec *linkpb.CreateTable) (out tabl
 	switch seq := id.Seq(); {
 	case id.Shard() != st.group || uint64(id) != spec.GetTable():
 		return refusal(wirepb.Code_BAD_REQUEST, "table of another shard"), false
-	case seq <= st.created && planted.Is(planted.CreatedAgain) && !st.Has(id): // planted bug: treat a duplicate as new
-	case seq <= st.created && planted.Is(planted.RefusalForgot):
-		return created(false, "", false), false
 	case seq <= st.created:
 		_, was := slices.BinarySearch(st.refused, seq)
 		return created(was, "refused before", false), false

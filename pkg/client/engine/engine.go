@@ -22,7 +22,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -312,8 +311,5 @@ func decode(method string, r *wirepb.Reply, resp proto.Message) error {
 
 // again reports whether the same request should be sent again.
 func again(err error) bool {
-	if planted.Is(planted.GivesUpInDoubt) {
-		return false
-	}
 	return err != nil && !wire.Definite(game.CodeOf(err, wirepb.Code_OK))
 }

@@ -6,7 +6,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -89,9 +88,6 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 // CancelTicket cancels a ticket; see client.Client.Cancel. AT_TABLE means that it had already matched: see Bound.
 func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 	reply := &wirepb.CancelReply{}
-	if ticket == 0 && planted.Is(planted.CancelMissesJoin) {
-		ticket = 1 // planted bug for tests: a ticket that no player has
-	}
 	var joins []*Request
 	if ticket == 0 {
 		joins = e.queue.lane.withdrawJoins()

@@ -3,7 +3,6 @@ package link
 import (
 	"maps"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 )
 
@@ -33,7 +32,7 @@ func (l Leaders) Announced(node string, a *linkpb.Announce) (Leaders, bool) {
 	old := l.routes[a.Group]
 	route := Route{Node: node, Term: a.Term}
 	switch {
-	case a.Term < old.Term && !planted.Is(planted.LowerTerm):
+	case a.Term < old.Term:
 		return l, false
 	case a.Withdrawn && a.Term == old.Term && node != old.Node:
 		return l, false // the node withdraws from a route that it no longer holds

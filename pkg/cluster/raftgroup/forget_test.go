@@ -151,8 +151,9 @@ func testForget(t *testing.T) {
 	}
 }
 
-// votesTwice has a server vote, deletes its replica, adds it again, and reports whether another candidate gets its vote in the same term.
-func votesTwice(t *testing.T) bool {
+// TestOneVoteATerm: across the deletion of its replica, a server has one vote a term.
+func TestOneVoteATerm(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, false, nil)
 	c.startAll(1)
 	c.fill(1, "before", 5)
@@ -183,13 +184,7 @@ func votesTwice(t *testing.T) bool {
 	}, &done, nil); err != nil || !done.Success {
 		t.Fatal(err, done.Success)
 	}
-	return elect(t, others[1], gone, 1, term)
-}
-
-// TestOneVoteATerm: across the deletion of its replica, a server has one vote a term.
-func TestOneVoteATerm(t *testing.T) {
-	t.Parallel()
-	if votesTwice(t) {
+	if elect(t, others[1], gone, 1, term) {
 		t.Error("it votes twice")
 	}
 }

@@ -88,22 +88,16 @@ func until(t testing.TB, what string, ok func() bool) {
 	}
 }
 
-// deposes reports whether breaking the network between the leader and one follower gets the leader replaced.
-func deposes(t *testing.T, kind simnet.Break) (deposed bool) {
-	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
-		term := c.term()
-		c.net.Set(string(nodes[1].id), string(nodes[0].id), simnet.Line{Break: kind})
-		c.play(10*time.Second, nil)
-		deposed = c.term() != term
-	})
-	return deposed
-}
-
 func TestOneRefusedFollowerDeposesNobody(t *testing.T) {
 	for _, kind := range []simnet.Break{simnet.Vanish, simnet.Reject, simnet.Reset} {
-		if deposes(t, kind) {
-			t.Errorf("break %d: a leader whom the third voter hears is replaced", kind)
-		}
+		simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+			term := c.term()
+			c.net.Set(string(nodes[1].id), string(nodes[0].id), simnet.Line{Break: kind})
+			c.play(10*time.Second, nil)
+			if c.term() != term {
+				t.Errorf("break %d: a leader whom the third voter hears is replaced", kind)
+			}
+		})
 	}
 }
 
@@ -147,12 +141,12 @@ func TestDeadLeader(t *testing.T) {
 	})
 }
 
-// greyRuns is the number of seeds that grey runs. Packet loss is random, so only totals are meaningful.
-const greyRuns = 4
-
-// grey drops a third of the leader's packets for 30 s. As a real node would, that replica reclaims leadership whenever it is Steady.
-func grey(t *testing.T) (terms uint64, asked int) {
-	for seed := range uint64(greyRuns) {
+// A third of the leader's packets are lost for 30 s. As a real node would, that replica reclaims leadership whenever it is Steady.
+func TestGreyLeader(t *testing.T) {
+	t.Parallel()
+	const runs = 4 // packet loss is random, so only totals are meaningful
+	var terms, asked uint64
+	for seed := range uint64(runs) {
 		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
 			term, grey, looks := c.term(), nodes[0], 0
 			c.around(grey, simnet.Line{Loss: 0.35})
@@ -170,13 +164,11 @@ func grey(t *testing.T) (terms uint64, asked int) {
 			terms += c.term() - term
 		})
 	}
-	return terms, asked
-}
-
-func TestGreyLeader(t *testing.T) {
-	t.Parallel()
-	if terms, asked := grey(t); terms > 3*greyRuns || asked > 3*greyRuns {
-		t.Errorf("%d terms in %d runs, and it has asked %d times", terms, greyRuns, asked)
+	if terms > 3*runs {
+		t.Errorf("%d terms in %d runs", terms, runs)
+	}
+	if asked > 3*runs {
+		t.Errorf("it has asked to lead %d times in %d runs", asked, runs)
 	}
 }
 

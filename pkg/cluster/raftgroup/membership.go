@@ -9,7 +9,6 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
@@ -138,7 +137,7 @@ func NextChange(self ServerID, st Status, want []Member) Change {
 			}
 		}
 	}
-	spare := len(st.voters()) > voters || planted.Is(planted.DropsFirst)
+	spare := len(st.voters()) > voters
 	if spare || len(ready) > 0 {
 		steps = append(steps, dead...)
 	}
@@ -194,7 +193,7 @@ func (s Status) safe(self ServerID, c Change) bool {
 	if c.Kind == PromoteMember {
 		after = append(after, c.Server)
 	}
-	return s.majority(self, before) && s.majority(self, after) || planted.Is(planted.ChangesBlind)
+	return s.majority(self, before) && s.majority(self, after)
 }
 
 // answers returns the fields Matched and Silent of a leader's Status.

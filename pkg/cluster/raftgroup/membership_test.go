@@ -97,6 +97,7 @@ func TestSteps(t *testing.T) {
 		{"grow", "A", "ABC", "", "add B, add C, promote B, promote C, none"},
 		{"shrink", "ABC", "C", "", "move the leadership to C, drop A, drop B, none"},
 		{"shrink without a majority to spare", "ABC", "AC", "C", "wait: this change would lose the quorum: drop B"},
+		{"one of a bare majority leaves", "ABCDE", "ACDE", "DE", "wait: this change would lose the quorum: drop B"},
 		{"no wanted voter can lead", "AB", "B", "B", "wait: no wanted voter can lead instead of the leader"},
 		{"a majority only with the leader", "ABC", "BC", "C", "move the leadership to B, wait: this change would lose the quorum: drop A"},
 		{"roles are swapped", "ABc", "AbC", "", "promote C, demote B, none"},

@@ -6,7 +6,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"teahouse/pkg/base/phase"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
@@ -125,5 +124,5 @@ func (g *Group) Steady() bool {
 			steady++
 		}
 	}
-	return planted.Is(planted.NoDamping) || voting && steady > (len(others)+1)/2
+	return voting && steady > (len(others)+1)/2
 }

@@ -46,14 +46,14 @@ func audited(t *testing.T, n uint64, rules string, distort func(game.Event)) (hi
 	return hidden
 }
 
-// No message shows a seat a tile that it may not know. With -tags leak, the test instead expects to find the deliberate leak.
+// No message shows a seat a tile that it may not know.
 func TestNoHiddenTile(t *testing.T) {
 	for name, rules := range ruleSets {
 		t.Run(name, func(t *testing.T) {
 			for n := range uint64(4) {
 				hidden := audited(t, n, rules, func(game.Event) {})
-				if (hidden > 0) != tablegame.LeakDraws {
-					t.Errorf("seed %d: seats saw %d tiles that they may not know; built with the leak: %v", n, hidden, tablegame.LeakDraws)
+				if hidden > 0 {
+					t.Errorf("seed %d: seats saw %d tiles that they may not know", n, hidden)
 				}
 			}
 		})

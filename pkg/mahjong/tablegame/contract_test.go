@@ -30,17 +30,9 @@ func contract() gametest.Config {
 	return cfg
 }
 
-// TestContract runs the suite that every game runs. With -tags leak, the suite's secrecy check must find the leak.
+// TestContract runs the suite that every game runs.
 func TestContract(t *testing.T) {
 	g, cfg := newGame(t, tablegame.Config{}), contract()
-	if tablegame.LeakDraws {
-		for _, p := range gametest.Promises() {
-			if err := p.Check(g, cfg); (err != nil) != (p.Name == "secrets") {
-				t.Errorf("%s: %v", p.Name, err)
-			}
-		}
-		return
-	}
 	var mu sync.Mutex
 	met := make(map[string]bool)
 	cfg.Event = func(payload []byte) {

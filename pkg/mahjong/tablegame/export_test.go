@@ -7,9 +7,6 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// LeakDraws reports whether the leak is built in.
-const LeakDraws = leakDraws
-
 // EncodeEvent encodes an event for a viewer with the generated protobuf code. It returns nil if the viewer gets no event.
 func EncodeEvent(e mahjong.Event, viewer, wall int) []byte {
 	seen := e.For(viewer)

@@ -139,7 +139,7 @@ func (h *hand) project(e *mahjong.Event, seats [][]byte) game.Event {
 		// A command draws no further tile after this one, so the current wall size is the one after this draw.
 		wall = h.played.Wall()
 	}
-	if own, others, ok := quickEvent(e, wall); ok && !leakDraws {
+	if own, others, ok := quickEvent(e, wall); ok {
 		for seat := range seats {
 			seats[seat] = others
 		}
@@ -157,7 +157,7 @@ func (h *hand) project(e *mahjong.Event, seats [][]byte) game.Event {
 		}
 		return game.Event{Seats: seats, Public: payload}
 	}
-	if e.Kind == mahjong.EventGang || e.Kind == mahjong.EventDraw && !leakDraws {
+	if e.Kind == mahjong.EventGang || e.Kind == mahjong.EventDraw {
 		// All other seats get the spectator's event.
 		payload := marshal(encodeEvent(e.For(mahjong.Spectator), wall))
 		for seat := range seats {
@@ -167,11 +167,7 @@ func (h *hand) project(e *mahjong.Event, seats [][]byte) game.Event {
 		return game.Event{Seats: seats, Public: payload}
 	}
 	for seat := range seats {
-		seen := e.For(seat)
-		if leakDraws && e.Kind == mahjong.EventDraw {
-			seen = e
-		}
-		if seen != nil {
+		if seen := e.For(seat); seen != nil {
 			seats[seat] = marshal(encodeEvent(seen, wall))
 		}
 	}

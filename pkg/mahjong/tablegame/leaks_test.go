@@ -50,11 +50,8 @@ func (h leakyHand) View(viewer int) []byte {
 }
 
 // The contract suite detects views that leak hidden tiles or tile IDs: in its secrecy check, or in its public-view check if only
-// spectators get the leak. With -tags leak every case would be detected anyway, so the test is skipped.
+// spectators get the leak.
 func TestLeaksAreFound(t *testing.T) {
-	if tablegame.LeakDraws {
-		t.Skip("built with a leak of its own")
-	}
 	another := func(viewer int) int { return (viewer + 1) % mahjong.Seats }
 	for name, c := range map[string]struct {
 		promise string

@@ -12,9 +12,6 @@ import (
 
 // The hand-written encoders produce the same bytes as the generated protobuf code.
 func TestQuickBytes(t *testing.T) {
-	if tablegame.LeakDraws {
-		t.Skip("built with a leak of its own")
-	}
 	var told []mahjong.Event
 	g := newGame(t, tablegame.Config{Observe: func(e mahjong.Event) { told = append(told, e) }})
 	kinds := make(map[mahjong.EventKind]int)

@@ -8,7 +8,6 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
@@ -76,9 +75,6 @@ func (w *Watch) findSuccessor(s transport.Survey) {
 // hears reports whether the leader confirms now that it leads. Earlier messages do not count, because a leader that has just
 // died was also heard recently. A broken link counts as no at once, and silence does once it has lasted for Timings.doubt.
 func (w *Watch) hears(leader transport.ServerID) bool {
-	if planted.Is(planted.RejectDeposes) {
-		return false
-	}
 	t := w.replica.Timings()
 	err := w.d.net.Peer(leader).Leading(w.group, max(t.Survey, t.doubt()-w.silence()), w.replica.Done())
 	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // a timeout with little silence means that heartbeats still arrive, or that this process was paused

@@ -13,7 +13,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"teahouse/pkg/base/durable"
-	"teahouse/pkg/base/planted"
 )
 
 // Tombstones. A server that has deleted its replica may be added to the group again, and could then vote for a candidate that
@@ -156,9 +155,6 @@ func (d *Disk) deleteSnapshots(l *Log, t Tombstone) error {
 		return err
 	}
 	t.deleting = false
-	if planted.Is(planted.VoteForgotten) {
-		return l.s.write(func(b batch) error { return b.DeleteRange(stableKey(l.id, nil), stableKey(l.id+1, nil), nil) })
-	}
 	return l.Set([]byte(tombstoneKey), t.encode())
 }
 

@@ -15,7 +15,6 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/peer"
 )
 
@@ -207,7 +206,7 @@ func (c *conn) read() (frame, error) {
 			c.scratch = f.body
 		}
 	}
-	if f.kind&responseBit == 0 && size > c.br.Buffered() && !planted.Is(planted.ClosedInTransfer) {
+	if f.kind&responseBit == 0 && size > c.br.Buffered() {
 		return f, c.readLong(f.body)
 	}
 	_, err = io.ReadFull(c.br, f.body)

@@ -5,8 +5,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"teahouse/pkg/base/planted"
 )
 
 // clock counts the time for which this process has been running, without pauses. A peer's silence is measured by it, because
@@ -24,11 +22,7 @@ type clock struct {
 func (c *clock) now() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	now := c.ran + min(time.Since(c.ticked), c.every)
-	if planted.Is(planted.WallClock) {
-		return now - planted.SetBack()
-	}
-	return now
+	return c.ran + min(time.Since(c.ticked), c.every)
 }
 
 // tick advances the clock by passed, or by grace if the tick is late. The next tick is due within every.

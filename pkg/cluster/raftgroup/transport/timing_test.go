@@ -28,8 +28,8 @@ func piped(t *testing.T, line func(net.Conn) net.Conn) (*link, *conn) {
 	return l, receiver
 }
 
-// silenceInTransfer returns the longest silence of a link that takes 40 s for one frame.
-func silenceInTransfer(t *testing.T) (longest time.Duration) {
+// A link that takes 40 s for one frame is not silent meanwhile.
+func TestLongFrameIsNoSilence(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, receiver := piped(t, func(c net.Conn) net.Conn { return trickle{c} })
 		go func() {
@@ -40,6 +40,7 @@ func silenceInTransfer(t *testing.T) (longest time.Duration) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		var longest time.Duration
 		for len(c.done) == 0 {
 			time.Sleep(progressEvery)
 			l.clock.tick(progressEvery, progressEvery)
@@ -48,14 +49,10 @@ func silenceInTransfer(t *testing.T) (longest time.Duration) {
 		if err := <-c.done; err != nil {
 			t.Error(err)
 		}
+		if longest > 3*progressEvery {
+			t.Errorf("silent for %v", longest)
+		}
 	})
-	return longest
-}
-
-func TestLongFrameIsNoSilence(t *testing.T) {
-	if longest := silenceInTransfer(t); longest > 3*progressEvery {
-		t.Errorf("silent for %v", longest)
-	}
 }
 
 // The window keeps the network busy with little queueing, as the bandwidth changes and for any number of groups catching up.

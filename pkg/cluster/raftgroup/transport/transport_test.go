@@ -156,8 +156,8 @@ func TestGarbage(t *testing.T) {
 	})
 }
 
-// closesStuckLink reports whether the transport replaces a link on which an append is stuck. It calls meanwhile during the stall.
-func closesStuckLink(t *testing.T, meanwhile func()) (closed bool) {
+// Small requests bypass a stuck bulk link over the control link, but only for a while. The stuck link is then closed and redialed.
+func TestControlLink(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
 		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
@@ -177,18 +177,12 @@ func closesStuckLink(t *testing.T, meanwhile func()) (closed bool) {
 		if a.runs(timeout); beat() == nil {
 			t.Error("heartbeats keep a leader in place whose entries do not arrive")
 		}
-		meanwhile()
 		a.runs(4 * timeout)
-		closed = len(appended) == 1 && a.Counters().SilentLinks == 1 && beat() == nil
+		closed := len(appended) == 1 && a.Counters().SilentLinks == 1 && beat() == nil
+		if !closed {
+			t.Error("a dead link stays")
+		}
 	})
-	return closed
-}
-
-// Small requests bypass a stuck bulk link over the control link, but only for a while. The stuck link is then closed and redialed.
-func TestControlLink(t *testing.T) {
-	if !closesStuckLink(t, func() {}) {
-		t.Error("a dead link stays")
-	}
 }
 
 func always() bool { return true }

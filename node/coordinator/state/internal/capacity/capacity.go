@@ -11,7 +11,6 @@ import (
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/outbox"
 	"teahouse/node/coordinator/state/internal/topology"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/ring"
 	"teahouse/pkg/game"
 )
@@ -51,7 +50,7 @@ type Planner struct {
 // Accepts reports whether a shard is open and responsive. New tables go to other shards while it is stalled, or its oldest outbox
 // item has had no answer for too long.
 func (p *Planner) Accepts(id game.GroupID, now uint64) bool {
-	open := p.Topology.Shard(id).State() == coordpb.Shard_OPEN || planted.Is(planted.ServesRetiring)
+	open := p.Topology.Shard(id).State() == coordpb.Shard_OPEN
 	return open && !p.Outboxes.Of(id).Stuck(now) && !p.Topology.Stalled(id)
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/env"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -32,7 +31,7 @@ func (r *Registry) Resume(m *coordpb.Resume) (*Player, game.Code) {
 		return nil, wirepb.Code_TOKEN_INVALID
 	}
 	byPassword := m.GetName() != "" && m.GetFamily() == 0
-	if !byPassword && r.revocations.End(uint64(id), m.GetFamily()) && !planted.Is(planted.EndedResumes) {
+	if !byPassword && r.revocations.End(uint64(id), m.GetFamily()) {
 		return nil, wirepb.Code_LOGGED_OUT
 	}
 	p := r.Get(id)
@@ -167,7 +166,7 @@ func (r *Registry) Decide(c Numbered, hash [32]byte, run func(*Player) Answer) A
 		return Answer{Code: code}
 	case number == 0:
 		return Answer{Code: wirepb.Code_BAD_REQUEST}
-	case p.Undecided(number) || planted.Is(planted.PairForgotten):
+	case p.Undecided(number):
 		answer := run(p)
 		if answer.Code != wirepb.Code_BUSY {
 			p.last = &decision{number, hash, answer}

@@ -10,7 +10,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/table/policy"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -281,7 +280,7 @@ func (r *Room) PlanNext(last *coordpb.Lineup, teams []uint32) {
 	chosen := !r.rotates && r.Has(func(m Member) bool { return m.Seat != 0 })
 	r.next = &coordpb.Lineup{Table: last.Table}
 	r.next.Players, r.next.Dealer = policy.NextRound(last.Players, teams, last.Dealer, chosen)
-	if last.Aborted && !planted.Is(planted.AbortPassesOn) {
+	if last.Aborted {
 		r.next.Players, r.next.Dealer = last.Players, last.Dealer
 	}
 	for _, m := range r.members {

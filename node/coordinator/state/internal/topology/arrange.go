@@ -5,7 +5,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/placement"
-	"teahouse/pkg/base/planted"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
@@ -65,8 +64,7 @@ func (t *Topology) scales(settings *coordpb.Settings) bool {
 
 // Arrange applies one step of the planner. A step that was planned for another member list is refused, so a late one undoes nothing.
 func (t *Topology) Arrange(a *coordpb.Arrange, settings *coordpb.Settings, load Load) game.Code {
-	late := a.GetMembers() != t.members.GetNumber() && !planted.Is(planted.TakesLateSteps)
-	if !t.scales(settings) || late {
+	if !t.scales(settings) || a.GetMembers() != t.members.GetNumber() {
 		return wirepb.Code_UNAVAILABLE
 	}
 	if !t.validStep(a, load) {

@@ -1,5 +1,0 @@
-//go:build !leak
-
-package tablegame
-
-const leakDraws = false
