@@ -28,7 +28,7 @@ jobs:
           - quick slow
           - lint compatible
           - race
-          - fuzz disks planted
+          - fuzz disks
           - systems
           - browser
           - shipped csharp smoke containers machines
@@ -60,7 +60,7 @@ jobs:
       fail-fast: false
       matrix:
         # A number shortens a check to fit the time limit.
-        check: [simulate, liveness, properties, term, scale, crowd, wide, figures 2, ceiling 100000, sleeping, aged, lobby, lossy, doors, browser 2, flakes 6, volume, race 2, fuzz 2, release]
+        check: [simulate, planted, liveness, properties, term, scale, crowd, wide, figures 2, ceiling 100000, sleeping, aged, lobby, lossy, doors, browser 2, flakes 6, volume, race 2, fuzz 2, release]
     runs-on: ubuntu-latest
     timeout-minutes: 240
     container: *container
