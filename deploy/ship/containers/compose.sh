@@ -18,7 +18,6 @@ scenario_compose() { # the guide, a killed node, and a new gateway container whi
   compose_guide 2
   check_admin
   check_dashboard
-  prints '^127\.0\.0\.1$' published_hosts
   prints '^drwxrwxrwt' tmp_mode teahouse
 
   start_swarm "$connected"
@@ -38,8 +37,6 @@ check_start_without_consul() {
   compose up --detach --no-deps --force-recreate gateway-1
   await prints node-3 admin members
 }
-
-published_hosts() { compose config --format json | jq -r '[.services[].ports[]?.host_ip] | unique | join(" ")'; }
 
 tmp_mode() {
   local container

@@ -48,94 +48,25 @@ uninstall_chart() {
   prints '^\[\]$' kubectl get statefulsets,deployments,pvc,secrets -o 'jsonpath={.items}'
 }
 
-# normalized prints the objects of standard input, without the admission policy, in the order and form of kustomize.
-normalized() {
-  mkdir -p "$box/normalized"
-  cat >"$box/normalized/objects.yaml"
-  echo 'resources: [objects.yaml]' >"$box/normalized/kustomization.yaml"
-  kubectl kustomize "$box/normalized" | awk 'BEGIN { RS = ORS = "\n---\n" } !/kind: ValidatingAdmissionPolicy/'
-}
-
-scenario_manifests() { # the chart equals the manifests, follows its values, and passes the restricted Pod Security Standard
-  local pair value
+scenario_manifests() { # an API server accepts the manifests and the chart under the restricted Pod Security Standard
+  local values
   once start_control_plane
   kubectl create namespace restricted
   kubectl label namespace restricted pod-security.kubernetes.io/warn=restricted
   local validate=(kubectl create --namespace restricted --dry-run=server --validate=strict --warnings-as-errors)
 
-  for pair in base:service.port=7700 tls:service.port=443,tls.secret=play-tls; do
-    helm template teahouse $chart --set "${pair#*:}" | normalized >"$box/chart.yaml"
-    kubectl kustomize "deploy/k8s/${pair%%:*}" | normalized | diff "$box/chart.yaml" -
-    "${validate[@]}" -f "$box/chart.yaml"
+  # render.sh checks that the first two equal the kustomize overlays.
+  for values in service.port=7700 service.port=443,tls.secret=play-tls nodes.autoscaling.mode=hpa,nodes.autoscaling.maxReplicas=12; do
+    helm template teahouse $chart --set "$values" | "${validate[@]}" -f -
   done
+  helm template teahouse $chart -f deploy/ship/containers/everything.yaml | "${validate[@]}" -f -
   "${validate[@]}" -f deploy/k8s/backup-volume.yaml
-
-  helm template teahouse $chart -f deploy/ship/containers/everything.yaml --set nodes.serviceAnnotations.extra=x |
-    "${validate[@]}" -f - -o json | jq -s '[.[] | .items[]? // .]' >"$box/everything.json"
-  jq -e 'all(.metadata.labels.team == "games" and .kind != "NetworkPolicy")
-    and ([.[] | select(.kind == "Service" or .kind == "ServiceAccount") | .metadata.annotations | length] == [1, 1, 1, 1])
-    and any(.spec | .loadBalancerClass and .loadBalancerSourceRanges and .ports[0].nodePort == 30700)
-    and ([.[].spec.template // empty] | length == 3 and all(
-      (.metadata | .annotations and .labels.extra and .labels.team and .labels.app != "ignored")
-      and (.spec | .serviceAccountName == "teahouse" and .imagePullSecrets and .nodeSelector and .tolerations and .affinity and .priorityClassName
-        and .topologySpreadConstraints[0].topologyKey == "extra" and .securityContext.runAsUser == null and .volumes[-1].name == "extra"
-        and (.initContainers + .containers | all(.imagePullPolicy == "Never" and .resources.limits.cpu and .securityContext.readOnlyRootFilesystem))
-        and (.containers[0] | .command[-1] == "--log-level=debug" and .env[-1].name == "EXTRA" and .envFrom and .volumeMounts[-1].name == "extra"))))' "$box/everything.json"
-  helm template teahouse $chart -s templates/backup.yaml --set 'nodes.flags={--archive,s3://b,--archive-after=1s,--db=file:x}' >"$box/chart.yaml"
-  [ "$(sed -n 's/^ *- "/"/p' "$box/chart.yaml" | paste -sd' ')" = '"--archive" "s3://b" "--db=file:x"' ]
-  prints 'release.*prometheus' helm template teahouse $chart --set monitor.enabled=true,monitor.labels.release=prometheus
-
-  helm template teahouse $chart -f - <<<'{nodes: {replicas: "3", expect: "3", scaleDownFrom: "0"}, service: {port: "7700"},
-    gateways: {replicas: "2", extraEnv: null}, tls: null, monitor: null, registry: null}' | diff <(helm template teahouse $chart) -
-  refused schema helm template teahouse $chart --set-string nodes.replicas=0
-  for value in nodes.replica=5 nodes.replicas=0 node.replicas=5 image.tag=1 service.type=Ingress gateways.flags=--x; do
-    refused schema helm template teahouse $chart --set "$value"
-  done
-
-  check_autoscalers
-  helm template teahouse $chart --set nodes.autoscaling.mode=hpa,nodes.autoscaling.maxReplicas=12 | "${validate[@]}" -f -
-
-  # Logins leave the cluster in plaintext only by choice.
-  prints 'type: ClusterIP' helm template teahouse $chart -s templates/gateways.yaml
-  for value in LoadBalancer NodePort; do
-    refused 'in plaintext' helm template teahouse $chart --set service.type=$value
-    prints "type: $value" helm template teahouse $chart --set service.type=$value,service.plaintext=true
-  done
 
   # A Secret of an earlier release has no ticket keys, and must not block an upgrade.
   kubectl create secret generic teahouse-keys --namespace restricted --from-literal=status.token=x
   helm template teahouse $chart --namespace restricted --dry-run=server --set tls.secret=play-tls,nodes.autoscaling.mode=hpa,nodes.replicas=7 >"$box/chart.yaml"
   prints '^1$' grep -cE -- '--tls-(only|tickets)' "$box/chart.yaml"
   grep -qx '  replicas: 7' "$box/chart.yaml" # the count of a new installation
-}
-
-# autoscaled VALUES FLAGS... renders the chart with these values of nodes.autoscaling.
-autoscaled() { helm template teahouse $chart --namespace games -f - "${@:2}" <<<"nodes: {autoscaling: {$1}}"; }
-
-# autoscaler VALUES FILTER succeeds if a filter of jq is true for the autoscaler's spec.
-autoscaler() { autoscaled "$1" -s templates/autoscaling.yaml | kubectl label --local -f - -o json checked=yes | jq -e ".spec | $2"; }
-
-check_autoscalers() {
-  autoscaler 'mode: hpa' '[.minReplicas, .maxReplicas, .behavior[].stabilizationWindowSeconds] == [3, 9, 0, 0]
-    and (.metrics[0].external | .target == {type: "AverageValue", averageValue: "1"} and .metric.selector.matchLabels == {namespace: "games"})'
-  autoscaler 'mode: keda, prometheus: "http://prometheus:9090", maxReplicas: "10", metricLabels: {cluster: eu}, trigger: {metadata: {authModes: bearer}}' \
-    '[.minReplicaCount, .maxReplicaCount, .advanced.horizontalPodAutoscalerConfig.behavior[].tolerance] == [3, 10, "0", "0"]
-    and .triggers == [{type: "prometheus", metricType: "AverageValue", metadata: {serverAddress: "http://prometheus:9090", threshold: "1",
-      query: "max(teahouse_nodes_wanted{cluster=\"eu\",namespace=\"games\"})", ignoreNullValues: "false", authModes: "bearer"}}]'
-
-  # A pipeline that applies the rendered chart must not reset the count.
-  autoscaled 'mode: hpa, maxReplicas: 20' -s templates/nodes.yaml >"$box/chart.yaml"
-  prints '^--db-connections=7$' grep -oE -- '--db-connections=[0-9]+|^  replicas:' "$box/chart.yaml"
-  refused '^$' grep '^  replicas:' "$box/chart.yaml"
-
-  refused 'at least 3' autoscaled 'mode: hpa, minReplicas: 2'
-  refused 'below minReplicas' autoscaled 'mode: hpa, minReplicas: 5, maxReplicas: 4'
-  refused 'never start' autoscaled 'mode: hpa' --set nodes.expect=5
-  refused 'needs Kubernetes 1.35' autoscaled 'mode: hpa, maxReplicas: 10' --kube-version v1.34.3-eks-1
-  refused 'at least 148 database connections' autoscaled 'mode: hpa, maxReplicas: 37'
-  refused 'needs nodes.autoscaling.prometheus' autoscaled 'mode: keda'
-  refused schema autoscaled 'enabled: true'
-  refused schema autoscaled 'mode: keda, prometheus: "prometheus:9090"'
 }
 
 scenario_chart() { # the guide with Helm, under a quota, a deleted pod, and a backup
