@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/alexedwards/argon2id"
@@ -320,16 +321,15 @@ func TestHashesTakeTurns(t *testing.T) {
 }
 
 // Concurrent registrations of one name give it to only one player.
-func TestOneNameAtOnce(t *testing.T) {
+func TestOneNameAtOnce(t *testing.T) { synctest.Test(t, testOneNameAtOnce) }
+
+func testOneNameAtOnce(t *testing.T) {
 	w := newWorld(t)
 	var all sync.WaitGroup
 	for i := range 1000 {
 		all.Go(func() {
 			want := &wirepb.RegisterRequest{Name: "Ann", Password: strings.Repeat("p", minPassword+i%2)}
-			code := wirepb.Code_BUSY // BUSY occurs if this goroutine is not scheduled within home.MaxWait; retry as a client does
-			for try := 0; code == wirepb.Code_BUSY && try < 10; try++ {
-				code = w.call("auth.register", nil, uint64(i+1), want, nil)
-			}
+			code := w.call("auth.register", nil, uint64(i+1), want, nil)
 			if code != wirepb.Code_OK && code != wirepb.Code_NAME_TAKEN && code != wirepb.Code_TOO_OFTEN {
 				t.Error(code)
 			}

@@ -4,12 +4,15 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"teahouse/pkg/wire/wirepb"
 )
 
 // Of a thousand concurrent logins with the same recovery code, exactly one succeeds.
-func TestOneWinner(t *testing.T) {
+func TestOneWinner(t *testing.T) { synctest.Test(t, testOneWinner) }
+
+func testOneWinner(t *testing.T) {
 	const many = 1000
 	w := newWorld(t)
 	ann := w.enter("auth.register", register("Ann"), 1)
