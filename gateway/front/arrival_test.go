@@ -322,22 +322,25 @@ func TestHalfHandshakes(t *testing.T) {
 	}
 }
 
-func TestHandshakesEnd(t *testing.T) {
+func TestHandshakesEnd(t *testing.T) { synctest.Test(t, testHandshakesEnd) }
+
+func testHandshakesEnd(t *testing.T) {
 	server, client := credentials(t)
-	d, addr := echo(t, Config{TLS: server, Handshake: 200 * time.Millisecond})
-	half := dialFrom(t, "127.0.0.1", addr)
-	half.Write([]byte("\x16\x03\x01\x3f\x00\x01"))
+	client.InsecureSkipVerify = true // the certificate is not yet valid on synctest's clock
+	d, connect := pipeDoor(t, Config{TLS: server, MaxConns: 10, Handshake: time.Second})
+	half := connect("\x16\x03\x01\x3f\x00\x01")
 	if got, err := io.ReadAll(half); err != nil || len(got) == 0 || got[0] != 0x15 {
 		t.Errorf("half a handshake ends with %q, %v", got, err)
 	}
-	silent := tls.Client(dialFrom(t, "127.0.0.1", addr), client)
-	for silent.Handshake() != nil { // on a slow machine the handshake may time out, so retry
-		silent = tls.Client(dialFrom(t, "127.0.0.1", addr), client)
+	silent := tls.Client(connect(""), client)
+	if err := silent.Handshake(); err != nil {
+		t.Fatal(err)
 	}
 	if got, err := io.ReadAll(silent); err != nil || len(got) > 0 {
 		t.Errorf("who says nothing inside is told %q, %v", got, err)
 	}
-	if s := d.Stats(); s.Silent < 2 || s.Handshakes < 1 {
+	synctest.Wait()
+	if s := d.Stats(); s.Silent != 2 || s.Handshakes != 1 {
 		t.Errorf("%+v", s)
 	}
 }

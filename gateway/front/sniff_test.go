@@ -152,7 +152,7 @@ func TestPlainConnectionsStayThemselves(t *testing.T) {
 
 // A client with an unsupported protocol gets an error in that protocol.
 func TestMistakesAreAnswered(t *testing.T) {
-	d, addr, _ := open(t, Config{MaxConns: 10, Handshake: 50 * time.Millisecond})
+	d, addr, _ := open(t, Config{MaxConns: 10, Handshake: time.Minute})
 	for text, want := range map[string]string{
 		"GET / HTTP/1.1\r\n\r\n":           "HTTP/1.1 400 Bad Request\r\n",
 		"PROXY TCP4 1.2.3.4 1.2.3.4 1 2\n": "PROXY protocol",

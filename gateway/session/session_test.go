@@ -328,19 +328,19 @@ func TestDrainSaysGoodbye(t *testing.T) {
 	c := d.client().login(9, 4)
 	silent := d.client().hello() // this client never closes its connection, so the gateway has to
 	drained := make(chan struct{})
+	ctx, cancel := context.WithCancel(t.Context())
 	go func() {
 		defer close(drained)
-		ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
-		defer cancel()
 		d.hub.Drain(ctx)
 	}()
 	c.bye(wirepb.Code_SHUTTING_DOWN, true)
 	c.conn.Close()
+	silent.bye(wirepb.Code_SHUTTING_DOWN, true)
+	cancel()
 	receive(t, drained)
 	if d.hub.Len() != 0 {
 		t.Fatal("a session is still there")
 	}
-	silent.bye(wirepb.Code_SHUTTING_DOWN, true)
 	d.client().bye(wirepb.Code_SHUTTING_DOWN, true)
 }
 

@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/peer/peertest"
+	"teahouse/pkg/cluster/simnet"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
@@ -57,6 +58,11 @@ func startNode(t *testing.T, name, addr string) *fakeNode {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return startNodeOn(t, name, ln)
+}
+
+func startNodeOn(t *testing.T, name string, ln net.Listener) *fakeNode {
+	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	n := &fakeNode{
 		t: t, name: name, addr: ln.Addr().String(), stop: cancel, done: make(chan struct{}),
@@ -200,6 +206,22 @@ func newRig(t *testing.T, change func(*Config)) *rig {
 	})
 	t.Cleanup(r.stop)
 	return r
+}
+
+// newSimulatedRig returns a rig and a node on a simulated network, for a synctest bubble.
+func newSimulatedRig(t *testing.T) (*rig, *fakeNode) {
+	t.Helper()
+	network := simnet.New(1)
+	ln, err := network.Start("a").Listen("127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	claim := peer.Identity{Cluster: peertest.Cluster, Role: peer.RoleGateway, Name: "gateway-1"}
+	transport, err := peer.New(peer.Config{Claim: claim, Connect: network.Start(claim.Name).Dial})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return newRig(t, func(c *Config) { c.Link.Transport = transport }), startNodeOn(t, "a", ln)
 }
 
 // call starts a call to a table of the shard, and returns the channel for its answer.

@@ -3,6 +3,7 @@ package upstream
 import (
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/pkg/cluster/link"
@@ -160,9 +161,10 @@ func TestDoubtStays(t *testing.T) {
 }
 
 // An attempt that was answered with NOT_LEADER had no effect.
-func TestNotLeaderLeavesNoDoubt(t *testing.T) {
-	r := newRig(t, func(c *Config) { c.Timeout = 200 * time.Millisecond })
-	a := startNode(t, "a", "127.0.0.1:0")
+func TestNotLeaderLeavesNoDoubt(t *testing.T) { synctest.Test(t, testNotLeaderLeavesNoDoubt) }
+
+func testNotLeaderLeavesNoDoubt(t *testing.T) {
+	r, a := newSimulatedRig(t)
 	r.reg.show(a)
 	announce(t, a.link(), 1, 4)
 	receive(t, r.sink.led)
@@ -212,11 +214,12 @@ func TestRemadeLinkIsLedAgain(t *testing.T) {
 	expect(t, answer, wirepb.Code_OK, "here")
 }
 
-func TestTimeIsUp(t *testing.T) {
-	r := newRig(t, func(c *Config) { c.Timeout = 50 * time.Millisecond })
+func TestTimeIsUp(t *testing.T) { synctest.Test(t, testTimeIsUp) }
+
+func testTimeIsUp(t *testing.T) {
+	r, a := newSimulatedRig(t)
 	never := r.scoped(wirepb.Scope_CLUSTER, "parked")
 	expect(t, never, wirepb.Code_NOT_SENT, "")
-	a := startNode(t, "a", "127.0.0.1:0")
 	r.reg.show(a)
 	announce(t, a.link(), 1, 4)
 	receive(t, r.sink.led)
