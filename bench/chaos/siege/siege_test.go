@@ -1,6 +1,7 @@
 package siege
 
 import (
+	"context"
 	"encoding/json"
 	"maps"
 	"net"
@@ -62,19 +63,15 @@ func TestCarelessDoors(t *testing.T) {
 				t.Fatal(err)
 			}
 			trials[0].from = "127.0.0.1"
-			var r Result
-			// On a busy machine a short timeout may expire before any attacker is admitted, so retry with longer ones.
-			for patience := 500 * time.Millisecond; !strings.Contains(strings.Join(r.Broken, "; "), want); patience *= 2 {
-				if patience > time.Minute {
-					t.Fatalf("%+v; want %q", r, want)
-				}
-				cfg, err := Config{Least: time.Millisecond, Patience: patience, Size: 2}.withDefaults()
-				if err != nil {
-					t.Fatal(err)
-				}
-				if r, err = new(field).try(t.Context(), cfg, trials[0], careless(t), nil); err != nil {
-					t.Fatal(err)
-				}
+			run := trials[0].Run
+			trials[0].Run = func(ctx context.Context, target attack.Target) (attack.Seen, error) {
+				// No rejection ever comes, so the attack ends once it has got in.
+				target.Enough = func(s attack.Seen) bool { return s.Answered > 0 || name == "client/silent" && s.Opened > 0 }
+				return run(ctx, target)
+			}
+			r, err := new(field).try(t.Context(), Config{Patience: time.Minute, Size: 2}, trials[0], careless(t), nil)
+			if err != nil || !strings.Contains(strings.Join(r.Broken, "; "), want) {
+				t.Errorf("%+v, %v; want %q", r, err, want)
 			}
 			if len(Report{Attacks: []Result{r}}.Broken()) == 0 {
 				t.Error("the report is clean")
