@@ -1,11 +1,10 @@
-package systest
+package whole
 
 import (
-	"syscall"
 	"testing"
 	"time"
 
-	"teahouse/deploy/cluster"
+	"teahouse/bench/chaos"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -15,27 +14,28 @@ import (
 // player whose gateway is killed keeps the ticket by reconnecting in time.
 func TestWhoHangsUpIsNotSeated(t *testing.T) {
 	slow(t)
-	t.Parallel()
-	c := start(t, cluster.Config{Nodes: 3, Gateways: 2})
-	state, err := c.State(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	simulate(t, 1, 3, 2, nil, hangUp)
+}
+
+func hangUp(w *world) {
+	t, clients := w.t, w.net.Start(chaos.Clients)
+	var dialed []*client.Client
+	defer func() {
+		for _, p := range dialed {
+			p.Close()
+		}
+	}()
 	dial := func(token string) *client.Client {
 		t.Helper()
-		p, err := client.Dial(t.Context(), client.Config{Addr: state.Address, Token: token})
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { p.Close() })
+		p, err := client.Dial(t.Context(), client.Config{Addr: w.addr("gateway-1", clientPort), Dial: clients.Dial, Token: token})
+		w.must(err)
+		dialed = append(dialed, p)
 		return p
 	}
 	queue := func(p *client.Client) uint64 {
 		t.Helper()
 		ticket, err := p.Join(t.Context(), &wirepb.JoinRequest{Queue: "bench"})
-		if err != nil {
-			t.Fatal(err)
-		}
+		w.must(err)
 		return ticket
 	}
 	binding := func(p *client.Client) *wirepb.BindingReply {
@@ -60,12 +60,8 @@ func TestWhoHangsUpIsNotSeated(t *testing.T) {
 	held := binding(others[0]).Ticket
 
 	t.Log("a gateway is killed, and the ticket of who comes back lives")
-	if err := c.Kill(t.Context(), "gateway-1", syscall.SIGKILL); err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Start(t.Context(), "gateway-1"); err != nil {
-		t.Fatal(err)
-	}
+	w.kill("gateway-1")
+	w.start("gateway-1")
 	for time.Since(hungUp) < 14*time.Second {
 		for i, p := range others {
 			if b := binding(p); b.Ticket == 0 || i == 0 && b.Ticket != held {
