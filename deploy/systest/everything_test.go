@@ -39,6 +39,14 @@ func rankedQueues(t *testing.T) string {
 	return file
 }
 
+// patientQueues returns a queue file with limits that outlast a restart on a slow machine.
+func patientQueues(t *testing.T) string {
+	file := filepath.Join(t.TempDir(), "queues.json")
+	must(t, os.WriteFile(file, []byte(`{"queues": [{"name": "bench", "hands": [1], "turn_limit": "10m", "reserve": "10m",
+		"modes": [{"name": "xuezhan", "game": "mahjong", "rules": {"min_claim_ms": 0}}]}]}`), 0o600))
+	return file
+}
+
 // startRanked starts a crowd that appears on the leaderboards.
 func startRanked(t *testing.T, state string) *crowd {
 	t.Helper()
@@ -105,7 +113,7 @@ func TestEverythingKilled(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
-	c := start(t, cluster.Config{Nodes: 3, Data: t.TempDir(), Sync: true, State: state})
+	c := start(t, cluster.Config{Nodes: 3, Data: t.TempDir(), Sync: true, State: state, Queues: patientQueues(t)})
 	goesOn(t, state, func() {
 		if err := c.Kill(t.Context(), cluster.Everything, syscall.SIGKILL); err != nil {
 			t.Fatal(err)
@@ -123,7 +131,7 @@ func TestEverythingKilledWithItsSupervisor(t *testing.T) {
 	t.Parallel()
 	cfg := cluster.Config{
 		Nodes: 3, Data: t.TempDir(), Sync: true, State: filepath.Join(t.TempDir(), "state.json"),
-		Listen: "127.0.0.1:0",
+		Listen: "127.0.0.1:0", Queues: patientQueues(t),
 	}
 	first := supervisor(t, cfg)
 	goesOn(t, cfg.State, func() {

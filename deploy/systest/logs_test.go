@@ -128,7 +128,7 @@ func TestLogsAndSignals(t *testing.T) {
 			t.Fatal(err)
 		}
 		return launch(t, name, nil, filepath.Join(dir, "gateway"), "--certs", keys.Certs(name), "--listen", "127.0.0.1:0", "--registry", connect.Scheme+registry.Addr(), "--registry-token-file", keys.Registry(),
-			"--token-public-file", keys.TokenPublic(), "--log-file", log(name))
+			"--token-public-file", keys.TokenPublic(), "--log-file", log(name), "--drain", "1h")
 	}
 	addresses := make(map[string]string) // gateway addresses, cached because the log that names them may be removed
 	address := func(gateway string) string {
@@ -243,7 +243,7 @@ func TestLogsAndSignals(t *testing.T) {
 		return true
 	})
 
-	endsAtOnce(t, all[3], address, gateway)
+	endsAtOnce(t, all[3], address("gateway-1"))
 	for _, p := range all[:3] {
 		p.signal(t, syscall.SIGTERM)
 	}
@@ -254,26 +254,17 @@ func TestLogsAndSignals(t *testing.T) {
 	}
 }
 
-// endsAtOnce sends a second SIGTERM to a gateway that is waiting for a client to leave. On a slow machine the drain period may end first;
-// it then retries with a new gateway.
-func endsAtOnce(t *testing.T, g *program, address func(string) string, next func(name string) *program) {
+// endsAtOnce sends a second SIGTERM to a gateway that is waiting for a client to leave.
+func endsAtOnce(t *testing.T, g *program, address string) {
 	t.Helper()
-	for i := range 8 {
-		stays := dialRaw(t, address(g.name))
-		stays.hello()
-		g.signal(t, syscall.SIGTERM)
-		if e := stays.next(); e.GetGoingAway() == nil {
-			t.Fatalf("got %v, want to hear that the gateway goes away", e)
-		}
-		err := g.Process.Signal(syscall.SIGTERM)
-		status := g.status(t)
-		if err == nil && status == 128+int(syscall.SIGTERM) {
-			return
-		}
-		if status != 0 {
-			t.Fatalf("%s ended with %v", g.name, g.ProcessState)
-		}
-		g = next(fmt.Sprintf("held-%d", i+1))
+	stays := dialRaw(t, address)
+	stays.hello()
+	g.signal(t, syscall.SIGTERM)
+	if e := stays.next(); e.GetGoingAway() == nil {
+		t.Fatalf("got %v, want to hear that the gateway goes away", e)
 	}
-	t.Error("no gateway was held up for long enough")
+	g.signal(t, syscall.SIGTERM)
+	if g.status(t) != 128+int(syscall.SIGTERM) {
+		t.Errorf("%s ended with %v", g.name, g.ProcessState)
+	}
 }
