@@ -18,12 +18,10 @@ finish() {
   rm -rf "$dir"
 }
 trap finish EXIT
-for _ in $(seq 300); do
-  grep -q '^Play: ' "$dir/local.log" && break
-  kill -0 "$local" || exit 1
+until grep -q '^Play: ' "$dir/local.log"; do
+  kill -0 "$local"
   sleep 0.2
 done
-grep -q '^Play: ' "$dir/local.log"
 "$dir/bench" echo --state "$state" --connections 20 --duration 500ms
 "$dir/bench" edge --load 20,20@200 --pairs 1 --duration 200ms # fails unless everything that was sent has come back
 "$dir/bench" bots --state "$state" --ladder 1

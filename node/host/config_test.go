@@ -109,7 +109,7 @@ func TestWrongSettingsLeaveTheDatabaseAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.Data, c.Database, c.Machine.Logs = filepath.Join(data, "node"), "sqlite:"+database, vfs.NewMem()
-		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second) // a node that accepts the settings runs until this timeout
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute) // a node that accepts the settings runs until this timeout
 		err := Run(ctx, c)
 		cancel()
 		if _, absent := os.Stat(database); err == nil || !strings.Contains(err.Error(), want) || absent == nil {

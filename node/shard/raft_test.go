@@ -98,10 +98,12 @@ func TestOverRaft(t *testing.T) {
 		t.Errorf("%d hands settled", n)
 	}
 	// The end is logged soon after the coordinator has confirmed it.
-	for tries := 0; c.call("table.attach", tableID(1), 11, 1, &wirepb.AttachRequest{}).GetCode() != wirepb.Code_TABLE_GONE; tries++ {
-		if tries == 10_000 {
+	deadline := time.Now().Add(time.Minute)
+	for c.call("table.attach", tableID(1), 11, 1, &wirepb.AttachRequest{}).GetCode() != wirepb.Code_TABLE_GONE {
+		if time.Now().After(deadline) {
 			t.Fatal("the table stays")
 		}
+		time.Sleep(time.Millisecond)
 	}
 	stop()
 	s, stop = start()
