@@ -45,11 +45,9 @@ function choose(p: Player, step: string, seat: number): Promise<unknown> {
 
 const seen = async (p: Player, step: string) => (await p.page.evaluate(() => sights)).filter((sight) => sight.step === step);
 
-// Phases do not wait for a slow machine, so each retry makes them longer.
-test("the village banishes the wolf with changed votes", { retry: 2 }, async ({ task }) => {
-  const slowness = 3 ** (task.result?.retryCount ?? 0);
-  const rules = { night: 5 * slowness, pause: slowness, day: 8 * slowness };
-  const name = `village${slowness}`;
+test("the village banishes the wolf with changed votes", async () => {
+  const rules = { night: 45, pause: 9, day: 72 }; // phases do not wait for a slow machine
+  const name = "village";
   writeFileSync(join(dir, "queues.json"), JSON.stringify({ queues: [{ name, modes: [{ name, game: "werewolf", rules, min_seats: 4, max_seats: 4 }] }] }));
   await on.cluster.tell("admin", "queues", "set", join(dir, "queues.json"));
 
