@@ -108,7 +108,7 @@ func operateAged(t *testing.T, release string, hands int) map[string]examination
 	a.store, err = gormstore.Open(a.ctx, gormstore.Config{DSN: dsn})
 	must(t, err)
 	defer a.store.Close()
-	a.run("INSERT INTO mutes SELECT player, 9000000000000 FROM accounts WHERE name LIKE 'Member%'") // only now: the release reads them all at once
+	a.run("INSERT INTO mutes SELECT player, 9000000000000 FROM accounts WHERE name LIKE 'Member%'")
 	a.step("the moderators' commands", a.moderate)
 	a.step("packing", func() { a.pack(hands) })
 	a.step("the audit", func() { crowd.audited(t) })

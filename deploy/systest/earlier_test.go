@@ -48,25 +48,37 @@ func upgradeEarlierBuild(t *testing.T, bin string, flags ...string) {
 		t.Errorf("%d disconnects", sum.Disconnects)
 	}
 
-	_, now := ready(t, c)
-	eventually(t, "this build's level", func() bool {
-		level, err := operate(t, now).Level(t.Context(), 0, nil, false)
-		if err == nil && level.Level < versions.Levels().Max {
-			_, err = operate(t, now).Level(t.Context(), level.Level+1, nil, false)
-			t.Log("raising the level:", err)
-		}
-		return level.Level == versions.Levels().Max
-	})
-	err = c.Upgrade(t.Context(), filepath.Join(dir, "local"), func(what string) { t.Error(what) })
-	if err == nil || !strings.Contains(err.Error(), "nothing was restarted") {
-		t.Errorf("a rollback after the raise: %v", err)
-	}
+	refusesRollbackAfterRaise(t, c, filepath.Join(dir, "local"))
 	runs(t, c, this)
 	for _, mode := range []string{"xuezhan", "gomoku"} {
 		swarm := exec.CommandContext(t.Context(), filepath.Join(bin, "bench"), "swarm", "--state", state, "--mode", mode, "--players", "8", "--duration", "1s", "--pace", "2ms")
 		if out, err := swarm.CombinedOutput(); err != nil {
 			t.Errorf("the release's swarm in the mode %s: %v\n%s", mode, err, out)
 		}
+	}
+}
+
+// refusesRollbackAfterRaise raises a cluster from the highest level of an earlier program to this build's, and checks that it then
+// refuses that program. It does nothing if both have the same highest level.
+func refusesRollbackAfterRaise(t *testing.T, c *cluster.Client, earlier string) {
+	t.Helper()
+	_, now := ready(t, c)
+	raised := false
+	eventually(t, "this build's level", func() bool {
+		level, err := operate(t, now).Level(t.Context(), 0, nil, false)
+		if err == nil && level.Level < versions.Levels().Max {
+			raised = true
+			_, err = operate(t, now).Level(t.Context(), level.Level+1, nil, false)
+			t.Log("raising the level:", err)
+		}
+		return level.Level == versions.Levels().Max
+	})
+	if !raised {
+		return
+	}
+	err := c.Upgrade(t.Context(), earlier, func(what string) { t.Error(what) })
+	if err == nil || !strings.Contains(err.Error(), "nothing was restarted") {
+		t.Errorf("a rollback after the raise: %v", err)
 	}
 }
 
@@ -107,6 +119,7 @@ func TestRunningClusterBelowTheBaseLevelIsRefused(t *testing.T) {
 	must(t, upgrade(this))
 	crowd.plays(t)
 	crowd.audited(t)
+	refusesRollbackAfterRaise(t, c, filepath.Join(dir, "local"))
 }
 
 // buildingRelease makes the builds of a release take turns, so that all but the first find their packages in the build cache.

@@ -22,8 +22,8 @@ import (
 )
 
 // TestUpgrade starts this build on what each fixture's release left behind: it is the same
-// cluster of the same servers at versions.BaseLevel, the hands that were in play end and are settled, whether their
-// players come back or not, and new players play.
+// cluster of the same servers at its own level or versions.BaseLevel, the hands that were in play end and are settled, whether
+// their players come back or not, and new players play.
 func TestUpgrade(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -52,7 +52,7 @@ func TestUpgrade(t *testing.T) {
 				if s.Server != server.ID || s.Cluster != birth.Cluster {
 					t.Errorf("%s of cluster %s is now %s of cluster %s", server.ID, birth.Cluster, s.Server, s.Cluster)
 				}
-				if s.Level != versions.BaseLevel {
+				if s.Level != max(membership.BirthLevel(birth), versions.BaseLevel) {
 					t.Errorf("%s runs at level %d", server.ID, s.Level)
 				}
 				if bad := slices.IndexFunc(s.Replicas, func(g host.GroupStatus) bool { return g.Halted != "" || g.Voided+g.Conflicts > 0 }); bad >= 0 {

@@ -102,11 +102,7 @@ scenario_upgrade() { # from the chart and image of the last release
   installed=yes
   settle
   helm get values teahouse -o yaml >~/teahouse-values.yaml
-  if prints LoadBalancer kubectl get service teahouse; then # a chart up to 0.9.0 exposes plaintext
-    refused 'in plaintext' upgrade --dry-run=server
-    echo 'service: {plaintext: true}' >>~/teahouse-values.yaml
-  fi
-  helm upgrade teahouse $chart --reuse-values --set service.plaintext=true --dry-run=server >/dev/null
+  helm upgrade teahouse $chart --reuse-values --dry-run=server >/dev/null
   kubernetes_guide Update 1
   create_quota
 
