@@ -1,13 +1,9 @@
 package buckets_test
 
 import (
-	"encoding/json"
-	"net/http"
-	"net/http/httptest"
 	"testing"
 	"time"
 
-	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/store"
 )
 
@@ -21,43 +17,24 @@ func (w *world) onlyBucket() store.Bucket {
 	return all[0]
 }
 
-// operatorOfEarlierNode manages buckets through a node that, like those of release 0.9.0, has no PATCH and resets what a PUT lacks.
-func (w *world) operatorOfEarlierNode() operator.Buckets {
-	return operator.Buckets{Ask: func(r *http.Request) (*http.Response, error) {
-		switch r.Method {
-		case http.MethodPatch:
-			r.Method = http.MethodTrace
-		case http.MethodPut:
-			b := store.Bucket{Name: "films"}
-			if err := json.NewDecoder(r.Body).Decode(&b); err != nil {
-				return nil, err
-			}
-			return httptest.NewRecorder().Result(), w.names.Buckets.ChangeBucket(r.Context(), b, store.BucketChange{Owner: &b.Owner, Quota: &b.Quota, Keep: &b.Keep})
-		}
-		return w.operator().Ask(r)
-	}}
-}
-
 func TestSetChangesOnlyWhatIsGiven(t *testing.T) {
-	for name, of := range map[string]func(*world) operator.Buckets{"current": (*world).operator, "earlier": (*world).operatorOfEarlierNode} {
-		w := newWorld(t, 0)
-		for _, c := range []struct {
-			change store.BucketChange
-			owner  string
-			quota  int64
-			keep   time.Duration
-		}{
-			{store.BucketChange{Owner: new("ann"), Quota: new(int64(5))}, "ann", 5, 0},
-			{store.BucketChange{Keep: new(time.Hour)}, "ann", 5, time.Hour},
-			{store.BucketChange{Owner: new("bob")}, "bob", 5, time.Hour},
-			{store.BucketChange{}, "bob", 5, time.Hour},
-			{store.BucketChange{Quota: new(int64(0))}, "bob", 0, time.Hour},
-			{store.BucketChange{Keep: new(time.Duration(0))}, "bob", 0, 0},
-		} {
-			err := of(w).Change(t.Context(), "films", c.change)
-			if b := w.onlyBucket(); err != nil || b.Owner != c.owner || b.Quota != c.quota || b.Keep != c.keep {
-				t.Errorf("%s node: %+v, %v; want %+v", name, b, err, c)
-			}
+	w := newWorld(t, 0)
+	for _, c := range []struct {
+		change store.BucketChange
+		owner  string
+		quota  int64
+		keep   time.Duration
+	}{
+		{store.BucketChange{Owner: new("ann"), Quota: new(int64(5))}, "ann", 5, 0},
+		{store.BucketChange{Keep: new(time.Hour)}, "ann", 5, time.Hour},
+		{store.BucketChange{Owner: new("bob")}, "bob", 5, time.Hour},
+		{store.BucketChange{}, "bob", 5, time.Hour},
+		{store.BucketChange{Quota: new(int64(0))}, "bob", 0, time.Hour},
+		{store.BucketChange{Keep: new(time.Duration(0))}, "bob", 0, 0},
+	} {
+		err := w.operator().Change(t.Context(), "films", c.change)
+		if b := w.onlyBucket(); err != nil || b.Owner != c.owner || b.Quota != c.quota || b.Keep != c.keep {
+			t.Errorf("%+v, %v; want %+v", b, err, c)
 		}
 	}
 }

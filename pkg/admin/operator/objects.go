@@ -30,9 +30,6 @@ func (l *Links) Objects(r *http.Request) (*http.Response, error) {
 	return resp, err
 }
 
-// errNotImplemented is the S3 error of this name.
-var errNotImplemented = errors.New("NotImplemented")
-
 // Buckets manages buckets, access keys and backups. Ask sends a request: Links.Objects, or its equivalent in the admin API.
 type Buckets struct {
 	Ask func(*http.Request) (*http.Response, error)
@@ -48,24 +45,9 @@ func (b Buckets) Set(ctx context.Context, one store.Bucket) error {
 	return b.do(ctx, http.MethodPut, "buckets/"+url.PathEscape(one.Name), map[string]any{"owner": one.Owner, "quota": one.Quota, "keep": one.Keep}, nil)
 }
 
-// Change creates a bucket, or changes only the given settings. A node of release 0.9.0 would reset the others, so the request is a
-// PATCH, which such a node refuses. It then gets all settings.
+// Change creates a bucket, or changes only the given settings.
 func (b Buckets) Change(ctx context.Context, name string, change store.BucketChange) error {
-	err := b.do(ctx, http.MethodPatch, "buckets/"+url.PathEscape(name), change, nil)
-	if !errors.Is(err, errNotImplemented) {
-		return err
-	}
-	all, err := b.List(ctx)
-	if err != nil {
-		return err
-	}
-	before := store.Bucket{Name: name}
-	for _, one := range all {
-		if one.Name == name {
-			before = one
-		}
-	}
-	return b.Set(ctx, change.Apply(before))
+	return b.do(ctx, http.MethodPatch, "buckets/"+url.PathEscape(name), change, nil)
 }
 
 // Drop deletes an empty bucket.
@@ -134,9 +116,7 @@ func (b Buckets) ask(ctx context.Context, verb, path string, query url.Values, b
 			return nil, Refusal{wirepb.Code_OUTCOME_UNKNOWN, no.Detail}
 		}
 		return nil, fmt.Errorf("%s: %s", resp.Status, no.Detail)
-	case xml.Unmarshal(text, &no) == nil && no.Code == errNotImplemented.Error():
-		err = fmt.Errorf("%w: %s", errNotImplemented, no.Message)
-	case no.Code != "":
+	case xml.Unmarshal(text, &no) == nil && no.Code != "":
 		err = fmt.Errorf("%s: %s", no.Code, no.Message)
 	default:
 		err = fmt.Errorf("%s: %s", resp.Status, strings.TrimSpace(string(text)))
