@@ -5,9 +5,14 @@ package host
 import (
 	"net/http"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"teahouse/pkg/base/value"
-	"teahouse/pkg/cluster/raftgroup/raftstore"
+	"teahouse/pkg/cluster/faultfs"
 )
+
+// systemLogs is the operating system's file system, through which faults reach the Raft logs.
+func systemLogs() vfs.FS { return faultfs.New() }
 
 // faults lets a caller with the status endpoint's token inject faults into this node's log store:
 //
@@ -15,9 +20,13 @@ import (
 //
 // It exists only in builds with the tag "faults".
 func (n *node) faults() map[string]http.HandlerFunc {
+	logs, faulty := n.cfg.Machine.Logs.(*faultfs.FS)
+	if !faulty {
+		return nil // a simulation has its own disk
+	}
 	return map[string]http.HandlerFunc{"POST /fault": func(w http.ResponseWriter, r *http.Request) {
-		var fault raftstore.Fault
-		fault.Kind = raftstore.FaultKind(r.FormValue("kind"))
+		var fault faultfs.Fault
+		fault.Kind = faultfs.Kind(r.FormValue("kind"))
 		var err error
 		if text := r.FormValue("for"); text != "" {
 			fault.For, err = value.Duration(text)
@@ -35,6 +44,6 @@ func (n *node) faults() map[string]http.HandlerFunc {
 		if err := http.NewResponseController(w).Flush(); err != nil {
 			n.log.Warn("cannot reply to a fault injection request", "err", err)
 		}
-		n.disk.Inject(fault)
+		logs.Inject(fault)
 	}}
 }

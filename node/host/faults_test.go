@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/pkg/cluster/faultfs"
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 )
 
@@ -28,12 +29,13 @@ func (s *sent) Flush() {
 
 // A fault may end the process at once, so the request for it is answered first.
 func TestDiskFaultAnswersFirst(t *testing.T) {
-	disk, err := raftstore.Open(t.TempDir(), raftstore.Config{})
+	logs := systemLogs()
+	disk, err := raftstore.Open(t.TempDir(), raftstore.Config{FS: logs})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer disk.Close()
-	n := &node{disk: disk, log: slog.New(slog.DiscardHandler)}
+	n := &node{cfg: Config{Machine: Machine{Logs: logs}}, log: slog.New(slog.DiscardHandler)}
 	handler := n.faults()["POST /fault"]
 	ask := func(kind string) *sent {
 		r := httptest.NewRequest(http.MethodPost, "/fault", strings.NewReader(url.Values{"kind": {kind}}.Encode()))
@@ -42,7 +44,7 @@ func TestDiskFaultAnswersFirst(t *testing.T) {
 		handler(w, r)
 		return w
 	}
-	w := ask(string(raftstore.FaultLow))
+	w := ask(string(faultfs.Low))
 	if w.Code != http.StatusNoContent || len(w.free) != 1 || w.free[0] == 0 {
 		t.Errorf("status %d, free when it was sent %v", w.Code, w.free)
 	}

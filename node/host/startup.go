@@ -74,6 +74,9 @@ func (s *startup) loadIdentity(context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	if cfg.Machine.Logs == nil {
+		cfg.Machine.Logs = systemLogs()
+	}
 	s.disk, err = raftstore.Open(cfg.Data, raftstore.Config{
 		Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger,
 		Others: append(membership.Notes(), "*.json", "*.pb", blocksFile, objects.RingDir),

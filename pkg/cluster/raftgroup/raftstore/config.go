@@ -64,7 +64,7 @@ func (c Config) withDefaults() Config {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
 	if c.FS == nil {
-		c.FS = systemFS()
+		c.FS = vfs.Default
 	}
 	if c.Exit == nil {
 		c.Exit = func(status int, why error) {

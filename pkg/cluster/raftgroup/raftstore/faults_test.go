@@ -1,5 +1,3 @@
-//go:build faults
-
 package raftstore
 
 import (
@@ -8,24 +6,26 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"teahouse/pkg/cluster/faultfs"
 )
 
 // inject opens a disk with a fault; it counts the calls of Fatal.
-func inject(t *testing.T, fault Fault) (*Disk, *atomic.Int32) {
+func inject(t *testing.T, fault faultfs.Fault) (*Disk, *atomic.Int32) {
 	t.Helper()
 	fatal := new(atomic.Int32)
-	d := mustOpenDisk(t, t.TempDir(), Config{Sync: true, Fatal: func(error) { fatal.Add(1) }})
+	d := mustOpenDisk(t, t.TempDir(), Config{Sync: true, FS: faultfs.New(), Fatal: func(error) { fatal.Add(1) }})
 	t.Cleanup(func() { d.Close() })
 	if err := d.log(1).StoreLog(entry(1, 10)); err != nil {
 		t.Fatal(err)
 	}
-	d.Inject(fault)
+	d.fs.(*faultfs.FS).Inject(fault)
 	return d, fatal
 }
 
 func TestDiskFaultEndsStore(t *testing.T) {
-	for kind, want := range map[FaultKind]error{FaultError: syscall.EIO, FaultFull: syscall.ENOSPC} {
-		d, fatal := inject(t, Fault{Kind: kind})
+	for kind, want := range map[faultfs.Kind]error{faultfs.Error: syscall.EIO, faultfs.Full: syscall.ENOSPC} {
+		d, fatal := inject(t, faultfs.Fault{Kind: kind})
 		if err := d.log(1).StoreLog(entry(2, 10)); !errors.Is(err, want) || fatal.Load() == 0 {
 			t.Errorf("%s: %v, fatal called %d times", kind, err, fatal.Load())
 		}
@@ -33,7 +33,7 @@ func TestDiskFaultEndsStore(t *testing.T) {
 }
 
 func TestDiskFaultStalls(t *testing.T) {
-	d, fatal := inject(t, Fault{Kind: FaultStall})
+	d, fatal := inject(t, faultfs.Fault{Kind: faultfs.Stall})
 	done := make(chan error, 1)
 	go func() { done <- d.log(1).StoreLog(entry(2, 10)) }()
 	select {
@@ -42,7 +42,7 @@ func TestDiskFaultStalls(t *testing.T) {
 	case <-time.After(50 * time.Millisecond): // the stall itself
 	}
 	// A new stall releases the writes of the first one, which then wait for the new one's end.
-	d.Inject(Fault{Kind: FaultStall, For: 20 * time.Millisecond})
+	d.fs.(*faultfs.FS).Inject(faultfs.Fault{Kind: faultfs.Stall, For: 20 * time.Millisecond})
 	if err := <-done; err != nil || fatal.Load() != 0 {
 		t.Errorf("after the stall: %v, fatal called %d times", err, fatal.Load())
 	}
@@ -52,18 +52,18 @@ func TestDiskFaultStalls(t *testing.T) {
 }
 
 func TestDiskFaultLow(t *testing.T) {
-	d, _ := inject(t, Fault{Kind: FaultLow})
+	d, _ := inject(t, faultfs.Fault{Kind: faultfs.Low})
 	if free, err := d.Free(); err != nil || free != 0 {
 		t.Errorf("%d bytes free, %v", free, err)
 	}
 	if err := d.log(1).StoreLog(entry(2, 10)); err != nil {
 		t.Errorf("a disk that is only nearly full: %v", err)
 	}
-	d.Inject(Fault{Kind: FaultNone})
+	d.fs.(*faultfs.FS).Inject(faultfs.Fault{Kind: faultfs.None})
 	if free, err := d.Free(); err != nil || free == 0 {
 		t.Errorf("%d bytes free, %v", free, err)
 	}
-	if err := (Fault{Kind: "melted"}).Validate(); err == nil {
+	if err := (faultfs.Fault{Kind: "melted"}).Validate(); err == nil {
 		t.Error("an unknown fault is accepted")
 	}
 }

@@ -1,6 +1,5 @@
-//go:build faults
-
-package raftstore
+// Package faultfs is a file system for Raft logs that fails on demand. Only tests and nodes built with the tag "faults" use it.
+package faultfs
 
 import (
 	"fmt"
@@ -13,26 +12,26 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 )
 
-// FaultKind is what a Fault does to the log stores of a disk.
-type FaultKind string
+// Kind is what a Fault does to the file system.
+type Kind string
 
 // The faults. They affect operations that change files, not those that read.
 const (
-	FaultNone  FaultKind = "none"  // the disk works
-	FaultError FaultKind = "error" // syncs fail
-	FaultStall FaultKind = "stall" // writes and syncs block
-	FaultFull  FaultKind = "full"  // writes fail for lack of space
-	FaultLow   FaultKind = "low"   // Free returns 0, but everything works
+	None  Kind = "none"  // the disk works
+	Error Kind = "error" // syncs fail
+	Stall Kind = "stall" // writes and syncs block
+	Full  Kind = "full"  // writes fail for lack of space
+	Low   Kind = "low"   // no space is reported as free, but everything works
 )
 
-// Fault makes a healthy disk fail. It exists only in builds with the tag "faults".
+// Fault makes a healthy disk fail.
 type Fault struct {
-	Kind FaultKind
+	Kind Kind
 	For  time.Duration // how long it lasts; 0 = until the next Inject
 }
 
-// faultFS is a file system that fails on demand.
-type faultFS struct {
+// FS is a file system that fails on demand.
+type FS struct {
 	vfs.FS
 
 	mu    sync.Mutex
@@ -41,9 +40,9 @@ type faultFS struct {
 	timer *time.Timer   // ends the fault; nil if it has no end
 }
 
-// systemFS is the file system of the log stores.
-func systemFS() vfs.FS {
-	f := &faultFS{fault: Fault{Kind: FaultNone}, over: make(chan struct{})}
+// New returns the operating system's file system, without a fault.
+func New() *FS {
+	f := &FS{fault: Fault{Kind: None}, over: make(chan struct{})}
 	f.FS = errorfs.Wrap(vfs.Default, errorfs.InjectorFunc(f.intercept))
 	return f
 }
@@ -51,27 +50,23 @@ func systemFS() vfs.FS {
 // Validate returns an error if there is no such kind of fault.
 func (f Fault) Validate() error {
 	switch f.Kind {
-	case FaultNone, FaultError, FaultStall, FaultFull, FaultLow:
+	case None, Error, Stall, Full, Low:
 		return nil
 	default:
-		return fmt.Errorf("raftgroup: no fault %q", f.Kind)
+		return fmt.Errorf("no fault %q", f.Kind)
 	}
 }
 
-// Inject replaces the current fault of the log stores by a valid one. The current one ends: operations
+// Inject replaces the current fault by a valid one. The current one ends: operations
 // that it blocks go on. The process may end before Inject returns.
-func (d *Disk) Inject(fault Fault) {
-	d.fs.(*faultFS).set(fault)
-}
-
-func (f *faultFS) set(fault Fault) {
+func (f *FS) Inject(fault Fault) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.setLocked(fault)
 }
 
 // setLocked replaces the fault; f.mu is held.
-func (f *faultFS) setLocked(fault Fault) {
+func (f *FS) setLocked(fault Fault) {
 	if f.timer != nil {
 		f.timer.Stop()
 		f.timer = nil
@@ -85,22 +80,22 @@ func (f *faultFS) setLocked(fault Fault) {
 }
 
 // end ends the fault that over belongs to, if it is still the current one.
-func (f *faultFS) end(over chan struct{}) {
+func (f *FS) end(over chan struct{}) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.over == over {
-		f.setLocked(Fault{Kind: FaultNone})
+		f.setLocked(Fault{Kind: None})
 	}
 }
 
-func (f *faultFS) present() (FaultKind, <-chan struct{}) {
+func (f *FS) present() (Kind, <-chan struct{}) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.fault.Kind, f.over
 }
 
 // intercept is called before every operation.
-func (f *faultFS) intercept(op errorfs.Op) error {
+func (f *FS) intercept(op errorfs.Op) error {
 	var syncs, grows bool
 	switch op.Kind {
 	case errorfs.OpFileSync, errorfs.OpFileSyncData, errorfs.OpFileSyncTo:
@@ -109,19 +104,19 @@ func (f *faultFS) intercept(op errorfs.Op) error {
 		grows = true
 	}
 	switch kind, over := f.present(); {
-	case kind == FaultError && syncs:
+	case kind == Error && syncs:
 		return &fs.PathError{Op: "sync", Path: op.Path, Err: syscall.EIO}
-	case kind == FaultFull && grows:
+	case kind == Full && grows:
 		return &fs.PathError{Op: "write", Path: op.Path, Err: syscall.ENOSPC}
-	case kind == FaultStall && (syncs || grows):
+	case kind == Stall && (syncs || grows):
 		<-over
 	}
 	return nil
 }
 
-func (f *faultFS) GetDiskUsage(path string) (vfs.DiskUsage, error) {
+func (f *FS) GetDiskUsage(path string) (vfs.DiskUsage, error) {
 	usage, err := f.FS.GetDiskUsage(path)
-	if kind, _ := f.present(); kind == FaultLow || kind == FaultFull {
+	if kind, _ := f.present(); kind == Low || kind == Full {
 		usage.AvailBytes = 0
 	}
 	return usage, err
