@@ -39,7 +39,7 @@ type checkedGame struct {
 func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, db store.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
 	var notice atomic.Pointer[string] // the workers report their first exception with its stack
 	s.Notice = func(text string) { notice.Store(&text) }
-	n, err := s.load(ctx, own, log)
+	n, err := loadGames(ctx, s, own, log)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, db store.Che
 
 // GameVersions returns the version of each game that a node with these scripts and the Go games in own has.
 func (s Scripts) GameVersions(ctx context.Context, own []game.Game, log *slog.Logger) (map[string]uint32, error) {
-	n, err := s.load(ctx, own, log)
+	n, err := loadGames(ctx, s, own, log)
 	if err != nil {
 		return nil, err
 	}
@@ -86,8 +86,9 @@ func (s Scripts) GameVersions(ctx context.Context, own []game.Game, log *slog.Lo
 	return newest, nil
 }
 
-// load returns a node that has nothing but its games, with one worker for each script. The caller closes its scripts.
-func (s Scripts) load(ctx context.Context, own []game.Game, log *slog.Logger) (*node, error) {
+// loadGames returns a node that has nothing but its games, with one worker for each script. The caller closes its scripts.
+// It is no method of Scripts, because every importer compiles all generic code that an exported type and its methods lead to.
+func loadGames(ctx context.Context, s Scripts, own []game.Game, log *slog.Logger) (*node, error) {
 	s.Workers = 1
 	games, err := gamesWith(own, s.Timeout)
 	if err != nil {
