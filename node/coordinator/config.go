@@ -160,6 +160,7 @@ type Config struct {
 	MaxCreations int           // creations in flight to one shard; default 1, more only if Create sends in order of the calls
 	CreateWithin time.Duration // a creation without an answer is sent again after this; default 2 s
 	RetryEvery   time.Duration // pause after a failed creation, transfer step or bootstrap; default 25 ms
+	RoomAbsence  time.Duration // see state.Attendance
 
 	Now    func() time.Time // default time.Now; needs a monotonic clock
 	Rand   io.Reader        // default crypto/rand

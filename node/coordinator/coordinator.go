@@ -73,7 +73,7 @@ func New(cfg Config) (*Coordinator, error) {
 		return nil, err
 	}
 	c := &Coordinator{cfg: cfg, state: state.New(), orders: make(map[*coordpb.Order]error), settingsChanged: make(chan struct{}, 1)}
-	c.attendance.RoomAbsence = roomAbsence()
+	c.attendance.RoomAbsence = cfg.RoomAbsence
 	c.runtime = leader.New(leader.Config[request]{
 		Mailbox: cfg.MaxWaiting, Pause: cfg.RetryEvery, Begin: c.begin, Announce: cfg.Announce, Now: cfg.Now,
 		Refuse: func(r request) { r.refuse(wirepb.Code_NOT_LEADER) }, Logger: cfg.Logger.With("group", game.Coordinator),

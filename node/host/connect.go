@@ -147,7 +147,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	}
 	n.coord, err = coordinator.New(coordinator.Config{
 		Revocations: keeper, Tell: n.tell, Pacer: func() *raftgroup.Pacer { return n.raft.Pacer() },
-		Node: n.name, LedShards: n.cfg.Commit.shards(n.birth),
+		Node: n.name, LedShards: n.cfg.Commit.shards(n.birth), RoomAbsence: roomAbsence(),
 		Propose: func(data []byte) leader.Future {
 			group, ok := n.raft.Group(raftgroup.Coordinator)
 			if !ok {

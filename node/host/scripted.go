@@ -48,3 +48,9 @@ func patience() time.Duration {
 	}
 	return 10 * time.Minute
 }
+
+// roomAbsence lets browser tests shorten the time after which a room removes a disconnected member; 0 = the default.
+func roomAbsence() time.Duration {
+	d, _ := time.ParseDuration(os.Getenv("TEAHOUSE_ROOM_ABSENCE")) // 0 if it is not set
+	return d
+}

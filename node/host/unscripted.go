@@ -11,3 +11,5 @@ import (
 func mahjongConfig() (tablegame.Config, error) { return tablegame.Config{}, nil }
 
 func patience() time.Duration { return 0 }
+
+func roomAbsence() time.Duration { return 0 }
