@@ -10,6 +10,9 @@ import (
 	"testing"
 )
 
+// Most bugs take far longer to compile than to find.
+const unoptimized = "-gcflags=./...=-N -l -dwarf=false"
+
 func TestCaught(t *testing.T) {
 	eachBug(t, func(t *testing.T, checks []check, patched map[string]string) {
 		dir := t.TempDir()
@@ -17,7 +20,7 @@ func TestCaught(t *testing.T) {
 		data, _ := json.Marshal(map[string]any{"Replace": patched})
 		write(t, overlay, data)
 		for _, c := range checks {
-			build := exec.Command("go", "test", "-C", top, "-c", "-vet=off", "-overlay", overlay, "-o", program, "./"+c.dir)
+			build := exec.Command("go", "test", "-C", top, "-c", "-vet=off", unoptimized, "-ldflags=-s -w", "-overlay", overlay, "-o", program, "./"+c.dir)
 			if out, err := build.CombinedOutput(); err != nil {
 				t.Fatalf("the patched tree does not compile: %v\n%s", err, out)
 			}
