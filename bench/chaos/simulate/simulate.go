@@ -41,7 +41,7 @@
 // TestChallengesUnderKills after each challenge call (-challenge-seeds N).
 //
 // TestPeople has six players close tabs, idle, sit out, cancel, abort and block while processes are killed, and checks what
-// players get (-people-seeds N, -people-first N, -people-trace).
+// players get (-people-seeds N, -people-first N, -people-step N, -people-trace).
 package simulate
 
 import (

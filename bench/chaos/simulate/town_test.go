@@ -28,6 +28,7 @@ import (
 var (
 	peopleSeeds = flag.Uint64("people-seeds", 3, "seeds of TestPeople")
 	peopleFirst = flag.Uint64("people-first", 1, "the first seed of TestPeople")
+	peopleStep  = flag.Uint64("people-step", 1, "the distance between the seeds of TestPeople")
 	peopleTrace = flag.Bool("people-trace", false, "print what happens in TestPeople")
 )
 
@@ -46,7 +47,8 @@ func TestPeople(t *testing.T) {
 	var mu sync.Mutex
 	happened := map[string]int{}
 	t.Run("seed", func(t *testing.T) {
-		for seed := *peopleFirst; seed < *peopleFirst+*peopleSeeds; seed++ {
+		for i := range *peopleSeeds {
+			seed := *peopleFirst + *peopleStep*i
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
 				t.Parallel()
 				town := runTown(seed, trace)
