@@ -112,12 +112,12 @@ func checkCertificates(t *testing.T, s *shell, state cluster.State) {
 	} {
 		cases = append(cases, map[string]string{"name": c[0], "url": c[1], "authority": c[2], "error": c[3]})
 	}
-	env, suite := writeCases(t, cases), s.suite("ClusterDrivenTests.Certificates")
+	suite := s.suite(writeCases(t, cases), "ClusterDrivenTests.Certificates")
 	npm := fmt.Sprintf(`node -e 'import("teahouse-client").then(({ connect }) => connect(%q, { timeout: 3000 })).catch((err) => console.log(err.message))'`, gateway)
-	outputs := s.run(t, env+suite[0], env+suite[1], npm)
+	outputs := s.run(t, append(suite, npm)...)
 	t.Log(outputs)
-	if !strings.Contains(outputs[2], "certificate") {
-		t.Errorf("the npm client's error does not name the certificate: %s", outputs[2])
+	if !strings.Contains(outputs[len(suite)], "certificate") {
+		t.Errorf("the npm client's error does not name the certificate: %s", outputs[len(suite)])
 	}
 }
 
@@ -154,6 +154,5 @@ func checkSignatures(t *testing.T, s *shell) {
 			}
 		}
 	}
-	env, suite := writeCases(t, cases), s.suite("ClusterDrivenTests.Signatures")
-	t.Log(s.run(t, env+suite[0], env+suite[1]))
+	t.Log(s.run(t, s.suite(writeCases(t, cases), "ClusterDrivenTests.Signatures")...))
 }

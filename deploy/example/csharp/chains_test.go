@@ -104,7 +104,7 @@ type chainCase struct {
 
 const accepted = "accepted"
 
-// checkChains compares the verdicts of crypto/x509 with those of the client on both runtimes, in real handshakes.
+// checkChains compares the verdicts of crypto/x509 with those of the client on each runtime, in real handshakes.
 func checkChains(t *testing.T, s *shell) {
 	t.Setenv("GODEBUG", "rsa1024min=0") // to sign with a short key
 	table := &chainTable{t: t}
@@ -124,8 +124,7 @@ func checkChains(t *testing.T, s *shell) {
 		}
 		cases = append(cases, map[string]any{"name": c.name, "host": c.host, "port": c.serve(t), "authority": c.authority()})
 	}
-	env, suite := writeCases(t, cases), s.suite("ClusterDrivenTests.Chains")
-	outputs := s.run(t, env+suite[0], env+suite[1])
+	outputs := s.run(t, s.suite(writeCases(t, cases), "ClusterDrivenTests.Chains")...)
 	for _, c := range table.cases {
 		verdict := func(output string) string {
 			_, rest, found := strings.Cut("\n"+output, "\n"+c.name+"\t")
@@ -137,6 +136,9 @@ func checkChains(t *testing.T, s *shell) {
 		}
 		if got := verdict(outputs[0]); c.byDotnet != (got == accepted) {
 			t.Errorf("%s on .NET: %s", c.name, got)
+		}
+		if !*withMono {
+			continue
 		}
 		if got := verdict(outputs[1]); !strings.Contains(got, c.onMono) {
 			t.Errorf("%s on Mono: %s, want %s", c.name, got, c.onMono)

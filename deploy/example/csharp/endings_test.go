@@ -93,10 +93,10 @@ func playEndings(t *testing.T, s *shell) {
 		}
 		seenByGo <- lines
 	})
-	suite := s.suite("ClusterDrivenTests.Endings")
-	outputs := s.run(t, env+suite[0], env+suite[1], env+"NODE_EXTRA_CA_CERTS='"+state.Authority+"' node endings.mjs")
+	suite := s.suite(env, "ClusterDrivenTests.Endings")
+	outputs := s.run(t, append(suite, env+"NODE_EXTRA_CA_CERTS='"+state.Authority+"' node endings.mjs")...)
 	outputs = append(outputs, <-seenByGo)
-	for i, name := range []string{".NET", "Mono", "npm", "Go"} {
+	for i, name := range append(runtimes(), "npm", "Go") {
 		var want string
 		for _, e := range endings {
 			outcome := e.want

@@ -1,14 +1,15 @@
 //go:build csharp
 
-// Package csharp tests the C# client on .NET and Mono. It needs dotnet, mono, csc and node in PATH:
+// Package csharp tests the C# client on .NET, and with -mono also on Mono. It needs dotnet and node in PATH, and for -mono also mono and csc:
 //
-//	go test -tags csharp ./csharp
+//	go test -tags csharp ./csharp -mono
 package csharp
 
 import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -47,6 +48,16 @@ const (
 		{"name": "letters-dotnet", "modes": [{"name": "quiz", "game": "quiz", "rules": {"questions": 2}, "max_seats": 2}], "hands": [1], "correspondence": true},
 		{"name": "letters-mono", "modes": [{"name": "quiz", "game": "quiz", "rules": {"questions": 2}, "max_seats": 2}], "hands": [1], "correspondence": true}]}`
 )
+
+var withMono = flag.Bool("mono", false, "also build and run the C# client with Mono")
+
+// runtimes lists the commands that run C# programs, with .NET first.
+func runtimes() []string {
+	if *withMono {
+		return []string{"dotnet", "mono"}
+	}
+	return []string{"dotnet"}
+}
 
 var rpcs = app.Handlers{
 	"app.echo": func(_ context.Context, caller app.Caller, request json.RawMessage) (any, error) {
@@ -129,26 +140,32 @@ func (s *shell) fromGuide(t *testing.T, command string) string {
 	return command
 }
 
-// suite returns the commands that run the C# tests on each runtime.
-func (s *shell) suite(pattern string) []string {
-	command := func(runtime, file string) string {
-		return fmt.Sprintf(`cd "$TEAHOUSE/pkg/client/csharp"; %s '%s' %s`, runtime, filepath.Join(s.dir, file), pattern)
+// suite returns the commands that run the C# tests on each runtime, each after the shell prefix env.
+func (s *shell) suite(env, pattern string) (commands []string) {
+	files := map[string]string{"dotnet": "tests/Teahouse.Tests.dll", "mono": "tests.exe"}
+	for _, runtime := range runtimes() {
+		commands = append(commands, fmt.Sprintf(`%scd "$TEAHOUSE/pkg/client/csharp"; %s '%s' %s`, env, runtime, filepath.Join(s.dir, files[runtime]), pattern))
 	}
-	return []string{command("dotnet", "tests/Teahouse.Tests.dll"), command("mono", "tests.exe")}
+	return commands
 }
 
 func TestClient(t *testing.T) {
 	s := newShell(t)
 	s.run(t, s.fromGuide(t, `cp "$TEAHOUSE"/deploy/example/csharp/Quiz.* .`))
-	s.run(t,
-		`dotnet build -warnaserror -o tests "$TEAHOUSE/pkg/client/csharp/Tests~"; `+s.fromGuide(t, `dotnet build -o out`),
-		`csc -nologo -warnaserror -langversion:9 -out:tests.exe -recurse:"$TEAHOUSE/pkg/client/csharp/Runtime/*.cs" "$TEAHOUSE"/pkg/client/csharp/Tests~/*.cs; `+
-			s.fromGuide(t, `csc -langversion:9 -out:Quiz.exe Quiz.cs -recurse:"$TEAHOUSE/pkg/client/csharp/Runtime/*.cs"`)+`
-		node "$TEAHOUSE/gateway/web/kit/build.js" node_modules/teahouse-client/dist
+	builds := []string{
+		`dotnet build -warnaserror -o tests "$TEAHOUSE/pkg/client/csharp/Tests~"; ` + s.fromGuide(t, `dotnet build -o out`),
+		`node "$TEAHOUSE/gateway/web/kit/build.js" node_modules/teahouse-client/dist
 		cp "$TEAHOUSE/gateway/web/kit/package.json" node_modules/teahouse-client
 		cp -R "$TEAHOUSE/gateway/web/node_modules/ws" node_modules
-		cp "$TEAHOUSE/deploy/example/play.mjs" "$TEAHOUSE/deploy/example/csharp/testdata/"*.mjs .`)
-	t.Run("library", func(t *testing.T) { t.Log(s.run(t, s.suite("")...)) })
+		cp "$TEAHOUSE/deploy/example/play.mjs" "$TEAHOUSE/deploy/example/csharp/testdata/"*.mjs .`,
+	}
+	if *withMono {
+		builds = append(builds,
+			`csc -nologo -warnaserror -langversion:9 -out:tests.exe -recurse:"$TEAHOUSE/pkg/client/csharp/Runtime/*.cs" "$TEAHOUSE"/pkg/client/csharp/Tests~/*.cs`,
+			s.fromGuide(t, `csc -langversion:9 -out:Quiz.exe Quiz.cs -recurse:"$TEAHOUSE/pkg/client/csharp/Runtime/*.cs"`))
+	}
+	s.run(t, builds...)
+	t.Run("library", func(t *testing.T) { t.Log(s.run(t, s.suite("", "")...)) })
 	t.Run("chains", func(t *testing.T) { checkChains(t, s) })
 
 	provider, err := mockoidc.Run()
@@ -156,8 +173,8 @@ func TestClient(t *testing.T) {
 	t.Cleanup(func() { provider.Shutdown() })
 	c, state := start(t, s, queues, cluster.Config{TLS: true, Backend: backend.Config{Issuer: provider.Issuer(), Audiences: []string{provider.ClientID}}})
 	t.Run("cluster", func(t *testing.T) {
-		commands := s.suite("ClusterTests")
-		for i, runtime := range []string{"dotnet", "mono"} {
+		commands := s.suite("", "ClusterTests")
+		for i, runtime := range runtimes() {
 			token, err := provider.Keypair.SignJWT(jwt.MapClaims{
 				"iss": provider.Issuer(), "sub": runtime, "aud": provider.ClientID, "iat": time.Now().Unix(), "exp": time.Now().Add(time.Hour).Unix(),
 			})
@@ -208,7 +225,7 @@ func start(t *testing.T, s *shell, queues string, cfg cluster.Config) (*cluster.
 	}
 }
 
-// playThroughFaults lets the example play on both runtimes against play.mjs. The table's leader is killed as the third prompt is delivered.
+// playThroughFaults lets two copies of the example, one on each runtime, play against play.mjs. The table's leader is killed as the third prompt is delivered.
 // After the sixth, the replies to both C# clients are withheld and the gateway is killed, so each must resend a move that has counted.
 func playThroughFaults(t *testing.T, s *shell, c *cluster.Client, gateway string) {
 	check := func(err error) {
@@ -257,7 +274,12 @@ func playThroughFaults(t *testing.T, s *shell, c *cluster.Client, gateway string
 		check(c.Kill(s.ctx, "gateway-1", syscall.SIGKILL))
 		check(c.Start(s.ctx, "gateway-1"))
 	})
-	outputs := s.run(t, s.fromGuide(t, "dotnet out/Quiz.dll")+" "+players[0].url, s.fromGuide(t, "mono Quiz.exe")+" "+players[1].url, "node play.mjs http://"+gateway)
+	first := s.fromGuide(t, "dotnet out/Quiz.dll")
+	second := first
+	if *withMono {
+		second = s.fromGuide(t, "mono Quiz.exe")
+	}
+	outputs := s.run(t, first+" "+players[0].url, second+" "+players[1].url, "node play.mjs http://"+gateway)
 	t.Log(outputs)
 
 	for i, player := range players {
