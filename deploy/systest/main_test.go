@@ -220,6 +220,16 @@ func compile(t *testing.T, source, into string, programs ...string) {
 	}
 }
 
+// writeProgram writes an executable file, and returns its path.
+func writeProgram(t *testing.T, name, content string) string {
+	t.Helper()
+	syscall.ForkLock.RLock() // a process that another test starts meanwhile would hold the file open, so that it could not run
+	defer syscall.ForkLock.RUnlock()
+	path := filepath.Join(t.TempDir(), name)
+	must(t, os.WriteFile(path, []byte(content), 0o700))
+	return path
+}
+
 // operate returns an operator's client for the cluster.
 func operate(t testing.TB, state cluster.State) *operator.Links {
 	t.Helper()

@@ -1,6 +1,7 @@
 package systest
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
 	"teahouse/pkg/client"
+	"teahouse/pkg/cluster/versions"
 )
 
 // TestRestart hot-restarts a gateway ten times while clients have messages in flight. No connection closes, no message is lost or
@@ -208,18 +210,13 @@ func TestRollingUpgrade(t *testing.T) {
 	if err := c.Upgrade(t.Context(), "/bin/true", func(string) {}); err == nil {
 		t.Error("/bin/true is taken for a build")
 	}
-	next := filepath.Join(t.TempDir(), "next")
+	older := writeProgram(t, "older", fmt.Sprintf("#!/bin/sh\necho '{\"max_level\": %d}'\n", versions.Levels().Max-1)) // its answer to the probe
+	if err := c.Upgrade(t.Context(), older, func(what string) { t.Error(what) }); err == nil || !strings.Contains(err.Error(), "does not support the cluster's level") {
+		t.Errorf("a rollback below the cluster's level: %v", err)
+	}
 	this, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
-	text, err := os.ReadFile(this)
-	if err == nil {
-		err = os.WriteFile(next, text, 0o700)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	next := writeProgram(t, "next", contents(this))
 	if err := c.Upgrade(t.Context(), next, func(what string) { t.Log(what) }); err != nil {
 		t.Fatal(err)
 	}

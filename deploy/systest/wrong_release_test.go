@@ -54,10 +54,7 @@ func TestWrongReleases(t *testing.T) {
 	}
 	// Nodes tell builds apart by the executable's checksum. The release that keeps the game's version must therefore be a modified
 	// copy of the test binary; the others can be links to it.
-	first, renamed, added := alias(t, raceFirst), alias(t, raceRenamed), filepath.Join(t.TempDir(), raceAdded)
-	if err := os.WriteFile(added, []byte(contents(self)+raceAdded), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	first, renamed, added := alias(t, raceFirst), alias(t, raceRenamed), writeProgram(t, raceAdded, contents(self)+raceAdded)
 	for _, nodes := range []int{1, 3} {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			t.Parallel()
