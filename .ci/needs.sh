@@ -16,6 +16,8 @@ needs() {
   python) echo conda ;;
   compatible) echo $scripts buf apidiff conda ;;
   csharp) echo $scripts staticcheck conda ;;
+  mono) echo $scripts conda ;;
+  manifests) echo conda jq ansible-core ansible-lint ;;
   quick) echo $quick ;;
   race) echo $quick iproute2 gcc libc6-dev ;;
   slow | volume | properties) echo $slow ;;
@@ -26,7 +28,7 @@ needs() {
   lossy) echo $browser iproute2 nftables ;;
   doors) echo $scripts $doors ;;
   containers | kubernetes) echo $hosts prometheus iptables conntrack dmsetup ;;
-  machines) echo $hosts nftables sqlite3 rsync openssh-client ansible-core ansible-lint ;;
+  machines) echo $hosts nftables sqlite3 rsync openssh-client ansible-core ;;
   crowd | wide | figures | ceiling | lobby) echo $stores haproxy nginx procps jq ;;
   sleeping) echo mysql ;;
   aged) echo mariadb-server ;;
@@ -40,9 +42,9 @@ provide() {
   all=$(for name; do needs "$name"; done | tr ' ' '\n' | sort -u)
   for need in $all; do
     case $need in
-    buf | protoc-gen-go | apidiff | staticcheck) tools+=("$(go -C deploy/tools list tool | grep "/$need\$")") ;;
+    protoc-gen-go | apidiff | staticcheck) tools+=("$(go -C deploy/tools list tool | grep "/$need\$")") ;;
     conda) need_micromamba ;; # the step installs its own packages
-    node_modules | mysql | valkey | consul) others+=("$need") ;;
+    node_modules | buf | mysql | valkey | consul) others+=("$need") ;;
     *) is_installed "$need" || packages+=("$need") ;;
     esac
   done
@@ -83,6 +85,13 @@ provide_node_modules() {
   [ -d gateway/web/node_modules/boardgame.io-0.49 ] || npm ci --silent --prefix gateway/web
 }
 
+# provide_buf saves the minutes that it takes to compile the buf of deploy/tools/go.mod. Both generate the same files.
+provide_buf() {
+  local programs
+  programs=$(conda buf-1.66 buf=1.66)
+  ln -s "$programs/buf" "$bin/buf"
+}
+
 provide_mysql() {
   TEAHOUSE_MYSQL=${TEAHOUSE_MYSQL:-$(conda mysql-8.4.2 mysql-server=8.4.2 mysql-client=8.4.2)}
   TEAHOUSE_MYSQL9=${TEAHOUSE_MYSQL9:-$(conda mysql-9.6.0 mysql-server=9.6.0 mysql-client=9.6.0)}
@@ -117,6 +126,13 @@ conda() {
     micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "$@" >&2 && touch "$prefix/.installed" || return
   fi
   echo "$prefix/bin"
+}
+
+# dotnet_sdk installs .NET once, and prints the directory of the program dotnet.
+dotnet_sdk() {
+  local programs
+  programs=$(conda dotnet-sdk-10 dotnet-sdk=10) || return
+  echo "$programs/../lib/dotnet"
 }
 
 # engines installs Docker and Kubernetes once, and prints the directories of their programs as a PATH.

@@ -1,5 +1,5 @@
-# Runs the steps of .ci/run as parallel jobs, and every night the checks of .ci/long. GitHub's runners have only cgroup v2, so the
-# tests on container engines and on systemd skip there, and the log says so.
+# Runs the steps of .ci/run and the shorter checks of .ci/long as parallel jobs, and every night the other checks. GitHub's runners have
+# only cgroup v2, so the tests on container engines and on systemd skip there with the status 77, and the log says so.
 name: CI
 on:
   push:
@@ -18,27 +18,30 @@ concurrency:
 
 jobs:
   ci:
-    name: ${{ matrix.steps }}
+    name: ${{ matrix.command }}
     if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
-        steps:
-          - generated charts client eslint python
-          - quick slow
-          - lint compatible
-          - race
-          - fuzz disks
-          - systems
-          - browser
-          - shipped csharp smoke containers machines
+        command:
+          - run generated charts client eslint python manifests
+          - run quick slow
+          - run lint compatible
+          - run race
+          - run systems
+          - run browser
+          - run shipped csharp smoke disks
+          - long containers
+          - long machines server
+          - long mono
+          - long fuzz 2000x
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container: &container
       image: golang:1.27-bookworm # .ci/needs.sh installs Debian 12's packages as root
       options: --privileged --init # for the tests that create namespaces and mounts
     env:
-      COMMAND: .ci/run ${{ matrix.steps }}
+      COMMAND: .ci/${{ matrix.command }}
     steps: &steps
       - uses: actions/checkout@v6
         with:
@@ -51,7 +54,7 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: sh -c "bash $COMMAND"
+      - run: sh -c "bash $COMMAND" || [ $? = 77 ]
 
   long:
     name: long ${{ matrix.check }}
