@@ -18,12 +18,13 @@ pure() {
 # Tests of limits and volume, which are slow under the race detector and run code that smaller tests run under it.
 # The step quick runs them without it, and .ci/long race with it.
 heavy=(
-  FixturesRead Replays TransferInParts EndlessScriptedHandIsVoided ImageAtAnyByte Conformance ProgressProperties RunFindsMistakes EveryEnding
+  TransferInParts EndlessScriptedHandIsVoided ImageAtAnyByte Conformance ProgressProperties RunFindsMistakes EveryEnding
   TableBeyondALimitEndsWithAReason HandAtTheLimits GamesNamesTheOldestPausedMatches EndlessDesertedTableRestsAndEnds RestoreInParts
   ReadinessWaitsForASampleOfChecks PowerCutsBetweenTheSyncs LargestEntryAndItsSnapshotReachFollowers OnlyWhatWentAheadCounts UpAndDown
-  RegistryUnderAttack DeathInTheMidst FullRevocationsForgetTheYoungest EventsOfALargeHand OutageOfTheReceiver TimelineIsBounded Years
-  TroubleDoesNotKeepACrowdOut SeatedPlayersReturnAtTheClustersPace ALateGatewayGetsItsShare PurePackages FilesArePutInPlace Runs
-  NoSeatFillsTheState ShareOfAScriptedMatchOutlastsItsLeader HostileSeat Releases EveryWayToLeaveATable HomesWithoutAVoteKnowNamesAndLogouts
+  DeathInTheMidst FullRevocationsForgetTheYoungest EventsOfALargeHand OutageOfTheReceiver Years TroubleDoesNotKeepACrowdOut
+  SeatedPlayersReturnAtTheClustersPace ALateGatewayGetsItsShare NoSeatFillsTheState ShareOfAScriptedMatchOutlastsItsLeader HostileSeat
+  EveryWayToLeaveATable HomesWithoutAVoteKnowNamesAndLogouts CostOfACommitTick CostOfAnIdleCluster ShardsStartWithoutTheCoordinator
+  FailedCallChangesNothing StarvedVotersWaitLonger CatchingUpDoesNotDependOnHistory NodesStopTogether OrdersReachMatchesInSteps
 )
 heavy=$(IFS='|'; echo "^Test(${heavy[*]})\$")
 # Slow tests that take minutes, or compile a release with other libraries. Only .ci/long flakes and .ci/long volume run them.
