@@ -21,10 +21,12 @@ normalized() {
 as_json() { kubectl label --local -f - -o json checked=yes; }
 
 check_overlays() {
-  local pair
+  local pair overlay
   for pair in base:service.port=7700 tls:service.port=443,tls.secret=play-tls; do
-    helm template teahouse $chart --set "${pair#*:}" | normalized >"$work/chart.yaml"
-    kubectl kustomize "deploy/k8s/${pair%%:*}" | normalized | diff "$work/chart.yaml" -
+    overlay=deploy/k8s/${pair%%:*}
+    helm template teahouse $chart --set "${pair#*:}" | normalized >"$work/chart.yaml" || fail "$chart does not render; Helm's error is above"
+    kubectl kustomize "$overlay" | normalized | diff -U8 --label $chart --label "$overlay" "$work/chart.yaml" - ||
+      fail "$chart and $overlay must render the same objects; their difference is above"
   done
   prints teahouse-database kubectl kustomize deploy/k8s/demo
 }

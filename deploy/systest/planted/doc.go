@@ -5,8 +5,9 @@
 //
 //	bash .ci/long planted [NAME…]
 //
-// To add a bug, or to renew a patch that no longer applies, edit existing files and save `git diff -U1` as testdata/NAME.patch.
-// Above the diff, write these lines and an empty one:
+// To add a bug, or to renew a patch that no longer applies, first stage your other changes with git add. Then plant the bug in existing
+// files, save `git diff -U1` as testdata/NAME.patch, and take the bug out again with git restore. Above the diff, write these lines and an
+// empty one:
 //
 //	Bug: an attach with a lower epoch is accepted
 //	Breaks: Sessions

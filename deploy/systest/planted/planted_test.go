@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"teahouse/pkg/base/textfile"
 )
 
 const top = "../../.."
@@ -40,13 +42,19 @@ func eachBug(t *testing.T, test func(t *testing.T, checks []check, patched map[s
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Skip("no git history, and no git to apply patches with")
 	}
-	files, _ := filepath.Glob("testdata/*.patch")
+	files, _ := filepath.Glob("testdata/*")
 	if len(files) == 0 {
 		t.Fatal("no patches")
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".patch"), func(t *testing.T) {
-			patch := read(t, file)
+			if filepath.Ext(file) != ".patch" {
+				t.Fatal("the file's name must end in .patch")
+			}
+			patch, err := textfile.Read(file, 1<<20)
+			if err != nil {
+				t.Fatal(err)
+			}
 			test(t, header(t, patch), apply(t, patch))
 		})
 	}
@@ -56,7 +64,7 @@ func eachBug(t *testing.T, test func(t *testing.T, checks []check, patched map[s
 func header(t *testing.T, patch []byte) (checks []check) {
 	m, err := mail.ReadMessage(bytes.NewReader(patch))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("the patch must begin with the header in doc.go and an empty line: %v", err)
 	}
 	for _, name := range []string{"Bug", "Breaks", "Test", "Finds"} {
 		if m.Header.Get(name) == "" {
@@ -91,7 +99,7 @@ func apply(t *testing.T, patch []byte) map[string]string {
 		cmd.Env = append(cmd.Environ(), "GIT_DIR="+os.DevNull) // in a subdirectory of a repository, git apply would skip the files
 		out, err := cmd.CombinedOutput()
 		if err != nil {
-			t.Fatalf("the patch does not apply; doc.go says how to renew it: %v\n%s", err, out)
+			t.Fatalf("the patch does not apply: its bug is still in the tree, or the code has changed and doc.go says how to renew it: %v\n%s", err, out)
 		}
 		return string(out)
 	}
