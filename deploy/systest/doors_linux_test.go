@@ -230,7 +230,7 @@ func TestFrontDoors(t *testing.T) {
 	program := *doorsGateway
 	if program == "" {
 		program = filepath.Join(t.TempDir(), "gateway")
-		compile(t, "../..", filepath.Dir(program), "./gateway")
+		thisTree(t, filepath.Dir(program), "./gateway")
 	}
 	var cases errgroup.Group
 	cases.SetLimit(len(frontDoors)) // more than -parallel, because a case mostly waits

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 
@@ -122,18 +121,13 @@ func TestRunningClusterBelowTheBaseLevelIsRefused(t *testing.T) {
 	refusesRollbackAfterRaise(t, c, filepath.Join(dir, "local"))
 }
 
-// buildingRelease makes the builds of a release take turns, so that all but the first find their packages in the build cache.
-var buildingRelease sync.Mutex
-
 // build compiles programs of the release into dir, and returns the directory of its source.
 func (r release) build(t *testing.T, dir string, programs ...string) (source string) {
 	t.Helper()
 	needHistory(t, r.commit)
 	source = t.TempDir()
 	unpackCommit(t, r.commit, source)
-	buildingRelease.Lock()
-	defer buildingRelease.Unlock()
-	compile(t, source, dir, programs...)
+	compileOnce(t, r.name, source, dir, programs...)
 	return source
 }
 

@@ -82,7 +82,7 @@ func TestLogsAndSignals(t *testing.T) {
 		t.Skip(err)
 	}
 	dir := t.TempDir()
-	compile(t, "../..", dir, "./node", "./gateway")
+	thisTree(t, dir, "./node", "./gateway")
 	keys, err := cluster.MakeKeys(filepath.Join(dir, "keys"), "")
 	for name, role := range map[string]string{"node-1": peer.RoleNode, "node-2": peer.RoleNode, "node-3": peer.RoleNode, "registry": peer.RoleRegistry} {
 		if err == nil {

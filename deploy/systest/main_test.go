@@ -55,7 +55,8 @@ func TestMain(m *testing.M) {
 		// Dummy credentials for nodes that archive to an S3 server. They are set here because t.Setenv rules out parallel tests.
 		os.Setenv("AWS_ACCESS_KEY_ID", "key")
 		os.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
-		os.Exit(m.Run())
+		m.Run()
+		err = os.RemoveAll(built.dir)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -208,26 +209,6 @@ func freeAddress(t testing.TB) string {
 		t.Fatal(err)
 	}
 	return addr
-}
-
-// compile builds programs of the tree at source into a folder. The settings are those of deploy/tools/build.sh, whose work it shares through Go's cache.
-func compile(t *testing.T, source, into string, programs ...string) {
-	t.Helper()
-	cmd := exec.Command("go", append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s", "-o", into + "/"}, programs...)...)
-	cmd.Dir, cmd.Env = source, append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-}
-
-// writeProgram writes an executable file, and returns its path.
-func writeProgram(t *testing.T, name, content string) string {
-	t.Helper()
-	syscall.ForkLock.RLock() // a process that another test starts meanwhile would hold the file open, so that it could not run
-	defer syscall.ForkLock.RUnlock()
-	path := filepath.Join(t.TempDir(), name)
-	must(t, os.WriteFile(path, []byte(content), 0o700))
-	return path
 }
 
 // operate returns an operator's client for the cluster.

@@ -79,7 +79,7 @@ func keepsSurface(t *testing.T, offered []string, kinds ...string) {
 // does not depend on the layout of --help.
 func commandSurface(t *testing.T) (lines []string) {
 	bin := t.TempDir()
-	compile(t, "../..", bin, "./bench", "./deploy/local", "./node", "./gateway")
+	thisTree(t, bin, "./bench", "./deploy/local", "./node", "./gateway")
 	complete := func(command []string, partial string) (names []string) {
 		out, err := exec.Command(filepath.Join(bin, command[0]), slices.Concat([]string{"__complete"}, command[1:], []string{partial})...).Output()
 		if err != nil {
