@@ -3,6 +3,7 @@ package docs
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,7 +14,12 @@ import (
 	"teahouse/pkg/process/metrics"
 )
 
-// Every metric has a help text that names its unit, and the reference page lists them all.
+var (
+	queriedMetric   = regexp.MustCompile(`\bteahouse_[a-z0-9_]+`)
+	histogramSeries = regexp.MustCompile(`_(bucket|sum|count)$`)
+)
+
+// Every metric has a help text that names its unit, and the reference page lists them all. The alerts and Grafana query no others.
 func TestMetrics(t *testing.T) {
 	var all []metricRow
 	exported := make(map[string]bool)
@@ -52,6 +58,17 @@ func TestMetrics(t *testing.T) {
 	for line := range strings.Lines(string(described)) {
 		if name, _, _ := strings.Cut(line, " "); !exported[name] {
 			t.Errorf("no process exports %s any more; released metrics must keep their names", name)
+		}
+	}
+	for _, file := range []string{"../monitoring/alerts.yaml", "../monitoring/dashboard.json"} {
+		queries, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range queriedMetric.FindAllString(string(queries), -1) {
+			if !exported[name] && !exported[histogramSeries.ReplaceAllString(name, "")] {
+				t.Errorf("%s queries %s, which no process exports", file, name)
+			}
 		}
 	}
 

@@ -2,10 +2,18 @@ package main
 
 import (
 	"io"
+	"net/http"
+	"net/http/httptest"
 	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
 	"testing"
 
+	"github.com/spf13/cobra"
+
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process/status"
 )
 
@@ -36,5 +44,54 @@ func TestKeygenAddsAnAdminToken(t *testing.T) {
 	}
 	if _, err := keygen("--admin-token"); err != nil {
 		t.Errorf("in a new directory: %v", err)
+	}
+}
+
+func runQuietly(cmd *cobra.Command, args ...string) error {
+	cmd.SetArgs(args)
+	cmd.SetOut(io.Discard)
+	cmd.SetErr(io.Discard)
+	return cmd.Execute()
+}
+
+// A gateway's container gets its certificate and the ticket keys, as in the shipped manifests.
+func TestProvisionAContainer(t *testing.T) {
+	secrets, own := t.TempDir(), filepath.Join(t.TempDir(), "keys")
+	if err := runQuietly(keygenCommand(), "--dir", secrets, "--if-missing"); err != nil {
+		t.Fatal(err)
+	}
+	if err := runQuietly(ticketsCommand(), filepath.Join(secrets, "tls.tickets")); err != nil {
+		t.Fatal(err)
+	}
+	if err := runQuietly(provisionCommand(), "--from", secrets, "--to", own, "gateway/gateway-7"); err != nil {
+		t.Fatal(err)
+	}
+	creds, err := peer.Load(own, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if self := creds.Self(); self.Role != peer.RoleGateway || self.Name != "gateway-7" {
+		t.Errorf("the certificate belongs to %s", self)
+	}
+	if keys, err := os.ReadFile(filepath.Join(own, "tls.tickets")); err != nil || len(keys) == 0 {
+		t.Errorf("%d bytes of ticket keys, %v", len(keys), err)
+	}
+}
+
+func TestReadyIsAHealthCheck(t *testing.T) {
+	var ready atomic.Bool
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/readyz" || !ready.Load() {
+			http.Error(w, "no leader", http.StatusServiceUnavailable)
+		}
+	}))
+	defer server.Close()
+	addr := server.Listener.Addr().String()
+	if err := runQuietly(readyCommand(), addr); err == nil || !strings.Contains(err.Error(), "no leader") {
+		t.Errorf("a process that is not ready: %v", err)
+	}
+	ready.Store(true)
+	if err := runQuietly(readyCommand(), addr); err != nil {
+		t.Errorf("a process that is ready: %v", err)
 	}
 }

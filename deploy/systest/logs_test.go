@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,14 +24,20 @@ import (
 // program is a process of a manually deployed cluster.
 type program struct {
 	*exec.Cmd
-	name  string
-	ended chan struct{} // closed when it has been waited for
+	name    string
+	ended   chan struct{}  // closed when it has been waited for
+	systemd net.PacketConn // receives its notifications
 }
 
 // launch runs a program until the test ends, at the longest.
 func launch(t *testing.T, name string, stderr *os.File, binary string, args ...string) *program {
 	t.Helper()
-	p := &program{Cmd: exec.Command(binary, args...), name: name, ended: make(chan struct{})}
+	socket := filepath.Join(t.TempDir(), "notify")
+	systemd, err := net.ListenPacket("unixgram", socket)
+	must(t, err)
+	t.Cleanup(func() { systemd.Close() })
+	p := &program{Cmd: exec.Command(binary, args...), name: name, ended: make(chan struct{}), systemd: systemd}
+	p.Env = append(os.Environ(), "NOTIFY_SOCKET="+socket)
 	p.Stderr = stderr
 	if err := p.Start(); err != nil {
 		t.Fatal(err)
@@ -50,6 +57,17 @@ func (p *program) signal(t *testing.T, s syscall.Signal) {
 	t.Helper()
 	if err := p.Process.Signal(s); err != nil {
 		t.Fatalf("%s: %v: %v", p.name, s, err)
+	}
+}
+
+// notifies checks the next state that the process reports to systemd.
+func (p *program) notifies(t *testing.T, want string) {
+	t.Helper()
+	must(t, p.systemd.SetReadDeadline(time.Now().Add(patience)))
+	state := make([]byte, 256)
+	n, _, err := p.systemd.ReadFrom(state)
+	if string(state[:n]) != want {
+		t.Errorf("%s tells systemd %q, want %q: %v", p.name, state[:n], want, err)
 	}
 }
 
@@ -75,6 +93,7 @@ var welcome = regexp.MustCompile(`msg="clients are welcome" addr=(\S+)`)
 
 // TestLogsAndSignals: log failures and repeated SIGHUPs neither stop a process nor affect players. Each log line reaches the file at the
 // configured path, or is counted as lost. A second SIGTERM stops a process whose graceful shutdown is still waiting.
+// Each process tells systemd when it is ready and when it stops.
 func TestLogsAndSignals(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -164,6 +183,9 @@ func TestLogsAndSignals(t *testing.T) {
 	r.Close()
 	all = append(all, gateway("gateway-1"))
 	crowd := startSwarm(t, swarm.Config{Addr: address("gateway-1"), DB: db, Players: 40, Pace: leisure})
+	for _, p := range all {
+		p.notifies(t, "READY=1")
+	}
 
 	hangup := func() {
 		for range 3 {
@@ -251,6 +273,9 @@ func TestLogsAndSignals(t *testing.T) {
 		if status := p.status(t); status != 0 {
 			t.Errorf("%s ended with status %d", p.name, status)
 		}
+	}
+	for _, p := range all {
+		p.notifies(t, "STOPPING=1")
 	}
 }
 
