@@ -54,10 +54,14 @@ func runQuietly(cmd *cobra.Command, args ...string) error {
 	return cmd.Execute()
 }
 
-// A gateway's container gets its certificate and the ticket keys, as in the shipped manifests.
+// A gateway's container gets its certificate and the rotated ticket keys, as in the shipped manifests.
 func TestProvisionAContainer(t *testing.T) {
 	secrets, own := t.TempDir(), filepath.Join(t.TempDir(), "keys")
 	if err := runQuietly(keygenCommand(), "--dir", secrets, "--if-missing"); err != nil {
+		t.Fatal(err)
+	}
+	created, err := os.ReadFile(filepath.Join(secrets, "tls.tickets"))
+	if err != nil {
 		t.Fatal(err)
 	}
 	if err := runQuietly(ticketsCommand(), filepath.Join(secrets, "tls.tickets")); err != nil {
@@ -73,8 +77,8 @@ func TestProvisionAContainer(t *testing.T) {
 	if self := creds.Self(); self.Role != peer.RoleGateway || self.Name != "gateway-7" {
 		t.Errorf("the certificate belongs to %s", self)
 	}
-	if keys, err := os.ReadFile(filepath.Join(own, "tls.tickets")); err != nil || len(keys) == 0 {
-		t.Errorf("%d bytes of ticket keys, %v", len(keys), err)
+	if keys, err := os.ReadFile(filepath.Join(own, "tls.tickets")); err != nil || len(keys) <= len(created) {
+		t.Errorf("%d bytes of ticket keys, and %d before the rotation: %v", len(keys), len(created), err)
 	}
 }
 
