@@ -37,7 +37,6 @@ type FS struct {
 	mu    sync.Mutex
 	fault Fault
 	over  chan struct{} // closed when the fault ends
-	timer *time.Timer   // ends the fault; nil if it has no end
 }
 
 // New returns the operating system's file system, without a fault.
@@ -67,15 +66,11 @@ func (f *FS) Inject(fault Fault) {
 
 // setLocked replaces the fault; f.mu is held.
 func (f *FS) setLocked(fault Fault) {
-	if f.timer != nil {
-		f.timer.Stop()
-		f.timer = nil
-	}
 	close(f.over)
 	over := make(chan struct{})
 	f.fault, f.over = fault, over
 	if fault.For > 0 {
-		f.timer = time.AfterFunc(fault.For, func() { f.end(over) })
+		time.AfterFunc(fault.For, func() { f.end(over) })
 	}
 }
 
