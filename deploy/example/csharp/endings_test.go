@@ -94,9 +94,14 @@ func playEndings(t *testing.T, s *shell) {
 		seenByGo <- lines
 	})
 	suite := s.suite(env, "ClusterDrivenTests.Endings")
+	clients := runtimes()
+	if !*withMono { // the game needs four players
+		suite = append(suite, suite[0])
+		clients = append(clients, clients[0])
+	}
 	outputs := s.run(t, append(suite, env+"NODE_EXTRA_CA_CERTS='"+state.Authority+"' node endings.mjs")...)
 	outputs = append(outputs, <-seenByGo)
-	for i, name := range append(runtimes(), "npm", "Go") {
+	for i, name := range append(clients, "npm", "Go") {
 		var want string
 		for _, e := range endings {
 			outcome := e.want
