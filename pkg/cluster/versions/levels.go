@@ -118,6 +118,9 @@ const (
 	Reservations Feature = Custody
 	// Autoscaling records the number of nodes that the cluster wants.
 	Autoscaling Feature = Custody
+
+	// Fairness is every replicated format that release 0.10.0 cannot read.
+	Fairness Feature = 18
 )
 
 const (
@@ -135,4 +138,4 @@ func (f Feature) At(level uint32) bool { return level >= uint32(f) }
 func (f Feature) Level() uint32 { return uint32(f) }
 
 // Levels returns the cluster levels whose formats this build can read.
-func Levels() Range { return Range{FirstLevel, Custody.Level()} }
+func Levels() Range { return Range{FirstLevel, Fairness.Level()} }
