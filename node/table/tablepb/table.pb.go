@@ -1397,7 +1397,7 @@ func (x *End) GetFault() []byte {
 type Pause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"`                           // the script works again, and the clocks continue
-	Failed        *Move                  `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`                        // the player and prompt that have no move on which the game works; absent = that is not the cause
+	Failed        *Move                  `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`                        // the player and prompt that have no move on which the game works, and a move that fails; absent = that is not the cause
 	FailedBot     *Bot                   `protobuf:"bytes,3,opt,name=failed_bot,json=failedBot,proto3" json:"failed_bot,omitempty"` // like failed, for a bot's move
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1702,6 +1702,7 @@ type Outcome struct {
 	StateDelta    []byte `protobuf:"bytes,50,opt,name=state_delta,json=stateDelta,proto3" json:"state_delta,omitempty"` // sent instead of state: the difference from the base position's state
 	Exceeded      string `protobuf:"bytes,51,opt,name=exceeded,proto3" json:"exceeded,omitempty"`                       // the limit that the position exceeds, which voids the table
 	Grown         uint32 `protobuf:"varint,230,opt,name=grown,proto3" json:"grown,omitempty"`                           // level 17: Seat.grown after a player's move
+	Forfeits      bool   `protobuf:"varint,231,opt,name=forfeits,proto3" json:"forfeits,omitempty"`                     // level 18: the script has failed on a Step, and the seats that have caused the step forfeit
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1804,6 +1805,13 @@ func (x *Outcome) GetGrown() uint32 {
 		return x.Grown
 	}
 	return 0
+}
+
+func (x *Outcome) GetForfeits() bool {
+	if x != nil {
+		return x.Forfeits
+	}
+	return false
 }
 
 // Create creates a table. The leader that proposes it includes all settings that may differ between the
@@ -2084,6 +2092,7 @@ type Rounds struct {
 	PrivateReplays bool                   `protobuf:"varint,30,opt,name=private_replays,json=privateReplays,proto3" json:"private_replays,omitempty"` // level 17: the game did not declare open replays, so no seed is revealed
 	Shares         bool                   `protobuf:"varint,20,opt,name=shares,proto3" json:"shares,omitempty"`                                       // level 17: the table has versions.Shares
 	OwnPlay        bool                   `protobuf:"varint,27,opt,name=own_play,json=ownPlay,proto3" json:"own_play,omitempty"`                      // level 17: as in policy.Behaviour
+	TrueResults    bool                   `protobuf:"varint,31,opt,name=true_results,json=trueResults,proto3" json:"true_results,omitempty"`          // level 18: the table has versions.TrueResults
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2226,6 +2235,13 @@ func (x *Rounds) GetShares() bool {
 func (x *Rounds) GetOwnPlay() bool {
 	if x != nil {
 		return x.OwnPlay
+	}
+	return false
+}
+
+func (x *Rounds) GetTrueResults() bool {
+	if x != nil {
+		return x.TrueResults
 	}
 	return false
 }
@@ -2666,6 +2682,7 @@ type Detach struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
 	Attachment    uint64                 `protobuf:"varint,2,opt,name=attachment,proto3" json:"attachment,omitempty"`
+	ServerFailure bool                   `protobuf:"varint,3,opt,name=server_failure,json=serverFailure,proto3" json:"server_failure,omitempty"` // level 18: a gateway has lost the session, or has sent the client away
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2712,6 +2729,13 @@ func (x *Detach) GetAttachment() uint64 {
 		return x.Attachment
 	}
 	return 0
+}
+
+func (x *Detach) GetServerFailure() bool {
+	if x != nil {
+		return x.ServerFailure
+	}
+	return false
 }
 
 // Displace says that a server failure has disconnected a seat's player, and starts the seat's time credit. It finds the player as
@@ -6144,13 +6168,18 @@ func (x *Seat) GetConduct() *Conduct {
 
 // Conduct is what a seat's rating depends on besides the scores.
 type Conduct struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Surplus       int32                  `protobuf:"zigzag32,1,opt,name=surplus,proto3" json:"surplus,omitempty"` // the player's own moves, less those that it has missed
-	Missed        Conduct_Missed         `protobuf:"varint,2,opt,name=missed,proto3,enum=teahouse.table.v1.Conduct_Missed" json:"missed,omitempty"`
-	MovedIn       uint32                 `protobuf:"varint,3,opt,name=moved_in,json=movedIn,proto3" json:"moved_in,omitempty"` // the serial of the phase of its last move in this hand; 0 = none
-	Lapsed        bool                   `protobuf:"varint,4,opt,name=lapsed,proto3" json:"lapsed,omitempty"`                  // missed moves have made the player a quitter
-	Unplaced      bool                   `protobuf:"varint,5,opt,name=unplaced,proto3" json:"unplaced,omitempty"`              // its quitting has decided a hand's scores, and its side was not last before that hand
-	Place         uint32                 `protobuf:"varint,6,opt,name=place,proto3" json:"place,omitempty"`                    // after a round with a quitter: the seat's place when other sides are rated
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Surplus  int32                  `protobuf:"zigzag32,1,opt,name=surplus,proto3" json:"surplus,omitempty"`                                   // only at a table of level 17: the player's own moves, less those that it has missed
+	Missed   Conduct_Missed         `protobuf:"varint,2,opt,name=missed,proto3,enum=teahouse.table.v1.Conduct_Missed" json:"missed,omitempty"` // only at a table of level 17
+	MovedIn  uint32                 `protobuf:"varint,3,opt,name=moved_in,json=movedIn,proto3" json:"moved_in,omitempty"`                      // the serial of the phase of its last move in this hand; 0 = none
+	Lapsed   bool                   `protobuf:"varint,4,opt,name=lapsed,proto3" json:"lapsed,omitempty"`                                       // the player has quit without resigning
+	Unplaced bool                   `protobuf:"varint,5,opt,name=unplaced,proto3" json:"unplaced,omitempty"`                                   // its quitting has decided a hand's scores, and its side was not last before that hand
+	Place    uint32                 `protobuf:"varint,6,opt,name=place,proto3" json:"place,omitempty"`                                         // after a round with a quitter: the seat's place when other sides are rated
+	// Level 18.
+	Silent        bool `protobuf:"varint,7,opt,name=silent,proto3" json:"silent,omitempty"`      // a deadline has passed for the player since its last move
+	Overdue       bool `protobuf:"varint,8,opt,name=overdue,proto3" json:"overdue,omitempty"`    // the seat has caused the game's latest step without moving
+	Stranded      bool `protobuf:"varint,9,opt,name=stranded,proto3" json:"stranded,omitempty"`  // a server failure has detached the player, who has not returned yet
+	Conceded      bool `protobuf:"varint,10,opt,name=conceded,proto3" json:"conceded,omitempty"` // the player has forfeited a hand, or has ended one by resigning
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6225,6 +6254,34 @@ func (x *Conduct) GetPlace() uint32 {
 		return x.Place
 	}
 	return 0
+}
+
+func (x *Conduct) GetSilent() bool {
+	if x != nil {
+		return x.Silent
+	}
+	return false
+}
+
+func (x *Conduct) GetOverdue() bool {
+	if x != nil {
+		return x.Overdue
+	}
+	return false
+}
+
+func (x *Conduct) GetStranded() bool {
+	if x != nil {
+		return x.Stranded
+	}
+	return false
+}
+
+func (x *Conduct) GetConceded() bool {
+	if x != nil {
+		return x.Conceded
+	}
+	return false
 }
 
 type Prompt struct {
@@ -6783,7 +6840,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achanges\x18\x03 \x01(\bR\achanges\x12\x18\n" +
 	"\acurrent\x18\x04 \x01(\bR\acurrent\"\b\n" +
 	"\x06Budget\"\x06\n" +
-	"\x04Step\"\x89\x02\n" +
+	"\x04Step\"\xa6\x02\n" +
 	"\aOutcome\x12\x12\n" +
 	"\x04base\x18\x01 \x01(\x04R\x04base\x12\x14\n" +
 	"\x05delta\x18\x02 \x01(\fR\x05delta\x12\x14\n" +
@@ -6795,7 +6852,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\vstate_delta\x182 \x01(\fR\n" +
 	"stateDelta\x12\x1a\n" +
 	"\bexceeded\x183 \x01(\tR\bexceeded\x12\x15\n" +
-	"\x05grown\x18\xe6\x01 \x01(\rR\x05grown\"\xb7\x02\n" +
+	"\x05grown\x18\xe6\x01 \x01(\rR\x05grown\x12\x1b\n" +
+	"\bforfeits\x18\xe7\x01 \x01(\bR\bforfeits\"\xb7\x02\n" +
 	"\x06Create\x121\n" +
 	"\x04spec\x18\x01 \x01(\v2\x1d.teahouse.link.v1.CreateTableR\x04spec\x121\n" +
 	"\x06timing\x18\x02 \x01(\v2\x19.teahouse.table.v1.TimingR\x06timing\x12\x16\n" +
@@ -6825,7 +6883,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xc8\x04\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xeb\x04\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -6846,7 +6904,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x0ftells_unwatched\x18\x1a \x01(\bR\x0etellsUnwatched\x12'\n" +
 	"\x0fprivate_replays\x18\x1e \x01(\bR\x0eprivateReplays\x12\x16\n" +
 	"\x06shares\x18\x14 \x01(\bR\x06shares\x12\x19\n" +
-	"\bown_play\x18\x1b \x01(\bR\aownPlay\"J\n" +
+	"\bown_play\x18\x1b \x01(\bR\aownPlay\x12!\n" +
+	"\ftrue_results\x18\x1f \x01(\bR\vtrueResults\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -6894,12 +6953,13 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06lag_ms\x18\x06 \x01(\rR\x05lagMs\x12\x1e\n" +
 	"\n" +
 	"reattaches\x18\a \x01(\bR\n" +
-	"reattaches\"<\n" +
+	"reattaches\"c\n" +
 	"\x06Detach\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1e\n" +
 	"\n" +
 	"attachment\x18\x02 \x01(\x04R\n" +
-	"attachment\"q\n" +
+	"attachment\x12%\n" +
+	"\x0eserver_failure\x18\x03 \x01(\bR\rserverFailure\"q\n" +
 	"\bDisplace\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x1e\n" +
 	"\n" +
@@ -7259,14 +7319,19 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\rcredit_end_ms\x18\xcb\x01 \x01(\x04R\vcreditEndMs\x128\n" +
 	"\acredits\x18\xcc\x01 \x03(\v2\x1d.teahouse.table.v1.CreditSpanR\acredits\x12\x15\n" +
 	"\x05grown\x18\xf0\x01 \x01(\rR\x05grown\x125\n" +
-	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xf4\x01\n" +
+	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xde\x02\n" +
 	"\aConduct\x12\x18\n" +
 	"\asurplus\x18\x01 \x01(\x11R\asurplus\x129\n" +
 	"\x06missed\x18\x02 \x01(\x0e2!.teahouse.table.v1.Conduct.MissedR\x06missed\x12\x19\n" +
 	"\bmoved_in\x18\x03 \x01(\rR\amovedIn\x12\x16\n" +
 	"\x06lapsed\x18\x04 \x01(\bR\x06lapsed\x12\x1a\n" +
 	"\bunplaced\x18\x05 \x01(\bR\bunplaced\x12\x14\n" +
-	"\x05place\x18\x06 \x01(\rR\x05place\"/\n" +
+	"\x05place\x18\x06 \x01(\rR\x05place\x12\x16\n" +
+	"\x06silent\x18\a \x01(\bR\x06silent\x12\x18\n" +
+	"\aoverdue\x18\b \x01(\bR\aoverdue\x12\x1a\n" +
+	"\bstranded\x18\t \x01(\bR\bstranded\x12\x1a\n" +
+	"\bconceded\x18\n" +
+	" \x01(\bR\bconceded\"/\n" +
 	"\x06Missed\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\n" +
 	"\n" +

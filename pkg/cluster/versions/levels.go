@@ -121,6 +121,8 @@ const (
 
 	// Fairness is every replicated format that release 0.10.0 cannot read.
 	Fairness Feature = 18
+	// TrueResults makes no player a quitter for missing moves, and lets a seat forfeit if the game fails at its deadline.
+	TrueResults Feature = Fairness
 )
 
 const (
