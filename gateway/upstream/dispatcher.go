@@ -30,7 +30,6 @@ type Dispatcher struct {
 	grades   grades
 	lists    lists
 	rooms    roomPages
-	replays  replays
 	ended    bool
 	stats    Stats
 	meters   map[string]*meter // by node
@@ -378,6 +377,5 @@ func (d *Dispatcher) finish(c *call, r *linkpb.Response) {
 		d.finished = append(d.finished, finished{c.done, r, c.deadline.Add(-d.timeout)})
 		d.finished = append(d.finished, d.lists.answered(c, r)...)
 		d.finished = append(d.finished, d.rooms.whole.answered(c, r)...)
-		d.finished = append(d.finished, d.replays.answered(c, r)...)
 	}
 }

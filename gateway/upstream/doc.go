@@ -10,6 +10,6 @@
 // announces itself. Resending is safe because a repeated move or queue command is applied only once. Only the answer to the newest attempt
 // counts, so a login that was sent twice ends with the higher epoch. The calls of one group are resent in order of arrival.
 //
-// A call costs no goroutine and no timer. The answers to queue lists, room lists and replays are cached and shared. The package holds no
+// A call costs no goroutine and no timer. The answers to queue lists and room lists are cached and shared. The package holds no
 // sessions: pushes and routing changes go to the Sink. Only packages of the gateway and simulations may import it.
 package upstream

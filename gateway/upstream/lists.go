@@ -31,8 +31,6 @@ func (d *Dispatcher) share(now time.Time, c *call) bool {
 		return d.shareList(&d.lists, now, c)
 	case wirepb.MethodRoomList:
 		return d.shareRooms(now, c)
-	case wirepb.MethodArchiveEvents, wirepb.MethodArchiveShared:
-		return d.shareReplay(now, c)
 	}
 	return false
 }

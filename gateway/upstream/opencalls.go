@@ -19,8 +19,7 @@ type call struct {
 	group    game.GroupID // for the scopes TABLE and CLUSTER
 	done     func(*linkpb.Response)
 	deadline time.Time
-	replay   *replayed // the cache entry that its answer fills; nil = the call is not shared
-	relayed  bool      // any node accepts and forwards it; it never waits for a leader
+	relayed  bool // any node accepts and forwards it; it never waits for a leader
 
 	// owned by openCalls
 	parked  bool

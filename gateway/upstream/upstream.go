@@ -121,7 +121,7 @@ type Upstream struct {
 // Stats counts what happened to calls.
 type Stats struct {
 	Calls       uint64 // calls started
-	Shared      uint64 // queue.list, room.list and replay calls handled by the shared cache; not in Calls
+	Shared      uint64 // queue.list and room.list calls handled by the shared cache; not in Calls
 	Sent        uint64 // attempts, including repeated ones
 	Resent      uint64 // attempts beyond a call's first
 	Open        int    // calls that are open now
