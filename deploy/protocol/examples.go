@@ -234,6 +234,10 @@ func exchanges() map[string]exchange {
 		"account.hands": {request: &wirepb.HandsRequest{Limit: 1}, reply: &wirepb.HandsReply{Hands: []*wirepb.HandLine{{
 			Id: 77, Table: exampleTable, Hand: 1, Seat: 2, Score: -12, FinishedUnixMs: exampleTime,
 		}}}},
+		"account.records": {request: &wirepb.RecordsRequest{}, reply: &wirepb.RecordsReply{
+			Inventories: []*wirepb.GameInventory{{Game: "duel", Json: `{"coins":5}`}},
+			Ratings:     []*wirepb.ModeRating{{Rating: 1040}, {Mode: "xuezhan", Rating: 1025}},
+		}},
 		"board.show": {
 			request: &wirepb.BoardRequest{Board: "week", Mode: "xuezhan", Limit: 1},
 			reply: &wirepb.BoardReply{

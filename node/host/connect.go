@@ -47,6 +47,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	accounts, err := account.New(account.Config{
 		Results: n.cached.results, Profiles: n.store.Results.Profiles, Ratings: n.store.Results.Ratings, Pool: n.lookup, Derive: n.signer.Derive, Logger: n.cfg.Logger,
 		Remembered: n.names().Of,
+		Records:    account.Records{Inventories: n.store.Inventories.InventoriesOf, Attempts: n.store.Dailies.Attempts, Logins: n.store.Accounts.LoginsOf},
 	})
 	if err != nil {
 		return err

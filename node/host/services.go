@@ -79,7 +79,12 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "revocations", Run: g.keeper.Run, Status: func(s *Status) { s.Revocations = g.gate.Stats(g.keeper) }},
 		{Name: "visits", Run: g.visits.Run},
 		{Name: "backend", Methods: n.backend.Handlers(), Run: n.backend.Run, Status: func(s *Status) { s.Backend = n.backend.Stats() }},
-		{Name: "profiles", Methods: service.Methods{wirepb.MethodAccountProfile: profiles.Profile, wirepb.MethodAccountHands: profiles.Hands}},
+		{
+			Name: "profiles",
+			Methods: service.Methods{
+				wirepb.MethodAccountProfile: profiles.Profile, wirepb.MethodAccountHands: profiles.Hands, wirepb.MethodAccountRecords: profiles.Records,
+			},
+		},
 		{Name: "inventories", Methods: n.inventories.Methods()},
 		{Name: "matches", Methods: service.Methods{wirepb.MethodMatchList: n.matches.List, wirepb.MethodMatchResult: n.matches.Result, wirepb.MethodMatchSeen: n.matches.Seen}},
 		{Name: "cache", Methods: service.Methods{link.MethodStale: service.Typed(n.stale)}, Status: func(s *Status) { s.Cache = n.cached.known.Stats() }},

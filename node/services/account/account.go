@@ -1,10 +1,10 @@
-// Package account answers a player's calls about their own profile and history: account.profile and
-// account.hands, read from the database.
+// Package account answers a player's calls about their own profile and history: account.profile,
+// account.hands and account.records, read from the database.
 //
 //	s, err := account.New(account.Config{Results: store, Pool: pool, Derive: signer.Derive, Logger: log})
 //	dispatch.Handle("account.profile", s.Profile)
 //
-// Both have scope SESSION, so the player's home node executes them. The package caches nothing, and does not check
+// All have scope SESSION, so the player's home node executes them. The package caches nothing, and does not check
 // that this is the home node: that is done before a call gets here. Without the database the answer is UNAVAILABLE,
 // unless the store has it cached; Redis is not needed. node/host wires it.
 package account
@@ -49,6 +49,8 @@ type Config struct {
 	Profiles func(context.Context, []game.PlayerID) (map[game.PlayerID]store.Profile, error)
 	// Ratings reads the displayed ratings of several players, by mode. Default: LookupIn finds the rating over all modes.
 	Ratings func(context.Context, []game.PlayerID) (map[game.PlayerID]map[string]int64, error)
+	// Records and Ratings are required for account.records.
+	Records Records
 	// Derive is token.Signer.Derive: a secret for a purpose, the same on all nodes. Required.
 	Derive func(purpose string) [32]byte
 	// Remembered supplies the names of players who have no settled hand yet. Default: Profile uses the name in the player's token.

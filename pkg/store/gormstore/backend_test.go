@@ -57,6 +57,9 @@ func testExternalLogins(t *testing.T, open handles) {
 	if want := map[game.PlayerID]string{1: "ann", 4: "bo"}; err != nil || !maps.Equal(subjects, want) {
 		t.Errorf("subjects %v, %v; want %v", subjects, err, want)
 	}
+	if own, err := s.Accounts.LoginsOf(ctx, 4); err != nil || !slices.Equal(own, []store.ExternalLogin{user("bo"), users[3]}) {
+		t.Errorf("player 4 has the logins %v, %v", own, err)
+	}
 	expect("registering after deletion", logins.RegisterExternal(ctx, account(6), user("Ann")), nil)
 
 	expect("linking a guest", logins.LinkGuest(ctx, 7, user("anonymous")), nil)

@@ -111,6 +111,21 @@ func (s *AccountStore) Subjects(ctx context.Context, issuer string, players []ga
 	return subjects, nil
 }
 
+// LoginsOf returns the users of OIDC providers who log in as a player, by issuer.
+func (s *AccountStore) LoginsOf(ctx context.Context, player game.PlayerID) (all []store.ExternalLogin, err error) {
+	var rows []externalLogin
+	err = s.read(ctx, func(db *gorm.DB) error {
+		return db.Where("player = ?", int64(player)).Order("issuer").Find(&rows).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: list the external logins of player %d: %w", player, err)
+	}
+	for _, r := range rows {
+		all = append(all, store.ExternalLogin{Issuer: r.Issuer, Subject: r.Subject})
+	}
+	return all, nil
+}
+
 // Issuers lists the issuers that have linked accounts or guests. The error wraps ErrUnreachable if a later call may succeed.
 func (s *AccountStore) Issuers(ctx context.Context) (issuers []string, err error) {
 	if issuers, err = s.distinctTexts(ctx, &externalLogin{}, "issuer"); err != nil {

@@ -4035,6 +4035,267 @@ func (*LeaveReply) Descriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{68}
 }
 
+type RecordsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RecordsRequest) Reset() {
+	*x = RecordsRequest{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RecordsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RecordsRequest) ProtoMessage() {}
+
+func (x *RecordsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RecordsRequest.ProtoReflect.Descriptor instead.
+func (*RecordsRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
+}
+
+type RecordsReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Inventories   []*GameInventory       `protobuf:"bytes,1,rep,name=inventories,proto3" json:"inventories,omitempty"` // by game, including games that the server does not offer any more
+	Ratings       []*ModeRating          `protobuf:"bytes,2,rep,name=ratings,proto3" json:"ratings,omitempty"`         // by mode
+	Daily         []*DailyResult         `protobuf:"bytes,3,rep,name=daily,proto3" json:"daily,omitempty"`             // newest first
+	Logins        []*ProviderLogin       `protobuf:"bytes,4,rep,name=logins,proto3" json:"logins,omitempty"`           // by issuer
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RecordsReply) Reset() {
+	*x = RecordsReply{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RecordsReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RecordsReply) ProtoMessage() {}
+
+func (x *RecordsReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RecordsReply.ProtoReflect.Descriptor instead.
+func (*RecordsReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *RecordsReply) GetInventories() []*GameInventory {
+	if x != nil {
+		return x.Inventories
+	}
+	return nil
+}
+
+func (x *RecordsReply) GetRatings() []*ModeRating {
+	if x != nil {
+		return x.Ratings
+	}
+	return nil
+}
+
+func (x *RecordsReply) GetDaily() []*DailyResult {
+	if x != nil {
+		return x.Daily
+	}
+	return nil
+}
+
+func (x *RecordsReply) GetLogins() []*ProviderLogin {
+	if x != nil {
+		return x.Logins
+	}
+	return nil
+}
+
+type GameInventory struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`
+	Json          string                 `protobuf:"bytes,2,opt,name=json,proto3" json:"json,omitempty"` // as in InventoryReply
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GameInventory) Reset() {
+	*x = GameInventory{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GameInventory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GameInventory) ProtoMessage() {}
+
+func (x *GameInventory) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GameInventory.ProtoReflect.Descriptor instead.
+func (*GameInventory) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
+}
+
+func (x *GameInventory) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *GameInventory) GetJson() string {
+	if x != nil {
+		return x.Json
+	}
+	return ""
+}
+
+type ModeRating struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Mode          string                 `protobuf:"bytes,1,opt,name=mode,proto3" json:"mode,omitempty"` // empty = all modes
+	Rating        int64                  `protobuf:"varint,2,opt,name=rating,proto3" json:"rating,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ModeRating) Reset() {
+	*x = ModeRating{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ModeRating) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ModeRating) ProtoMessage() {}
+
+func (x *ModeRating) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ModeRating.ProtoReflect.Descriptor instead.
+func (*ModeRating) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *ModeRating) GetMode() string {
+	if x != nil {
+		return x.Mode
+	}
+	return ""
+}
+
+func (x *ModeRating) GetRating() int64 {
+	if x != nil {
+		return x.Rating
+	}
+	return 0
+}
+
+// ProviderLogin is the user of an OIDC provider who logs in as the player.
+type ProviderLogin struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Issuer        string                 `protobuf:"bytes,1,opt,name=issuer,proto3" json:"issuer,omitempty"`
+	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProviderLogin) Reset() {
+	*x = ProviderLogin{}
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProviderLogin) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProviderLogin) ProtoMessage() {}
+
+func (x *ProviderLogin) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProviderLogin.ProtoReflect.Descriptor instead.
+func (*ProviderLogin) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{73}
+}
+
+func (x *ProviderLogin) GetIssuer() string {
+	if x != nil {
+		return x.Issuer
+	}
+	return ""
+}
+
+func (x *ProviderLogin) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
 type ProfileRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -4043,7 +4304,7 @@ type ProfileRequest struct {
 
 func (x *ProfileRequest) Reset() {
 	*x = ProfileRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4055,7 +4316,7 @@ func (x *ProfileRequest) String() string {
 func (*ProfileRequest) ProtoMessage() {}
 
 func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[69]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4068,7 +4329,7 @@ func (x *ProfileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileRequest.ProtoReflect.Descriptor instead.
 func (*ProfileRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{69}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{74}
 }
 
 type ProfileReply struct {
@@ -4085,7 +4346,7 @@ type ProfileReply struct {
 
 func (x *ProfileReply) Reset() {
 	*x = ProfileReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4097,7 +4358,7 @@ func (x *ProfileReply) String() string {
 func (*ProfileReply) ProtoMessage() {}
 
 func (x *ProfileReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[70]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4110,7 +4371,7 @@ func (x *ProfileReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProfileReply.ProtoReflect.Descriptor instead.
 func (*ProfileReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{70}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ProfileReply) GetPlayer() uint64 {
@@ -4165,7 +4426,7 @@ type HandsRequest struct {
 
 func (x *HandsRequest) Reset() {
 	*x = HandsRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4177,7 +4438,7 @@ func (x *HandsRequest) String() string {
 func (*HandsRequest) ProtoMessage() {}
 
 func (x *HandsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[71]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4190,7 +4451,7 @@ func (x *HandsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsRequest.ProtoReflect.Descriptor instead.
 func (*HandsRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{71}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *HandsRequest) GetLimit() uint32 {
@@ -4216,7 +4477,7 @@ type HandsReply struct {
 
 func (x *HandsReply) Reset() {
 	*x = HandsReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4228,7 +4489,7 @@ func (x *HandsReply) String() string {
 func (*HandsReply) ProtoMessage() {}
 
 func (x *HandsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[72]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4241,7 +4502,7 @@ func (x *HandsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandsReply.ProtoReflect.Descriptor instead.
 func (*HandsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{72}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *HandsReply) GetHands() []*HandLine {
@@ -4274,7 +4535,7 @@ type HandLine struct {
 
 func (x *HandLine) Reset() {
 	*x = HandLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4286,7 +4547,7 @@ func (x *HandLine) String() string {
 func (*HandLine) ProtoMessage() {}
 
 func (x *HandLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[73]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4299,7 +4560,7 @@ func (x *HandLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandLine.ProtoReflect.Descriptor instead.
 func (*HandLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{73}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *HandLine) GetId() uint64 {
@@ -4412,7 +4673,7 @@ type BoardRequest struct {
 
 func (x *BoardRequest) Reset() {
 	*x = BoardRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4424,7 +4685,7 @@ func (x *BoardRequest) String() string {
 func (*BoardRequest) ProtoMessage() {}
 
 func (x *BoardRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[74]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4437,7 +4698,7 @@ func (x *BoardRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardRequest.ProtoReflect.Descriptor instead.
 func (*BoardRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{74}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *BoardRequest) GetBoard() string {
@@ -4505,7 +4766,7 @@ type BoardReply struct {
 
 func (x *BoardReply) Reset() {
 	*x = BoardReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4517,7 +4778,7 @@ func (x *BoardReply) String() string {
 func (*BoardReply) ProtoMessage() {}
 
 func (x *BoardReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[75]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4530,7 +4791,7 @@ func (x *BoardReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardReply.ProtoReflect.Descriptor instead.
 func (*BoardReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{75}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *BoardReply) GetLines() []*BoardLine {
@@ -4601,7 +4862,7 @@ type BoardLine struct {
 
 func (x *BoardLine) Reset() {
 	*x = BoardLine{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4613,7 +4874,7 @@ func (x *BoardLine) String() string {
 func (*BoardLine) ProtoMessage() {}
 
 func (x *BoardLine) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[76]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4626,7 +4887,7 @@ func (x *BoardLine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardLine.ProtoReflect.Descriptor instead.
 func (*BoardLine) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{76}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *BoardLine) GetPlace() uint64 {
@@ -4668,7 +4929,7 @@ type HandRequest struct {
 
 func (x *HandRequest) Reset() {
 	*x = HandRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4680,7 +4941,7 @@ func (x *HandRequest) String() string {
 func (*HandRequest) ProtoMessage() {}
 
 func (x *HandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[77]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4693,7 +4954,7 @@ func (x *HandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandRequest.ProtoReflect.Descriptor instead.
 func (*HandRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{77}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *HandRequest) GetTable() uint64 {
@@ -4728,7 +4989,7 @@ type HandReply struct {
 
 func (x *HandReply) Reset() {
 	*x = HandReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4740,7 +5001,7 @@ func (x *HandReply) String() string {
 func (*HandReply) ProtoMessage() {}
 
 func (x *HandReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[78]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4753,7 +5014,7 @@ func (x *HandReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandReply.ProtoReflect.Descriptor instead.
 func (*HandReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{78}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *HandReply) GetArchive() []byte {
@@ -4786,7 +5047,7 @@ type EchoRequest struct {
 
 func (x *EchoRequest) Reset() {
 	*x = EchoRequest{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[79]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4798,7 +5059,7 @@ func (x *EchoRequest) String() string {
 func (*EchoRequest) ProtoMessage() {}
 
 func (x *EchoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[79]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4811,7 +5072,7 @@ func (x *EchoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoRequest.ProtoReflect.Descriptor instead.
 func (*EchoRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{79}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *EchoRequest) GetData() []byte {
@@ -4830,7 +5091,7 @@ type EchoReply struct {
 
 func (x *EchoReply) Reset() {
 	*x = EchoReply{}
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[80]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4842,7 +5103,7 @@ func (x *EchoReply) String() string {
 func (*EchoReply) ProtoMessage() {}
 
 func (x *EchoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[80]
+	mi := &file_pkg_wire_wirepb_methods_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4855,7 +5116,7 @@ func (x *EchoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EchoReply.ProtoReflect.Descriptor instead.
 func (*EchoReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{80}
+	return file_pkg_wire_wirepb_methods_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *EchoReply) GetData() []byte {
@@ -5136,6 +5397,22 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\fLeaveRequest\"\f\n" +
 	"\n" +
 	"LeaveReply\"\x10\n" +
+	"\x0eRecordsRequest\"\xe3\x01\n" +
+	"\fRecordsReply\x12<\n" +
+	"\vinventories\x18\x01 \x03(\v2\x1a.teahouse.v1.GameInventoryR\vinventories\x121\n" +
+	"\aratings\x18\x02 \x03(\v2\x17.teahouse.v1.ModeRatingR\aratings\x12.\n" +
+	"\x05daily\x18\x03 \x03(\v2\x18.teahouse.v1.DailyResultR\x05daily\x122\n" +
+	"\x06logins\x18\x04 \x03(\v2\x1a.teahouse.v1.ProviderLoginR\x06logins\"7\n" +
+	"\rGameInventory\x12\x12\n" +
+	"\x04game\x18\x01 \x01(\tR\x04game\x12\x12\n" +
+	"\x04json\x18\x02 \x01(\tR\x04json\"8\n" +
+	"\n" +
+	"ModeRating\x12\x12\n" +
+	"\x04mode\x18\x01 \x01(\tR\x04mode\x12\x16\n" +
+	"\x06rating\x18\x02 \x01(\x03R\x06rating\"A\n" +
+	"\rProviderLogin\x12\x16\n" +
+	"\x06issuer\x18\x01 \x01(\tR\x06issuer\x12\x18\n" +
+	"\asubject\x18\x02 \x01(\tR\asubject\"\x10\n" +
 	"\x0eProfileRequest\"\x96\x01\n" +
 	"\fProfileReply\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
@@ -5276,7 +5553,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\a<=>*Z7!\x12<As for table.talk. table.watch returns the earlier messages.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12l\n" +
 	"\aUnwatch\x12\x1b.teahouse.v1.UnwatchRequest\x1a\x19.teahouse.v1.UnwatchReply\")\x88\xb5\x18\x02\x92\xb5\x18\rtable.unwatch\xa2\xb5\x18\a\x12\x05None.\xb2\xb5\x18\x02(\x01\x90\x02\x02\x12e\n" +
 	"\x05Leave\x12\x19.teahouse.v1.LeaveRequest\x1a\x17.teahouse.v1.LeaveReply\"(\x88\xb5\x18\x02\x92\xb5\x18\vtable.leave\xa2\xb5\x18\x0e\n" +
-	"\x05\x1a<=>L\x12\x05None.\x90\x02\x022\xd9\x02\n" +
+	"\x05\x1a<=>L\x12\x05None.\x90\x02\x022\xf1\x03\n" +
 	"\aAccount\x12\xac\x01\n" +
 	"\aProfile\x12\x1b.teahouse.v1.ProfileRequest\x1a\x19.teahouse.v1.ProfileReply\"i\x88\xb5\x18\x01\x92\xb5\x18\x0faccount.profile\xa2\xb5\x18;\n" +
 	"\x01!\x126Concurrent lookups are limited; excess calls get BUSY.\xaa\xb5\x18\f\n" +
@@ -5284,7 +5561,10 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"/api/v1/me\x90\x02\x01\x12\x9e\x01\n" +
 	"\x05Hands\x12\x19.teahouse.v1.HandsRequest\x1a\x17.teahouse.v1.HandsReply\"a\x88\xb5\x18\x01\x92\xb5\x18\raccount.hands\xa2\xb5\x18/\n" +
 	"\x01!\x12*At most 100 lines; as for account.profile.\xaa\xb5\x18\x12\n" +
-	"\x10/api/v1/me/hands\x90\x02\x012\xeb\x01\n" +
+	"\x10/api/v1/me/hands\x90\x02\x01\x12\x95\x01\n" +
+	"\aRecords\x12\x1b.teahouse.v1.RecordsRequest\x1a\x19.teahouse.v1.RecordsReply\"R\x88\xb5\x18\x01\x92\xb5\x18\x0faccount.records\xa2\xb5\x18\x1c\n" +
+	"\x01!\x12\x17As for account.profile.\xaa\xb5\x18\x14\n" +
+	"\x12/api/v1/me/records\x90\x02\x012\xeb\x01\n" +
 	"\x05Board\x12\xe1\x01\n" +
 	"\x04Show\x12\x19.teahouse.v1.BoardRequest\x1a\x17.teahouse.v1.BoardReply\"\xa4\x01\x88\xb5\x18\x01\x92\xb5\x18\n" +
 	"board.show\xa2\xb5\x18w\n" +
@@ -5356,12 +5636,12 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04Make\x12\x1b.teahouse.v1.MakeBotRequest\x1a\x19.teahouse.v1.MakeBotReply\"\x86\x01\x88\xb5\x18\x01\x92\xb5\x18\bbot.make\xa2\xb5\x18U\n" +
 	"\x057329!\x12L5 bots per account. The name starts with bot- and has at most 32 characters.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/make\x90\x02\x02\x12\x8f\x01\n" +
 	"\x04Drop\x12\x1b.teahouse.v1.DropBotRequest\x1a\x19.teahouse.v1.DropBotReply\"O\x88\xb5\x18\x01\x92\xb5\x18\bbot.drop\xa2\xb5\x18\x1e\n" +
-	"\x037 !\x12\x17As for account.profile.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/drop\x90\x02\x022\xc9\x0f\n" +
+	"\x037 !\x12\x17As for account.profile.\xaa\xb5\x18\x16\x12\x14/api/v1/me/bots/drop\x90\x02\x022\xa4\x0f\n" +
 	"\aArchive\x12\xb1\x01\n" +
 	"\x04Hand\x12\x18.teahouse.v1.HandRequest\x1a\x16.teahouse.v1.HandReply\"w\x88\xb5\x18\x01\x92\xb5\x18\farchive.hand\xa2\xb5\x18\\\n" +
-	"\x03 L!\x12UAs for account.profile. Without an offset, BAD_REQUEST if the record exceeds 256 KiB.\x90\x02\x01\x12\xf4\x01\n" +
-	"\x06Events\x12\x1a.teahouse.v1.EventsRequest\x1a\x18.teahouse.v1.EventsReply\"\xb3\x01\x88\xb5\x18\x01\x92\xb5\x18\x0earchive.events\xa2\xb5\x18z\n" +
-	"\x03 L!\x12s200 events or about 60 KiB per call. BUSY while a long hand is being replayed. Gateways cache replies for a minute.\xaa\xb5\x18\x18\n" +
+	"\x03 L!\x12UAs for account.profile. Without an offset, BAD_REQUEST if the record exceeds 256 KiB.\x90\x02\x01\x12\xcf\x01\n" +
+	"\x06Events\x12\x1a.teahouse.v1.EventsRequest\x1a\x18.teahouse.v1.EventsReply\"\x8e\x01\x88\xb5\x18\x01\x92\xb5\x18\x0earchive.events\xa2\xb5\x18U\n" +
+	"\x03 L!\x12N200 events or about 60 KiB per call. BUSY while a long hand is being replayed.\xaa\xb5\x18\x18\n" +
 	"\x16/api/v1/archive/events\x90\x02\x01\x12\xbb\x02\n" +
 	"\aAnalyse\x12\x1b.teahouse.v1.AnalyseRequest\x1a\x19.teahouse.v1.AnalyseReply\"\xf7\x01\x88\xb5\x18\x01\x92\xb5\x18\x0farchive.analyse\xa2\xb5\x18\xbb\x01\n" +
 	"\x03 L!\x12\xb3\x01A node runs a few analyses at a time and caches them. NOT_FOUND can also mean that the game has no analysis, or that the seat is another player's and the game has no open replays.\xaa\xb5\x18\x19\n" +
@@ -5415,7 +5695,7 @@ func file_pkg_wire_wirepb_methods_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_methods_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 81)
+var file_pkg_wire_wirepb_methods_proto_msgTypes = make([]protoimpl.MessageInfo, 86)
 var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(TableAction)(0),           // 0: teahouse.v1.TableAction
 	(AutoPlay)(0),              // 1: teahouse.v1.AutoPlay
@@ -5488,255 +5768,267 @@ var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(*UnwatchReply)(nil),       // 68: teahouse.v1.UnwatchReply
 	(*LeaveRequest)(nil),       // 69: teahouse.v1.LeaveRequest
 	(*LeaveReply)(nil),         // 70: teahouse.v1.LeaveReply
-	(*ProfileRequest)(nil),     // 71: teahouse.v1.ProfileRequest
-	(*ProfileReply)(nil),       // 72: teahouse.v1.ProfileReply
-	(*HandsRequest)(nil),       // 73: teahouse.v1.HandsRequest
-	(*HandsReply)(nil),         // 74: teahouse.v1.HandsReply
-	(*HandLine)(nil),           // 75: teahouse.v1.HandLine
-	(*BoardRequest)(nil),       // 76: teahouse.v1.BoardRequest
-	(*BoardReply)(nil),         // 77: teahouse.v1.BoardReply
-	(*BoardLine)(nil),          // 78: teahouse.v1.BoardLine
-	(*HandRequest)(nil),        // 79: teahouse.v1.HandRequest
-	(*HandReply)(nil),          // 80: teahouse.v1.HandReply
-	(*EchoRequest)(nil),        // 81: teahouse.v1.EchoRequest
-	(*EchoReply)(nil),          // 82: teahouse.v1.EchoReply
-	(*Unqueued)(nil),           // 83: teahouse.v1.Unqueued
-	(*Unseated)(nil),           // 84: teahouse.v1.Unseated
-	(*RoomLeft)(nil),           // 85: teahouse.v1.RoomLeft
-	(*RoundResult)(nil),        // 86: teahouse.v1.RoundResult
-	(*RematchOffered)(nil),     // 87: teahouse.v1.RematchOffered
-	(*Progress)(nil),           // 88: teahouse.v1.Progress
-	(*Watched)(nil),            // 89: teahouse.v1.Watched
-	(*Person)(nil),             // 90: teahouse.v1.Person
-	(*HintsRequest)(nil),       // 91: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 92: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 93: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 94: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 95: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 96: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 97: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 98: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 99: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 100: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 101: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 102: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 103: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 104: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 105: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 106: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 107: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 108: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 109: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 110: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 111: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 112: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 113: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 114: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 115: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 116: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 117: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 118: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 119: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 120: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 121: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 122: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 123: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 124: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 125: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 126: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 127: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 128: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 129: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 130: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 131: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 132: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 133: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 134: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 135: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 136: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 137: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 138: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 139: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 140: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 141: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 142: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 143: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 144: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 145: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 146: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 147: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 148: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 149: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 150: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 151: teahouse.v1.LadderPlayReply
+	(*RecordsRequest)(nil),     // 71: teahouse.v1.RecordsRequest
+	(*RecordsReply)(nil),       // 72: teahouse.v1.RecordsReply
+	(*GameInventory)(nil),      // 73: teahouse.v1.GameInventory
+	(*ModeRating)(nil),         // 74: teahouse.v1.ModeRating
+	(*ProviderLogin)(nil),      // 75: teahouse.v1.ProviderLogin
+	(*ProfileRequest)(nil),     // 76: teahouse.v1.ProfileRequest
+	(*ProfileReply)(nil),       // 77: teahouse.v1.ProfileReply
+	(*HandsRequest)(nil),       // 78: teahouse.v1.HandsRequest
+	(*HandsReply)(nil),         // 79: teahouse.v1.HandsReply
+	(*HandLine)(nil),           // 80: teahouse.v1.HandLine
+	(*BoardRequest)(nil),       // 81: teahouse.v1.BoardRequest
+	(*BoardReply)(nil),         // 82: teahouse.v1.BoardReply
+	(*BoardLine)(nil),          // 83: teahouse.v1.BoardLine
+	(*HandRequest)(nil),        // 84: teahouse.v1.HandRequest
+	(*HandReply)(nil),          // 85: teahouse.v1.HandReply
+	(*EchoRequest)(nil),        // 86: teahouse.v1.EchoRequest
+	(*EchoReply)(nil),          // 87: teahouse.v1.EchoReply
+	(*Unqueued)(nil),           // 88: teahouse.v1.Unqueued
+	(*Unseated)(nil),           // 89: teahouse.v1.Unseated
+	(*RoomLeft)(nil),           // 90: teahouse.v1.RoomLeft
+	(*RoundResult)(nil),        // 91: teahouse.v1.RoundResult
+	(*RematchOffered)(nil),     // 92: teahouse.v1.RematchOffered
+	(*Progress)(nil),           // 93: teahouse.v1.Progress
+	(*Watched)(nil),            // 94: teahouse.v1.Watched
+	(*DailyResult)(nil),        // 95: teahouse.v1.DailyResult
+	(*Person)(nil),             // 96: teahouse.v1.Person
+	(*HintsRequest)(nil),       // 97: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 98: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 99: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 100: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 101: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 102: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 103: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 104: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 105: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 106: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 107: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 108: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 109: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 110: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 111: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 112: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 113: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 114: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 115: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 116: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 117: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 118: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 119: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 120: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 121: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 122: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 123: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 124: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 125: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 126: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 127: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 128: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 129: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 130: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 131: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 132: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 133: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 134: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 135: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 136: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 137: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 138: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 139: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 140: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 141: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 142: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 143: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 144: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 145: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 146: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 147: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 148: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 149: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 150: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 151: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 152: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 153: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 154: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 155: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 156: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 157: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	13,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
-	83,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
-	84,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
-	85,  // 3: teahouse.v1.LoginReply.left_room:type_name -> teahouse.v1.RoomLeft
-	86,  // 4: teahouse.v1.LoginReply.missed_result:type_name -> teahouse.v1.RoundResult
-	87,  // 5: teahouse.v1.LoginReply.rematch_offers:type_name -> teahouse.v1.RematchOffered
+	88,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
+	89,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
+	90,  // 3: teahouse.v1.LoginReply.left_room:type_name -> teahouse.v1.RoomLeft
+	91,  // 4: teahouse.v1.LoginReply.missed_result:type_name -> teahouse.v1.RoundResult
+	92,  // 5: teahouse.v1.LoginReply.rematch_offers:type_name -> teahouse.v1.RematchOffered
 	24,  // 6: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
 	37,  // 7: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	88,  // 8: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	83,  // 9: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	93,  // 8: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	88,  // 9: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
 	54,  // 10: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
 	54,  // 11: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
 	55,  // 12: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
 	56,  // 13: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
 	1,   // 14: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
 	0,   // 15: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
-	89,  // 16: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	75,  // 17: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	90,  // 18: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
-	78,  // 19: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	78,  // 20: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
-	2,   // 21: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
-	3,   // 22: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
-	3,   // 23: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
-	4,   // 24: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
-	5,   // 25: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
-	6,   // 26: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	7,   // 27: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
-	9,   // 28: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
-	11,  // 29: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
-	14,  // 30: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
-	42,  // 31: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	44,  // 32: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	46,  // 33: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	48,  // 34: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
-	50,  // 35: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	52,  // 36: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	57,  // 37: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	59,  // 38: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
-	61,  // 39: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	91,  // 40: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	63,  // 41: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	92,  // 42: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	65,  // 43: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	92,  // 44: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	67,  // 45: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	69,  // 46: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	71,  // 47: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	73,  // 48: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	76,  // 49: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	93,  // 50: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	94,  // 51: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	95,  // 52: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	96,  // 53: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	97,  // 54: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	98,  // 55: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	99,  // 56: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	100, // 57: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	101, // 58: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	102, // 59: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	103, // 60: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	104, // 61: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	105, // 62: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	106, // 63: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	107, // 64: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	108, // 65: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	22,  // 66: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	25,  // 67: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	27,  // 68: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	29,  // 69: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	31,  // 70: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	33,  // 71: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	35,  // 72: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	38,  // 73: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	40,  // 74: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	79,  // 75: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	109, // 76: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	110, // 77: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	111, // 78: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	112, // 79: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	113, // 80: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	114, // 81: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	115, // 82: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	116, // 83: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	117, // 84: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	118, // 85: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	119, // 86: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	120, // 87: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	121, // 88: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	16,  // 89: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	81,  // 90: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	18,  // 91: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	18,  // 92: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	18,  // 93: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	18,  // 94: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	18,  // 95: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	18,  // 96: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	18,  // 97: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	10,  // 98: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	12,  // 99: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	15,  // 100: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	43,  // 101: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	45,  // 102: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	47,  // 103: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	49,  // 104: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
-	51,  // 105: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	53,  // 106: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	58,  // 107: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	60,  // 108: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
-	62,  // 109: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	122, // 110: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	64,  // 111: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	123, // 112: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	66,  // 113: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	123, // 114: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	68,  // 115: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	70,  // 116: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	72,  // 117: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	74,  // 118: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	77,  // 119: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	124, // 120: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	125, // 121: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	126, // 122: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	127, // 123: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	128, // 124: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	129, // 125: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	130, // 126: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	131, // 127: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	132, // 128: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	133, // 129: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	134, // 130: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	135, // 131: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	136, // 132: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	137, // 133: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	138, // 134: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	139, // 135: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	23,  // 136: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	26,  // 137: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	28,  // 138: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	30,  // 139: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	32,  // 140: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	34,  // 141: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	36,  // 142: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	39,  // 143: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	41,  // 144: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	80,  // 145: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	140, // 146: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	141, // 147: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	142, // 148: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	143, // 149: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	144, // 150: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	145, // 151: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	140, // 152: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	146, // 153: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	147, // 154: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	148, // 155: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	149, // 156: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	150, // 157: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	151, // 158: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	17,  // 159: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	82,  // 160: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	91,  // [91:161] is the sub-list for method output_type
-	21,  // [21:91] is the sub-list for method input_type
-	21,  // [21:21] is the sub-list for extension type_name
-	21,  // [21:21] is the sub-list for extension extendee
-	0,   // [0:21] is the sub-list for field type_name
+	94,  // 16: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	73,  // 17: teahouse.v1.RecordsReply.inventories:type_name -> teahouse.v1.GameInventory
+	74,  // 18: teahouse.v1.RecordsReply.ratings:type_name -> teahouse.v1.ModeRating
+	95,  // 19: teahouse.v1.RecordsReply.daily:type_name -> teahouse.v1.DailyResult
+	75,  // 20: teahouse.v1.RecordsReply.logins:type_name -> teahouse.v1.ProviderLogin
+	80,  // 21: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	96,  // 22: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
+	83,  // 23: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	83,  // 24: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	2,   // 25: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
+	3,   // 26: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
+	3,   // 27: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
+	4,   // 28: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
+	5,   // 29: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
+	6,   // 30: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
+	7,   // 31: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	9,   // 32: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
+	11,  // 33: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
+	14,  // 34: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	42,  // 35: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	44,  // 36: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	46,  // 37: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	48,  // 38: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
+	50,  // 39: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	52,  // 40: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	57,  // 41: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	59,  // 42: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	61,  // 43: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	97,  // 44: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	63,  // 45: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	98,  // 46: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	65,  // 47: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	98,  // 48: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	67,  // 49: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	69,  // 50: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	76,  // 51: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	78,  // 52: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	71,  // 53: teahouse.v1.Account.Records:input_type -> teahouse.v1.RecordsRequest
+	81,  // 54: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	99,  // 55: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	100, // 56: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	101, // 57: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	102, // 58: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	103, // 59: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	104, // 60: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	105, // 61: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	106, // 62: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	107, // 63: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	108, // 64: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	109, // 65: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	110, // 66: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	111, // 67: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	112, // 68: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	113, // 69: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	114, // 70: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	22,  // 71: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	25,  // 72: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	27,  // 73: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	29,  // 74: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	31,  // 75: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	33,  // 76: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	35,  // 77: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	38,  // 78: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	40,  // 79: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	84,  // 80: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	115, // 81: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	116, // 82: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	117, // 83: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	118, // 84: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	119, // 85: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	120, // 86: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	121, // 87: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	122, // 88: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	123, // 89: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	124, // 90: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	125, // 91: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	126, // 92: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	127, // 93: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	16,  // 94: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	86,  // 95: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	18,  // 96: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	18,  // 97: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	18,  // 98: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	18,  // 99: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	18,  // 100: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	18,  // 101: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	18,  // 102: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	10,  // 103: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	12,  // 104: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	15,  // 105: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	43,  // 106: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	45,  // 107: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	47,  // 108: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	49,  // 109: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
+	51,  // 110: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	53,  // 111: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	58,  // 112: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	60,  // 113: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	62,  // 114: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	128, // 115: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	64,  // 116: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	129, // 117: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	66,  // 118: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	129, // 119: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	68,  // 120: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	70,  // 121: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	77,  // 122: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	79,  // 123: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	72,  // 124: teahouse.v1.Account.Records:output_type -> teahouse.v1.RecordsReply
+	82,  // 125: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	130, // 126: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	131, // 127: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	132, // 128: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	133, // 129: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	134, // 130: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	135, // 131: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	136, // 132: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	137, // 133: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	138, // 134: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	139, // 135: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	140, // 136: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	141, // 137: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	142, // 138: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	143, // 139: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	144, // 140: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	145, // 141: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	23,  // 142: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	26,  // 143: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	28,  // 144: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	30,  // 145: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	32,  // 146: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	34,  // 147: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	36,  // 148: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	39,  // 149: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	41,  // 150: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	85,  // 151: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	146, // 152: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	147, // 153: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	148, // 154: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	149, // 155: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	150, // 156: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	151, // 157: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	146, // 158: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	152, // 159: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	153, // 160: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	154, // 161: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	155, // 162: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	156, // 163: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	157, // 164: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	17,  // 165: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	87,  // 166: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	96,  // [96:167] is the sub-list for method output_type
+	25,  // [25:96] is the sub-list for method input_type
+	25,  // [25:25] is the sub-list for extension type_name
+	25,  // [25:25] is the sub-list for extension extendee
+	0,   // [0:25] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_methods_proto_init() }
@@ -5755,15 +6047,15 @@ func file_pkg_wire_wirepb_methods_proto_init() {
 	file_pkg_wire_wirepb_social_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
 	file_pkg_wire_wirepb_methods_proto_msgTypes[19].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_methods_proto_msgTypes[73].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_methods_proto_msgTypes[77].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[78].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_methods_proto_msgTypes[82].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_methods_proto_rawDesc), len(file_pkg_wire_wirepb_methods_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   81,
+			NumMessages:   86,
 			NumExtensions: 0,
 			NumServices:   14,
 		},

@@ -47,6 +47,7 @@ const (
 	MethodTableLeave        = "table.leave"
 	MethodAccountProfile    = "account.profile"
 	MethodAccountHands      = "account.hands"
+	MethodAccountRecords    = "account.records"
 	MethodBoardShow         = "board.show"
 	MethodChatEnter         = "chat.enter"
 	MethodChatLeave         = "chat.leave"

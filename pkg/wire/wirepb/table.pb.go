@@ -1246,7 +1246,7 @@ type Watched struct {
 	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"` // number of this hand's items that precede these
 	Items         []*WatchedItem         `protobuf:"bytes,4,rep,name=items,proto3" json:"items,omitempty"`
 	Over          bool                   `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                              // the table has ended and nothing follows
-	Said          []*ChatLine            `protobuf:"bytes,6,rep,name=said,proto3" json:"said,omitempty"`                               // spectator chat; numbered separately, and may be repeated
+	Said          []*ChatLine            `protobuf:"bytes,6,rep,name=said,proto3" json:"said,omitempty"`                               // spectator chat, which the table's players do not get; numbered separately, and may be repeated
 	TurnAgeMs     uint32                 `protobuf:"varint,7,opt,name=turn_age_ms,json=turnAgeMs,proto3" json:"turn_age_ms,omitempty"` // how long the hand's latest Turn has been running, in the spectators' delayed time; 0 = unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -6815,6 +6815,49 @@ var init_envelope_pb = __esmMin((() => {
 	*/
 	TileFieldSchema = /*@__PURE__*/ enumDesc(file_pkg_wire_wirepb_envelope, 3);
 }));
+var file_pkg_wire_wirepb_daily, DailyRequestSchema, DailyReplySchema, DailyResultSchema, DailyFieldSchema, DailyPlayRequestSchema, DailyPlayReplySchema, DailyEventSchema;
+var init_daily_pb = __esmMin((() => {
+	init_codegenv2();
+	/**
+	* Describes the file pkg/wire/wirepb/daily.proto.
+	*/
+	file_pkg_wire_wirepb_daily = /*@__PURE__*/ fileDesc("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM");
+	/**
+	* Describes the message teahouse.v1.DailyRequest.
+	* Use `create(DailyRequestSchema)` to create a new message.
+	*/
+	DailyRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 0);
+	/**
+	* Describes the message teahouse.v1.DailyReply.
+	* Use `create(DailyReplySchema)` to create a new message.
+	*/
+	DailyReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 1);
+	/**
+	* Describes the message teahouse.v1.DailyResult.
+	* Use `create(DailyResultSchema)` to create a new message.
+	*/
+	DailyResultSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 2);
+	/**
+	* Describes the message teahouse.v1.DailyField.
+	* Use `create(DailyFieldSchema)` to create a new message.
+	*/
+	DailyFieldSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 3);
+	/**
+	* Describes the message teahouse.v1.DailyPlayRequest.
+	* Use `create(DailyPlayRequestSchema)` to create a new message.
+	*/
+	DailyPlayRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 4);
+	/**
+	* Describes the message teahouse.v1.DailyPlayReply.
+	* Use `create(DailyPlayReplySchema)` to create a new message.
+	*/
+	DailyPlayReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 5);
+	/**
+	* Describes the message teahouse.v1.DailyEvent.
+	* Use `create(DailyEventSchema)` to create a new message.
+	*/
+	DailyEventSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 6);
+}));
 var file_pkg_wire_wirepb_people, PersonSchema, FriendSchema, Friend_State, Friend_StateSchema, Friend_Presence, Friend_PresenceSchema, InvitedSchema, NewsSchema, RemovedSchema, ModeratedSchema;
 var init_people_pb = __esmMin((() => {
 	init_codegenv2();
@@ -7404,16 +7447,18 @@ var init_table_pb = __esmMin((() => {
 	*/
 	EndingSchema = /*@__PURE__*/ enumDesc(file_pkg_wire_wirepb_table, 1);
 }));
-var file_pkg_wire_wirepb_methods, GuestRequestSchema, ResumeRequestSchema, LoginRequestSchema, OidcRequestSchema, HttpOidcSchema, AuthorizeRequestSchema, AuthorizeReplySchema, ExchangeRequestSchema, ExchangeReplySchema, OidcProviderSchema, AuthOptionsRequestSchema, AuthOptionsReplySchema, AppRequestSchema, AppReplySchema, LoginReplySchema, HttpResumeSchema, HttpRegisterSchema, HttpLoginSchema, SettingsRequestSchema, SettingsReplySchema, DeviceSchema, RenameRequestSchema, RenameReplySchema, PasswordRequestSchema, PasswordReplySchema, CodesRequestSchema, CodesReplySchema, SignOutRequestSchema, SignOutReplySchema, DeleteRequestSchema, DeleteReplySchema, BotsRequestSchema, BotsReplySchema, BotSchema, MakeBotRequestSchema, MakeBotReplySchema, DropBotRequestSchema, DropBotReplySchema, LogoutRequestSchema, LogoutReplySchema, JoinRequestSchema, JoinReplySchema, CancelRequestSchema, CancelReplySchema, WithdrawRequestSchema, WithdrawReplySchema, BindingRequestSchema, BindingReplySchema, ListRequestSchema, ListReplySchema, QueueInfoSchema, ModeInfoSchema, FormingSchema, AttachRequestSchema, AttachReplySchema, DetachRequestSchema, DetachReplySchema, MoveRequestSchema, MoveReplySchema, ReportRequestSchema, ReportReplySchema, WatchRequestSchema, WatchReplySchema, UnwatchRequestSchema, UnwatchReplySchema, LeaveRequestSchema, LeaveReplySchema, ProfileRequestSchema, ProfileReplySchema, HandsRequestSchema, HandsReplySchema, HandLineSchema, BoardRequestSchema, BoardReplySchema, BoardLineSchema, HandRequestSchema, HandReplySchema, TableAction, TableActionSchema, AutoPlay, AutoPlaySchema, Board, App;
+var file_pkg_wire_wirepb_methods, GuestRequestSchema, ResumeRequestSchema, LoginRequestSchema, OidcRequestSchema, HttpOidcSchema, AuthorizeRequestSchema, AuthorizeReplySchema, ExchangeRequestSchema, ExchangeReplySchema, OidcProviderSchema, AuthOptionsRequestSchema, AuthOptionsReplySchema, AppRequestSchema, AppReplySchema, LoginReplySchema, HttpResumeSchema, HttpRegisterSchema, HttpLoginSchema, SettingsRequestSchema, SettingsReplySchema, DeviceSchema, RenameRequestSchema, RenameReplySchema, PasswordRequestSchema, PasswordReplySchema, CodesRequestSchema, CodesReplySchema, SignOutRequestSchema, SignOutReplySchema, DeleteRequestSchema, DeleteReplySchema, BotsRequestSchema, BotsReplySchema, BotSchema, MakeBotRequestSchema, MakeBotReplySchema, DropBotRequestSchema, DropBotReplySchema, LogoutRequestSchema, LogoutReplySchema, JoinRequestSchema, JoinReplySchema, CancelRequestSchema, CancelReplySchema, WithdrawRequestSchema, WithdrawReplySchema, BindingRequestSchema, BindingReplySchema, ListRequestSchema, ListReplySchema, QueueInfoSchema, ModeInfoSchema, FormingSchema, AttachRequestSchema, AttachReplySchema, DetachRequestSchema, DetachReplySchema, MoveRequestSchema, MoveReplySchema, ReportRequestSchema, ReportReplySchema, WatchRequestSchema, WatchReplySchema, UnwatchRequestSchema, UnwatchReplySchema, LeaveRequestSchema, LeaveReplySchema, RecordsRequestSchema, RecordsReplySchema, GameInventorySchema, ModeRatingSchema, ProviderLoginSchema, ProfileRequestSchema, ProfileReplySchema, HandsRequestSchema, HandsReplySchema, HandLineSchema, BoardRequestSchema, BoardReplySchema, BoardLineSchema, HandRequestSchema, HandReplySchema, TableAction, TableActionSchema, AutoPlay, AutoPlaySchema, Board, App;
 var init_methods_pb = __esmMin((() => {
 	init_codegenv2();
+	init_daily_pb();
 	init_people_pb();
 	init_room_pb();
 	init_table_pb();
 	/**
 	* Describes the file pkg/wire/wirepb/methods.proto.
 	*/
-	file_pkg_wire_wirepb_methods = /*@__PURE__*/ fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lIosCCghIYW5kTGluZRIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEgwKBHNlYXQYBCABKA0SDQoFc2NvcmUYBSABKAMSGAoQZmluaXNoZWRfdW5peF9tcxgGIAEoAxINCgVxdWV1ZRgHIAEoCRIMCgRnYW1lGAggASgJEiYKCW9wcG9uZW50cxgJIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgVwbGFjZRgKIAEoDRIaCg1yYXRpbmdfY2hhbmdlGAsgASgSSACIAQESDgoGcGxhY2VzGA0gAygNEg0KBW1hdGNoGAwgASgEQhAKDl9yYXRpbmdfY2hhbmdlIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCqMAQoLVGFibGVBY3Rpb24SFgoSQUNUSU9OX1VOU1BFQ0lGSUVEEAASDgoKT0ZGRVJfRFJBVxABEg8KC0FDQ0VQVF9EUkFXEAISEAoMREVDTElORV9EUkFXEAMSCQoFQUJPUlQQBBILCgdTSVRfT1VUEAUSCgoGU0lUX0lOEAYSDgoKTU9WRV9UQUJMRRAHKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [
+	file_pkg_wire_wirepb_methods = /*@__PURE__*/ fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlJlY29yZHNSZXF1ZXN0Ir4BCgxSZWNvcmRzUmVwbHkSLwoLaW52ZW50b3JpZXMYASADKAsyGi50ZWFob3VzZS52MS5HYW1lSW52ZW50b3J5EigKB3JhdGluZ3MYAiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmF0aW5nEicKBWRhaWx5GAMgAygLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSKgoGbG9naW5zGAQgAygLMhoudGVhaG91c2UudjEuUHJvdmlkZXJMb2dpbiIrCg1HYW1lSW52ZW50b3J5EgwKBGdhbWUYASABKAkSDAoEanNvbhgCIAEoCSIqCgpNb2RlUmF0aW5nEgwKBG1vZGUYASABKAkSDgoGcmF0aW5nGAIgASgDIjAKDVByb3ZpZGVyTG9naW4SDgoGaXNzdWVyGAEgASgJEg8KB3N1YmplY3QYAiABKAkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUiiwIKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARIOCgZwbGFjZXMYDSADKA0SDQoFbWF0Y2gYDCABKARCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKowBCgtUYWJsZUFjdGlvbhIWChJBQ1RJT05fVU5TUEVDSUZJRUQQABIOCgpPRkZFUl9EUkFXEAESDwoLQUNDRVBUX0RSQVcQAhIQCgxERUNMSU5FX0RSQVcQAxIJCgVBQk9SVBAEEgsKB1NJVF9PVVQQBRIKCgZTSVRfSU4QBhIOCgpNT1ZFX1RBQkxFEAcqOQoIQXV0b1BsYXkSEgoOQVVUT19VTkNIQU5HRUQQABILCgdBVVRPX09OEAESDAoIQVVUT19PRkYQAjJICgVCb2FyZBI/CgRTaG93EhkudGVhaG91c2UudjEuQm9hcmRSZXF1ZXN0GhcudGVhaG91c2UudjEuQm9hcmRSZXBseSIDkAIBMj0KA0FwcBI2CgRDYWxsEhcudGVhaG91c2UudjEuQXBwUmVxdWVzdBoVLnRlYWhvdXNlLnYxLkFwcFJlcGx5QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
+		file_pkg_wire_wirepb_daily,
 		file_pkg_wire_wirepb_people,
 		file_pkg_wire_wirepb_room,
 		file_pkg_wire_wirepb_table
@@ -7754,55 +7799,80 @@ var init_methods_pb = __esmMin((() => {
 	*/
 	LeaveReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 66);
 	/**
+	* Describes the message teahouse.v1.RecordsRequest.
+	* Use `create(RecordsRequestSchema)` to create a new message.
+	*/
+	RecordsRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 67);
+	/**
+	* Describes the message teahouse.v1.RecordsReply.
+	* Use `create(RecordsReplySchema)` to create a new message.
+	*/
+	RecordsReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 68);
+	/**
+	* Describes the message teahouse.v1.GameInventory.
+	* Use `create(GameInventorySchema)` to create a new message.
+	*/
+	GameInventorySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 69);
+	/**
+	* Describes the message teahouse.v1.ModeRating.
+	* Use `create(ModeRatingSchema)` to create a new message.
+	*/
+	ModeRatingSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 70);
+	/**
+	* Describes the message teahouse.v1.ProviderLogin.
+	* Use `create(ProviderLoginSchema)` to create a new message.
+	*/
+	ProviderLoginSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 71);
+	/**
 	* Describes the message teahouse.v1.ProfileRequest.
 	* Use `create(ProfileRequestSchema)` to create a new message.
 	*/
-	ProfileRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 67);
+	ProfileRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 72);
 	/**
 	* Describes the message teahouse.v1.ProfileReply.
 	* Use `create(ProfileReplySchema)` to create a new message.
 	*/
-	ProfileReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 68);
+	ProfileReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 73);
 	/**
 	* Describes the message teahouse.v1.HandsRequest.
 	* Use `create(HandsRequestSchema)` to create a new message.
 	*/
-	HandsRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 69);
+	HandsRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 74);
 	/**
 	* Describes the message teahouse.v1.HandsReply.
 	* Use `create(HandsReplySchema)` to create a new message.
 	*/
-	HandsReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 70);
+	HandsReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 75);
 	/**
 	* Describes the message teahouse.v1.HandLine.
 	* Use `create(HandLineSchema)` to create a new message.
 	*/
-	HandLineSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 71);
+	HandLineSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 76);
 	/**
 	* Describes the message teahouse.v1.BoardRequest.
 	* Use `create(BoardRequestSchema)` to create a new message.
 	*/
-	BoardRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 72);
+	BoardRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 77);
 	/**
 	* Describes the message teahouse.v1.BoardReply.
 	* Use `create(BoardReplySchema)` to create a new message.
 	*/
-	BoardReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 73);
+	BoardReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 78);
 	/**
 	* Describes the message teahouse.v1.BoardLine.
 	* Use `create(BoardLineSchema)` to create a new message.
 	*/
-	BoardLineSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 74);
+	BoardLineSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 79);
 	/**
 	* Describes the message teahouse.v1.HandRequest.
 	* Use `create(HandRequestSchema)` to create a new message.
 	*/
-	HandRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 75);
+	HandRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 80);
 	/**
 	* Describes the message teahouse.v1.HandReply.
 	* Use `create(HandReplySchema)` to create a new message.
 	*/
-	HandReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 76);
+	HandReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_methods, 81);
 	TableAction = /* @__PURE__ */ function(TableAction) {
 		TableAction[TableAction["ACTION_UNSPECIFIED"] = 0] = "ACTION_UNSPECIFIED";
 		TableAction[TableAction["OFFER_DRAW"] = 1] = "OFFER_DRAW";
@@ -8208,6 +8278,7 @@ var reads = [
 	"table.hints",
 	"account.profile",
 	"account.hands",
+	"account.records",
 	"board.show",
 	"chat.lines",
 	"chat.said",
@@ -15068,46 +15139,7 @@ async function attempt(core, { cookie, name, token, idToken, password }, over) {
 	const code = await core.resume();
 	return isNobody(code) && !over.aborted ? core.guest(name) : code;
 }
-init_codegenv2();
-/**
-* Describes the file pkg/wire/wirepb/daily.proto.
-*/
-var file_pkg_wire_wirepb_daily = /*@__PURE__*/ fileDesc("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM");
-/**
-* Describes the message teahouse.v1.DailyRequest.
-* Use `create(DailyRequestSchema)` to create a new message.
-*/
-var DailyRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 0);
-/**
-* Describes the message teahouse.v1.DailyReply.
-* Use `create(DailyReplySchema)` to create a new message.
-*/
-var DailyReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 1);
-/**
-* Describes the message teahouse.v1.DailyResult.
-* Use `create(DailyResultSchema)` to create a new message.
-*/
-var DailyResultSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 2);
-/**
-* Describes the message teahouse.v1.DailyField.
-* Use `create(DailyFieldSchema)` to create a new message.
-*/
-var DailyFieldSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 3);
-/**
-* Describes the message teahouse.v1.DailyPlayRequest.
-* Use `create(DailyPlayRequestSchema)` to create a new message.
-*/
-var DailyPlayRequestSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 4);
-/**
-* Describes the message teahouse.v1.DailyPlayReply.
-* Use `create(DailyPlayReplySchema)` to create a new message.
-*/
-var DailyPlayReplySchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 5);
-/**
-* Describes the message teahouse.v1.DailyEvent.
-* Use `create(DailyEventSchema)` to create a new message.
-*/
-var DailyEventSchema = /*@__PURE__*/ messageDesc(file_pkg_wire_wirepb_daily, 6);
+init_daily_pb();
 init_codegenv2();
 /**
 * Describes the file pkg/wire/wirepb/ladder.proto.
@@ -15353,6 +15385,7 @@ var protocol_exports = /* @__PURE__ */ __exportAll({
 	Friend_StateSchema: () => Friend_StateSchema,
 	FriendsReplySchema: () => FriendsReplySchema,
 	FriendsRequestSchema: () => FriendsRequestSchema,
+	GameInventorySchema: () => GameInventorySchema,
 	GoingAwaySchema: () => GoingAwaySchema,
 	GuestRequestSchema: () => GuestRequestSchema,
 	HandArchiveSchema: () => HandArchiveSchema,
@@ -15433,6 +15466,7 @@ var protocol_exports = /* @__PURE__ */ __exportAll({
 	Matches: () => Matches$1,
 	MissedSchema: () => MissedSchema,
 	ModeInfoSchema: () => ModeInfoSchema,
+	ModeRatingSchema: () => ModeRatingSchema,
 	ModeRecordSchema: () => ModeRecordSchema,
 	ModeratedSchema: () => ModeratedSchema,
 	MoveReplySchema: () => MoveReplySchema,
@@ -15463,6 +15497,7 @@ var protocol_exports = /* @__PURE__ */ __exportAll({
 	ProgressSchema: () => ProgressSchema,
 	ProlongedSchema: () => ProlongedSchema,
 	PromptSchema: () => PromptSchema$1,
+	ProviderLoginSchema: () => ProviderLoginSchema,
 	PublicHandSchema: () => PublicHandSchema,
 	PushSchema: () => PushSchema,
 	Push_Coding: () => Push_Coding,
@@ -15474,6 +15509,8 @@ var protocol_exports = /* @__PURE__ */ __exportAll({
 	ReadTalkReplySchema: () => ReadTalkReplySchema,
 	ReadTalkRequestSchema: () => ReadTalkRequestSchema,
 	ReadySchema: () => ReadySchema,
+	RecordsReplySchema: () => RecordsReplySchema,
+	RecordsRequestSchema: () => RecordsRequestSchema,
 	ReleasedSchema: () => ReleasedSchema,
 	RematchDeclinedSchema: () => RematchDeclinedSchema,
 	RematchOfferedSchema: () => RematchOfferedSchema,

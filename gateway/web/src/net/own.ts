@@ -54,9 +54,21 @@ export async function ownData(read: Read) {
     inMatches.push(...(page?.matches ?? []).map((match, i) => ({ match, ...page!.lines[i]! })));
     from = page?.next ?? "0";
   } while (from !== "0");
+  // An inventory stays JSON text, because parsing would round its large integers.
+  const records = (await api("me/records")) as Partial<Record<"inventories" | "ratings" | "daily" | "logins", unknown[]>> | undefined;
+  type Match = { id: string; state?: string };
+  const current = (await api("me/matches")) as { matches?: Match[] } | undefined;
+  const finished: Match[] = [];
+  for (;;) {
+    const page = (await api(`me/matches?finished=true&before=${finished.at(-1)?.id ?? "0"}`)) as typeof current;
+    if (!page?.matches?.length) break;
+    finished.push(...page.matches);
+  }
   return {
     account: await api("me/settings"),
     standing: await api("me"),
+    ...records,
+    correspondence: { ...current, matches: [...(current?.matches ?? []).filter((m) => m.state !== "FINISHED"), ...finished] },
     bots: await api("me/bots"),
     friends: await api("friends"),
     blocked: await api("chat/blocked"),

@@ -12,6 +12,7 @@ export const reads = [
   "table.hints",
   "account.profile",
   "account.hands",
+  "account.records",
   "board.show",
   "chat.lines",
   "chat.said",

@@ -56,7 +56,7 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await ann.tap("details:has(button:has-text('Download')) summary");
   const [file] = await Promise.all([ann.page.waitForEvent("download"), ann.tap("button:has-text('Download')")]);
   const kept = JSON.parse(await readFile(await file.path(), "utf8")) as { friends: object };
-  expect(kept).toMatchObject({ account: { name: "Ann" }, talks: [{ lines: [{ text: "psst" }, { text: "yes?" }] }], hands: [] });
+  expect(kept).toMatchObject({ account: { name: "Ann" }, talks: [{ lines: [{ text: "psst" }, { text: "yes?" }] }], hands: [], inventories: [], correspondence: { matches: [] } });
   expect(JSON.stringify(kept.friends)).toContain("Bob");
 
   // A block also stops the messages of the player who has set it.

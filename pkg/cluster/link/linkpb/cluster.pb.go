@@ -133,7 +133,7 @@ func (x Ban_What) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Ban_What.Descriptor instead.
 func (Ban_What) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{45, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{47, 0}
 }
 
 type Object_Verb int32
@@ -188,7 +188,7 @@ func (x Object_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Object_Verb.Descriptor instead.
 func (Object_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{90, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{92, 0}
 }
 
 type ObjectReply_Fault int32
@@ -243,11 +243,11 @@ func (x ObjectReply_Fault) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ObjectReply_Fault.Descriptor instead.
 func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{91, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{93, 0}
 }
 
 // Watch is a long poll for the events that a table's spectators may see by now. It is answered when there is something new, or after
-// a few seconds. The reply is a teahouse.v1.WatchReply with the next items of the caller's hand, or the first items of another hand.
+// a few seconds. The reply is a WatchAnswer with the next items of the caller's hand, or the first items of another hand.
 type Watch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"` // the newest hand that the caller knows; 0 = none
@@ -308,6 +308,120 @@ func (x *Watch) GetSaid() uint64 {
 	return 0
 }
 
+// WatchAnswer extends teahouse.v1.WatchReply with what only the gateway needs.
+type WatchAnswer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Watched       *wirepb.Watched        `protobuf:"bytes,1,opt,name=watched,proto3" json:"watched,omitempty"`
+	DelayMs       uint32                 `protobuf:"varint,2,opt,name=delay_ms,json=delayMs,proto3" json:"delay_ms,omitempty"`
+	Chat          *SpectatorChat         `protobuf:"bytes,15,opt,name=chat,proto3" json:"chat,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WatchAnswer) Reset() {
+	*x = WatchAnswer{}
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WatchAnswer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WatchAnswer) ProtoMessage() {}
+
+func (x *WatchAnswer) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WatchAnswer.ProtoReflect.Descriptor instead.
+func (*WatchAnswer) Descriptor() ([]byte, []int) {
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *WatchAnswer) GetWatched() *wirepb.Watched {
+	if x != nil {
+		return x.Watched
+	}
+	return nil
+}
+
+func (x *WatchAnswer) GetDelayMs() uint32 {
+	if x != nil {
+		return x.DelayMs
+	}
+	return 0
+}
+
+func (x *WatchAnswer) GetChat() *SpectatorChat {
+	if x != nil {
+		return x.Chat
+	}
+	return nil
+}
+
+// SpectatorChat describes a table's spectator chat at the moment when the answer's messages were read.
+type SpectatorChat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Players       []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"` // the players at the table, who must get no message
+	Numbers       []uint64               `protobuf:"varint,2,rep,packed,name=numbers,proto3" json:"numbers,omitempty"` // all messages that the chat retains; the gateway drops any others from its cache
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SpectatorChat) Reset() {
+	*x = SpectatorChat{}
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SpectatorChat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SpectatorChat) ProtoMessage() {}
+
+func (x *SpectatorChat) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SpectatorChat.ProtoReflect.Descriptor instead.
+func (*SpectatorChat) Descriptor() ([]byte, []int) {
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *SpectatorChat) GetPlayers() []uint64 {
+	if x != nil {
+		return x.Players
+	}
+	return nil
+}
+
+func (x *SpectatorChat) GetNumbers() []uint64 {
+	if x != nil {
+		return x.Numbers
+	}
+	return nil
+}
+
 // Reattach lists a gateway's sessions at the tables of one shard, after a leader change or on a new link. The leader keeps the
 // attachments that still name these sessions, without a log entry.
 type Reattach struct {
@@ -319,7 +433,7 @@ type Reattach struct {
 
 func (x *Reattach) Reset() {
 	*x = Reattach{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[1]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -331,7 +445,7 @@ func (x *Reattach) String() string {
 func (*Reattach) ProtoMessage() {}
 
 func (x *Reattach) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[1]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -344,7 +458,7 @@ func (x *Reattach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reattach.ProtoReflect.Descriptor instead.
 func (*Reattach) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{1}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Reattach) GetSessions() []*Reattach_Session {
@@ -364,7 +478,7 @@ type ReattachReply struct {
 
 func (x *ReattachReply) Reset() {
 	*x = ReattachReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[2]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -376,7 +490,7 @@ func (x *ReattachReply) String() string {
 func (*ReattachReply) ProtoMessage() {}
 
 func (x *ReattachReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[2]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -389,7 +503,7 @@ func (x *ReattachReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReattachReply.ProtoReflect.Descriptor instead.
 func (*ReattachReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{2}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ReattachReply) GetNextEvents() []uint64 {
@@ -441,7 +555,7 @@ type CreateTable struct {
 
 func (x *CreateTable) Reset() {
 	*x = CreateTable{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[3]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -453,7 +567,7 @@ func (x *CreateTable) String() string {
 func (*CreateTable) ProtoMessage() {}
 
 func (x *CreateTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[3]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -466,7 +580,7 @@ func (x *CreateTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTable.ProtoReflect.Descriptor instead.
 func (*CreateTable) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{3}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *CreateTable) GetTable() uint64 {
@@ -678,7 +792,7 @@ type OpenSeats struct {
 
 func (x *OpenSeats) Reset() {
 	*x = OpenSeats{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[4]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -690,7 +804,7 @@ func (x *OpenSeats) String() string {
 func (*OpenSeats) ProtoMessage() {}
 
 func (x *OpenSeats) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[4]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -703,7 +817,7 @@ func (x *OpenSeats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenSeats.ProtoReflect.Descriptor instead.
 func (*OpenSeats) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{4}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *OpenSeats) GetChairs() uint32 {
@@ -747,7 +861,7 @@ type Arrival struct {
 
 func (x *Arrival) Reset() {
 	*x = Arrival{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[5]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -759,7 +873,7 @@ func (x *Arrival) String() string {
 func (*Arrival) ProtoMessage() {}
 
 func (x *Arrival) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[5]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -772,7 +886,7 @@ func (x *Arrival) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrival.ProtoReflect.Descriptor instead.
 func (*Arrival) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{5}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Arrival) GetTable() uint64 {
@@ -807,7 +921,7 @@ type Reservation struct {
 
 func (x *Reservation) Reset() {
 	*x = Reservation{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[6]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -819,7 +933,7 @@ func (x *Reservation) String() string {
 func (*Reservation) ProtoMessage() {}
 
 func (x *Reservation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[6]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -832,7 +946,7 @@ func (x *Reservation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reservation.ProtoReflect.Descriptor instead.
 func (*Reservation) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{6}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Reservation) GetTransfer() uint64 {
@@ -875,7 +989,7 @@ type Timers struct {
 
 func (x *Timers) Reset() {
 	*x = Timers{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -887,7 +1001,7 @@ func (x *Timers) String() string {
 func (*Timers) ProtoMessage() {}
 
 func (x *Timers) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[7]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -900,7 +1014,7 @@ func (x *Timers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timers.ProtoReflect.Descriptor instead.
 func (*Timers) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{7}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Timers) GetTurnMs() uint32 {
@@ -1016,7 +1130,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1028,7 +1142,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[8]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1041,7 +1155,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{8}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -1097,7 +1211,7 @@ type CreateTableReply struct {
 
 func (x *CreateTableReply) Reset() {
 	*x = CreateTableReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1109,7 +1223,7 @@ func (x *CreateTableReply) String() string {
 func (*CreateTableReply) ProtoMessage() {}
 
 func (x *CreateTableReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[9]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1122,7 +1236,7 @@ func (x *CreateTableReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTableReply.ProtoReflect.Descriptor instead.
 func (*CreateTableReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{9}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *CreateTableReply) GetRefused() bool {
@@ -1173,7 +1287,7 @@ type TableEnded struct {
 
 func (x *TableEnded) Reset() {
 	*x = TableEnded{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1185,7 +1299,7 @@ func (x *TableEnded) String() string {
 func (*TableEnded) ProtoMessage() {}
 
 func (x *TableEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[10]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1198,7 +1312,7 @@ func (x *TableEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEnded.ProtoReflect.Descriptor instead.
 func (*TableEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{10}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TableEnded) GetTable() uint64 {
@@ -1299,7 +1413,7 @@ type Attendance struct {
 
 func (x *Attendance) Reset() {
 	*x = Attendance{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1311,7 +1425,7 @@ func (x *Attendance) String() string {
 func (*Attendance) ProtoMessage() {}
 
 func (x *Attendance) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[11]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1324,7 +1438,7 @@ func (x *Attendance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attendance.ProtoReflect.Descriptor instead.
 func (*Attendance) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{11}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Attendance) GetRevision() uint64 {
@@ -1374,7 +1488,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1386,7 +1500,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[12]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1399,7 +1513,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{12}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Position) GetPlayer() uint64 {
@@ -1431,7 +1545,7 @@ type TableEndedReply struct {
 
 func (x *TableEndedReply) Reset() {
 	*x = TableEndedReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1443,7 +1557,7 @@ func (x *TableEndedReply) String() string {
 func (*TableEndedReply) ProtoMessage() {}
 
 func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[13]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1456,7 +1570,7 @@ func (x *TableEndedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEndedReply.ProtoReflect.Descriptor instead.
 func (*TableEndedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{13}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
 }
 
 // Confirm asks a follower whether the request's table matched the leader's checksum of a finished hand. UNAVAILABLE: the follower
@@ -1470,7 +1584,7 @@ type Confirm struct {
 
 func (x *Confirm) Reset() {
 	*x = Confirm{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1482,7 +1596,7 @@ func (x *Confirm) String() string {
 func (*Confirm) ProtoMessage() {}
 
 func (x *Confirm) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[14]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1495,7 +1609,7 @@ func (x *Confirm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirm.ProtoReflect.Descriptor instead.
 func (*Confirm) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{14}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Confirm) GetHand() uint32 {
@@ -1515,7 +1629,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1527,7 +1641,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[15]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1540,7 +1654,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{15}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ConfirmReply) GetSame() bool {
@@ -1577,7 +1691,7 @@ type Yield struct {
 
 func (x *Yield) Reset() {
 	*x = Yield{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1589,7 +1703,7 @@ func (x *Yield) String() string {
 func (*Yield) ProtoMessage() {}
 
 func (x *Yield) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[16]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1602,7 +1716,7 @@ func (x *Yield) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Yield.ProtoReflect.Descriptor instead.
 func (*Yield) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{16}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Yield) GetGateways() []string {
@@ -1679,7 +1793,7 @@ type Standing struct {
 
 func (x *Standing) Reset() {
 	*x = Standing{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1691,7 +1805,7 @@ func (x *Standing) String() string {
 func (*Standing) ProtoMessage() {}
 
 func (x *Standing) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[17]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1704,7 +1818,7 @@ func (x *Standing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Standing.ProtoReflect.Descriptor instead.
 func (*Standing) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{17}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Standing) GetCutOff() bool {
@@ -1785,7 +1899,7 @@ type Work struct {
 
 func (x *Work) Reset() {
 	*x = Work{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1797,7 +1911,7 @@ func (x *Work) String() string {
 func (*Work) ProtoMessage() {}
 
 func (x *Work) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[18]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1810,7 +1924,7 @@ func (x *Work) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Work.ProtoReflect.Descriptor instead.
 func (*Work) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{18}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Work) GetKind() string {
@@ -1872,7 +1986,7 @@ type DatabasePath struct {
 
 func (x *DatabasePath) Reset() {
 	*x = DatabasePath{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1884,7 +1998,7 @@ func (x *DatabasePath) String() string {
 func (*DatabasePath) ProtoMessage() {}
 
 func (x *DatabasePath) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[19]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1897,7 +2011,7 @@ func (x *DatabasePath) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DatabasePath.ProtoReflect.Descriptor instead.
 func (*DatabasePath) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{19}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *DatabasePath) GetImpaired() bool {
@@ -1957,7 +2071,7 @@ type YieldReply struct {
 
 func (x *YieldReply) Reset() {
 	*x = YieldReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1969,7 +2083,7 @@ func (x *YieldReply) String() string {
 func (*YieldReply) ProtoMessage() {}
 
 func (x *YieldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[20]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1982,7 +2096,7 @@ func (x *YieldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use YieldReply.ProtoReflect.Descriptor instead.
 func (*YieldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{20}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 // Join reports a node's Raft server id, which identifies its disk. If the member list has another id under that name,
@@ -2005,7 +2119,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2017,7 +2131,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[21]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2030,7 +2144,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Join) GetName() string {
@@ -2083,7 +2197,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2095,7 +2209,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[22]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2108,7 +2222,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{22}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 // Stop records that the calling node stops gracefully, or that it runs again; from level 17 on. Codes: OK, SUPERSEDED (the member
@@ -2123,7 +2237,7 @@ type Stop struct {
 
 func (x *Stop) Reset() {
 	*x = Stop{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2135,7 +2249,7 @@ func (x *Stop) String() string {
 func (*Stop) ProtoMessage() {}
 
 func (x *Stop) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[23]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2148,7 +2262,7 @@ func (x *Stop) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stop.ProtoReflect.Descriptor instead.
 func (*Stop) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{23}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Stop) GetMembers() uint64 {
@@ -2173,7 +2287,7 @@ type StopReply struct {
 
 func (x *StopReply) Reset() {
 	*x = StopReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2185,7 +2299,7 @@ func (x *StopReply) String() string {
 func (*StopReply) ProtoMessage() {}
 
 func (x *StopReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[24]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2198,7 +2312,7 @@ func (x *StopReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopReply.ProtoReflect.Descriptor instead.
 func (*StopReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{24}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 // Distrust revokes a certificate for all processes, and closes its connections. Codes: OK, BAD_REQUEST, UNAVAILABLE (the cluster's
@@ -2212,7 +2326,7 @@ type Distrust struct {
 
 func (x *Distrust) Reset() {
 	*x = Distrust{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2224,7 +2338,7 @@ func (x *Distrust) String() string {
 func (*Distrust) ProtoMessage() {}
 
 func (x *Distrust) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[25]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2237,7 +2351,7 @@ func (x *Distrust) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Distrust.ProtoReflect.Descriptor instead.
 func (*Distrust) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{25}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Distrust) GetCertificate() *Certificate {
@@ -2255,7 +2369,7 @@ type DistrustReply struct {
 
 func (x *DistrustReply) Reset() {
 	*x = DistrustReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2267,7 +2381,7 @@ func (x *DistrustReply) String() string {
 func (*DistrustReply) ProtoMessage() {}
 
 func (x *DistrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[26]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2280,7 +2394,7 @@ func (x *DistrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DistrustReply.ProtoReflect.Descriptor instead.
 func (*DistrustReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{26}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 // Level reports or raises the cluster level (its format version). The level is never lowered. Codes: OK, BAD_REQUEST (the level is not
@@ -2297,7 +2411,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2309,7 +2423,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[27]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2322,7 +2436,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{27}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Level) GetRaise() uint32 {
@@ -2357,7 +2471,7 @@ type LevelReply struct {
 
 func (x *LevelReply) Reset() {
 	*x = LevelReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2369,7 +2483,7 @@ func (x *LevelReply) String() string {
 func (*LevelReply) ProtoMessage() {}
 
 func (x *LevelReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[28]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2382,7 +2496,7 @@ func (x *LevelReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LevelReply.ProtoReflect.Descriptor instead.
 func (*LevelReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{28}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *LevelReply) GetMembers() *Members {
@@ -2418,7 +2532,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2430,7 +2544,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[29]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2443,7 +2557,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{29}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Queues) GetFile() []byte {
@@ -2469,7 +2583,7 @@ type QueuesReply struct {
 
 func (x *QueuesReply) Reset() {
 	*x = QueuesReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2481,7 +2595,7 @@ func (x *QueuesReply) String() string {
 func (*QueuesReply) ProtoMessage() {}
 
 func (x *QueuesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[30]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2494,7 +2608,7 @@ func (x *QueuesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueuesReply.ProtoReflect.Descriptor instead.
 func (*QueuesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{30}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *QueuesReply) GetFile() []byte {
@@ -2516,7 +2630,7 @@ type Unled struct {
 
 func (x *Unled) Reset() {
 	*x = Unled{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2528,7 +2642,7 @@ func (x *Unled) String() string {
 func (*Unled) ProtoMessage() {}
 
 func (x *Unled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[31]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2541,7 +2655,7 @@ func (x *Unled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unled.ProtoReflect.Descriptor instead.
 func (*Unled) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{31}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Unled) GetGroups() []uint32 {
@@ -2563,7 +2677,7 @@ type Present struct {
 
 func (x *Present) Reset() {
 	*x = Present{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2575,7 +2689,7 @@ func (x *Present) String() string {
 func (*Present) ProtoMessage() {}
 
 func (x *Present) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[32]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2588,7 +2702,7 @@ func (x *Present) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Present.ProtoReflect.Descriptor instead.
 func (*Present) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{32}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Present) GetHere() []*Holder {
@@ -2618,7 +2732,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2630,7 +2744,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[33]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2643,7 +2757,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{33}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -2684,7 +2798,7 @@ type PresentReply struct {
 
 func (x *PresentReply) Reset() {
 	*x = PresentReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2696,7 +2810,7 @@ func (x *PresentReply) String() string {
 func (*PresentReply) ProtoMessage() {}
 
 func (x *PresentReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[34]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2709,7 +2823,7 @@ func (x *PresentReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresentReply.ProtoReflect.Descriptor instead.
 func (*PresentReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{34}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *PresentReply) GetRooms() []uint64 {
@@ -2736,7 +2850,7 @@ type Align struct {
 
 func (x *Align) Reset() {
 	*x = Align{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2748,7 +2862,7 @@ func (x *Align) String() string {
 func (*Align) ProtoMessage() {}
 
 func (x *Align) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[35]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2761,7 +2875,7 @@ func (x *Align) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Align.ProtoReflect.Descriptor instead.
 func (*Align) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{35}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Align) GetMembers() uint64 {
@@ -2782,7 +2896,7 @@ type AlignReply struct {
 
 func (x *AlignReply) Reset() {
 	*x = AlignReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2794,7 +2908,7 @@ func (x *AlignReply) String() string {
 func (*AlignReply) ProtoMessage() {}
 
 func (x *AlignReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[36]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2807,7 +2921,7 @@ func (x *AlignReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlignReply.ProtoReflect.Descriptor instead.
 func (*AlignReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{36}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AlignReply) GetDone() bool {
@@ -2841,7 +2955,7 @@ type Revoked struct {
 
 func (x *Revoked) Reset() {
 	*x = Revoked{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2853,7 +2967,7 @@ func (x *Revoked) String() string {
 func (*Revoked) ProtoMessage() {}
 
 func (x *Revoked) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[37]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2866,7 +2980,7 @@ func (x *Revoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoked.ProtoReflect.Descriptor instead.
 func (*Revoked) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{37}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Revoked) GetAfter() uint64 {
@@ -2888,7 +3002,7 @@ type RevokedReply struct {
 
 func (x *RevokedReply) Reset() {
 	*x = RevokedReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2900,7 +3014,7 @@ func (x *RevokedReply) String() string {
 func (*RevokedReply) ProtoMessage() {}
 
 func (x *RevokedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[38]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2913,7 +3027,7 @@ func (x *RevokedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokedReply.ProtoReflect.Descriptor instead.
 func (*RevokedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{38}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *RevokedReply) GetMaintenanceUnixMs() int64 {
@@ -2961,7 +3075,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2973,7 +3087,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[39]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2986,7 +3100,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{39}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -3054,7 +3168,7 @@ type Renew struct {
 
 func (x *Renew) Reset() {
 	*x = Renew{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3066,7 +3180,7 @@ func (x *Renew) String() string {
 func (*Renew) ProtoMessage() {}
 
 func (x *Renew) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[40]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3079,7 +3193,7 @@ func (x *Renew) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renew.ProtoReflect.Descriptor instead.
 func (*Renew) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{40}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
 }
 
 type RenewReply struct {
@@ -3093,7 +3207,7 @@ type RenewReply struct {
 
 func (x *RenewReply) Reset() {
 	*x = RenewReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3105,7 +3219,7 @@ func (x *RenewReply) String() string {
 func (*RenewReply) ProtoMessage() {}
 
 func (x *RenewReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[41]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3118,7 +3232,7 @@ func (x *RenewReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewReply.ProtoReflect.Descriptor instead.
 func (*RenewReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{41}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *RenewReply) GetToken() string {
@@ -3155,7 +3269,7 @@ type Enter struct {
 
 func (x *Enter) Reset() {
 	*x = Enter{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3167,7 +3281,7 @@ func (x *Enter) String() string {
 func (*Enter) ProtoMessage() {}
 
 func (x *Enter) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[42]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3180,7 +3294,7 @@ func (x *Enter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Enter.ProtoReflect.Descriptor instead.
 func (*Enter) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{42}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Enter) GetGateway() string {
@@ -3207,7 +3321,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3219,7 +3333,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[43]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3232,7 +3346,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{43}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Leave) GetAll() bool {
@@ -3254,7 +3368,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3266,7 +3380,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[44]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3279,7 +3393,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{44}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Rename) GetName() string {
@@ -3316,7 +3430,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3328,7 +3442,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[45]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3341,7 +3455,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{45}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Ban) GetPlayer() uint64 {
@@ -3378,7 +3492,7 @@ type BanReply struct {
 
 func (x *BanReply) Reset() {
 	*x = BanReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3390,7 +3504,7 @@ func (x *BanReply) String() string {
 func (*BanReply) ProtoMessage() {}
 
 func (x *BanReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[46]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3403,7 +3517,7 @@ func (x *BanReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanReply.ProtoReflect.Descriptor instead.
 func (*BanReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{46}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *BanReply) GetCode() string {
@@ -3444,7 +3558,7 @@ type Boards struct {
 
 func (x *Boards) Reset() {
 	*x = Boards{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3456,7 +3570,7 @@ func (x *Boards) String() string {
 func (*Boards) ProtoMessage() {}
 
 func (x *Boards) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[47]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3469,7 +3583,7 @@ func (x *Boards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boards.ProtoReflect.Descriptor instead.
 func (*Boards) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{47}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
 }
 
 type BoardsReply struct {
@@ -3480,7 +3594,7 @@ type BoardsReply struct {
 
 func (x *BoardsReply) Reset() {
 	*x = BoardsReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3492,7 +3606,7 @@ func (x *BoardsReply) String() string {
 func (*BoardsReply) ProtoMessage() {}
 
 func (x *BoardsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[48]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3505,7 +3619,7 @@ func (x *BoardsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoardsReply.ProtoReflect.Descriptor instead.
 func (*BoardsReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{48}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
 }
 
 // Old reports the database's retention periods. Codes: OK, BUSY, UNAVAILABLE (the database is not responding).
@@ -3518,7 +3632,7 @@ type Old struct {
 
 func (x *Old) Reset() {
 	*x = Old{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3530,7 +3644,7 @@ func (x *Old) String() string {
 func (*Old) ProtoMessage() {}
 
 func (x *Old) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[49]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3543,7 +3657,7 @@ func (x *Old) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Old.ProtoReflect.Descriptor instead.
 func (*Old) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{49}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Old) GetDue() bool {
@@ -3564,7 +3678,7 @@ type OldReply struct {
 
 func (x *OldReply) Reset() {
 	*x = OldReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3576,7 +3690,7 @@ func (x *OldReply) String() string {
 func (*OldReply) ProtoMessage() {}
 
 func (x *OldReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[50]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3589,7 +3703,7 @@ func (x *OldReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply.ProtoReflect.Descriptor instead.
 func (*OldReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{50}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *OldReply) GetKinds() []*OldReply_Kind {
@@ -3627,7 +3741,7 @@ type Announcement struct {
 
 func (x *Announcement) Reset() {
 	*x = Announcement{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3639,7 +3753,7 @@ func (x *Announcement) String() string {
 func (*Announcement) ProtoMessage() {}
 
 func (x *Announcement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[51]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3652,7 +3766,7 @@ func (x *Announcement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announcement.ProtoReflect.Descriptor instead.
 func (*Announcement) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{51}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Announcement) GetEn() string {
@@ -3692,7 +3806,7 @@ type AnnouncementReply struct {
 
 func (x *AnnouncementReply) Reset() {
 	*x = AnnouncementReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3704,7 +3818,7 @@ func (x *AnnouncementReply) String() string {
 func (*AnnouncementReply) ProtoMessage() {}
 
 func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[52]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3717,7 +3831,7 @@ func (x *AnnouncementReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnnouncementReply.ProtoReflect.Descriptor instead.
 func (*AnnouncementReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{52}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *AnnouncementReply) GetId() uint64 {
@@ -3757,7 +3871,7 @@ type Nodes struct {
 
 func (x *Nodes) Reset() {
 	*x = Nodes{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3769,7 +3883,7 @@ func (x *Nodes) String() string {
 func (*Nodes) ProtoMessage() {}
 
 func (x *Nodes) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[53]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3782,7 +3896,7 @@ func (x *Nodes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes.ProtoReflect.Descriptor instead.
 func (*Nodes) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{53}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Nodes) GetDrain() string {
@@ -3950,7 +4064,7 @@ type NodesReply struct {
 
 func (x *NodesReply) Reset() {
 	*x = NodesReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3962,7 +4076,7 @@ func (x *NodesReply) String() string {
 func (*NodesReply) ProtoMessage() {}
 
 func (x *NodesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[54]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3975,7 +4089,7 @@ func (x *NodesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesReply.ProtoReflect.Descriptor instead.
 func (*NodesReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{54}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *NodesReply) GetMembers() *Members {
@@ -4160,7 +4274,7 @@ type Wanted struct {
 
 func (x *Wanted) Reset() {
 	*x = Wanted{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4172,7 +4286,7 @@ func (x *Wanted) String() string {
 func (*Wanted) ProtoMessage() {}
 
 func (x *Wanted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[55]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4185,7 +4299,7 @@ func (x *Wanted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Wanted.ProtoReflect.Descriptor instead.
 func (*Wanted) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{55}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Wanted) GetCount() uint32 {
@@ -4237,7 +4351,7 @@ type Restoring struct {
 
 func (x *Restoring) Reset() {
 	*x = Restoring{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4249,7 +4363,7 @@ func (x *Restoring) String() string {
 func (*Restoring) ProtoMessage() {}
 
 func (x *Restoring) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[56]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4262,7 +4376,7 @@ func (x *Restoring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring.ProtoReflect.Descriptor instead.
 func (*Restoring) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{56}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Restoring) GetWaiting() uint32 {
@@ -4311,7 +4425,7 @@ type Loss struct {
 
 func (x *Loss) Reset() {
 	*x = Loss{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4323,7 +4437,7 @@ func (x *Loss) String() string {
 func (*Loss) ProtoMessage() {}
 
 func (x *Loss) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[57]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4336,7 +4450,7 @@ func (x *Loss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Loss.ProtoReflect.Descriptor instead.
 func (*Loss) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{57}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Loss) GetVoided() uint32 {
@@ -4364,7 +4478,7 @@ type Records struct {
 
 func (x *Records) Reset() {
 	*x = Records{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4376,7 +4490,7 @@ func (x *Records) String() string {
 func (*Records) ProtoMessage() {}
 
 func (x *Records) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[58]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4389,7 +4503,7 @@ func (x *Records) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records.ProtoReflect.Descriptor instead.
 func (*Records) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{58}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Records) GetRecords() []*Records_Record {
@@ -4434,7 +4548,7 @@ type ReplicasReply struct {
 
 func (x *ReplicasReply) Reset() {
 	*x = ReplicasReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4446,7 +4560,7 @@ func (x *ReplicasReply) String() string {
 func (*ReplicasReply) ProtoMessage() {}
 
 func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[59]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4459,7 +4573,7 @@ func (x *ReplicasReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplicasReply.ProtoReflect.Descriptor instead.
 func (*ReplicasReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{59}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ReplicasReply) GetServer() string {
@@ -4606,7 +4720,7 @@ type Usage struct {
 
 func (x *Usage) Reset() {
 	*x = Usage{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4618,7 +4732,7 @@ func (x *Usage) String() string {
 func (*Usage) ProtoMessage() {}
 
 func (x *Usage) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[60]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4631,7 +4745,7 @@ func (x *Usage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Usage.ProtoReflect.Descriptor instead.
 func (*Usage) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{60}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Usage) GetResources() []*Resource {
@@ -4663,7 +4777,7 @@ type Resource struct {
 
 func (x *Resource) Reset() {
 	*x = Resource{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4675,7 +4789,7 @@ func (x *Resource) String() string {
 func (*Resource) ProtoMessage() {}
 
 func (x *Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[61]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4688,7 +4802,7 @@ func (x *Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resource.ProtoReflect.Descriptor instead.
 func (*Resource) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{61}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Resource) GetGame() string {
@@ -4787,7 +4901,7 @@ type TableUse struct {
 
 func (x *TableUse) Reset() {
 	*x = TableUse{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4799,7 +4913,7 @@ func (x *TableUse) String() string {
 func (*TableUse) ProtoMessage() {}
 
 func (x *TableUse) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[62]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4812,7 +4926,7 @@ func (x *TableUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableUse.ProtoReflect.Descriptor instead.
 func (*TableUse) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{62}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *TableUse) GetTable() uint64 {
@@ -4848,7 +4962,7 @@ type Applicant struct {
 
 func (x *Applicant) Reset() {
 	*x = Applicant{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4860,7 +4974,7 @@ func (x *Applicant) String() string {
 func (*Applicant) ProtoMessage() {}
 
 func (x *Applicant) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[63]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4873,7 +4987,7 @@ func (x *Applicant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applicant.ProtoReflect.Descriptor instead.
 func (*Applicant) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{63}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Applicant) GetName() string {
@@ -4913,7 +5027,7 @@ type Placement struct {
 
 func (x *Placement) Reset() {
 	*x = Placement{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4925,7 +5039,7 @@ func (x *Placement) String() string {
 func (*Placement) ProtoMessage() {}
 
 func (x *Placement) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[64]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4938,7 +5052,7 @@ func (x *Placement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Placement.ProtoReflect.Descriptor instead.
 func (*Placement) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{64}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Placement) GetGroup() uint32 {
@@ -5000,7 +5114,7 @@ type Spare struct {
 
 func (x *Spare) Reset() {
 	*x = Spare{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5012,7 +5126,7 @@ func (x *Spare) String() string {
 func (*Spare) ProtoMessage() {}
 
 func (x *Spare) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[65]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5025,7 +5139,7 @@ func (x *Spare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Spare.ProtoReflect.Descriptor instead.
 func (*Spare) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{65}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Spare) GetNode() string {
@@ -5044,7 +5158,7 @@ type SpareReply struct {
 
 func (x *SpareReply) Reset() {
 	*x = SpareReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5056,7 +5170,7 @@ func (x *SpareReply) String() string {
 func (*SpareReply) ProtoMessage() {}
 
 func (x *SpareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[66]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5069,7 +5183,7 @@ func (x *SpareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SpareReply.ProtoReflect.Descriptor instead.
 func (*SpareReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{66}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *SpareReply) GetLacks() string {
@@ -5093,7 +5207,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5105,7 +5219,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[67]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5118,7 +5232,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{67}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Audit) GetBefore() uint64 {
@@ -5151,7 +5265,7 @@ type AuditReply struct {
 
 func (x *AuditReply) Reset() {
 	*x = AuditReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5163,7 +5277,7 @@ func (x *AuditReply) String() string {
 func (*AuditReply) ProtoMessage() {}
 
 func (x *AuditReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[68]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5176,7 +5290,7 @@ func (x *AuditReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReply.ProtoReflect.Descriptor instead.
 func (*AuditReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{68}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *AuditReply) GetEntries() []*AuditEntry {
@@ -5201,7 +5315,7 @@ type AuditEntry struct {
 
 func (x *AuditEntry) Reset() {
 	*x = AuditEntry{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5213,7 +5327,7 @@ func (x *AuditEntry) String() string {
 func (*AuditEntry) ProtoMessage() {}
 
 func (x *AuditEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[69]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5226,7 +5340,7 @@ func (x *AuditEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditEntry.ProtoReflect.Descriptor instead.
 func (*AuditEntry) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{69}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *AuditEntry) GetId() uint64 {
@@ -5291,7 +5405,7 @@ type Maintain struct {
 
 func (x *Maintain) Reset() {
 	*x = Maintain{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5303,7 +5417,7 @@ func (x *Maintain) String() string {
 func (*Maintain) ProtoMessage() {}
 
 func (x *Maintain) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[70]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5316,7 +5430,7 @@ func (x *Maintain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintain.ProtoReflect.Descriptor instead.
 func (*Maintain) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{70}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Maintain) GetInS() uint32 {
@@ -5353,7 +5467,7 @@ type MaintainReply struct {
 
 func (x *MaintainReply) Reset() {
 	*x = MaintainReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5365,7 +5479,7 @@ func (x *MaintainReply) String() string {
 func (*MaintainReply) ProtoMessage() {}
 
 func (x *MaintainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[71]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5378,7 +5492,7 @@ func (x *MaintainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaintainReply.ProtoReflect.Descriptor instead.
 func (*MaintainReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{71}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *MaintainReply) GetFromUnixMs() int64 {
@@ -5431,7 +5545,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5443,7 +5557,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[72]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5456,7 +5570,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{72}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Place) GetPlayers() []uint64 {
@@ -5504,7 +5618,7 @@ type PlaceReply struct {
 
 func (x *PlaceReply) Reset() {
 	*x = PlaceReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5516,7 +5630,7 @@ func (x *PlaceReply) String() string {
 func (*PlaceReply) ProtoMessage() {}
 
 func (x *PlaceReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[73]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5529,7 +5643,7 @@ func (x *PlaceReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceReply.ProtoReflect.Descriptor instead.
 func (*PlaceReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{73}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *PlaceReply) GetTicket() uint64 {
@@ -5557,7 +5671,7 @@ type Why struct {
 
 func (x *Why) Reset() {
 	*x = Why{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5569,7 +5683,7 @@ func (x *Why) String() string {
 func (*Why) ProtoMessage() {}
 
 func (x *Why) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[74]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5582,7 +5696,7 @@ func (x *Why) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Why.ProtoReflect.Descriptor instead.
 func (*Why) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{74}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Why) GetPlayer() uint64 {
@@ -5614,7 +5728,7 @@ type WhyReply struct {
 
 func (x *WhyReply) Reset() {
 	*x = WhyReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5626,7 +5740,7 @@ func (x *WhyReply) String() string {
 func (*WhyReply) ProtoMessage() {}
 
 func (x *WhyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[75]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5639,7 +5753,7 @@ func (x *WhyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhyReply.ProtoReflect.Descriptor instead.
 func (*WhyReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{75}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *WhyReply) GetName() string {
@@ -5750,7 +5864,7 @@ type Seated struct {
 
 func (x *Seated) Reset() {
 	*x = Seated{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5762,7 +5876,7 @@ func (x *Seated) String() string {
 func (*Seated) ProtoMessage() {}
 
 func (x *Seated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[76]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5775,7 +5889,7 @@ func (x *Seated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seated.ProtoReflect.Descriptor instead.
 func (*Seated) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{76}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Seated) GetPlayer() uint64 {
@@ -5796,7 +5910,7 @@ type SeatedReply struct {
 
 func (x *SeatedReply) Reset() {
 	*x = SeatedReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5808,7 +5922,7 @@ func (x *SeatedReply) String() string {
 func (*SeatedReply) ProtoMessage() {}
 
 func (x *SeatedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[77]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5821,7 +5935,7 @@ func (x *SeatedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatedReply.ProtoReflect.Descriptor instead.
 func (*SeatedReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{77}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *SeatedReply) GetGateway() string {
@@ -5856,7 +5970,7 @@ type Verbose struct {
 
 func (x *Verbose) Reset() {
 	*x = Verbose{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5868,7 +5982,7 @@ func (x *Verbose) String() string {
 func (*Verbose) ProtoMessage() {}
 
 func (x *Verbose) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[78]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5881,7 +5995,7 @@ func (x *Verbose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verbose.ProtoReflect.Descriptor instead.
 func (*Verbose) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{78}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Verbose) GetLevel() string {
@@ -5908,7 +6022,7 @@ type VerboseReply struct {
 
 func (x *VerboseReply) Reset() {
 	*x = VerboseReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5920,7 +6034,7 @@ func (x *VerboseReply) String() string {
 func (*VerboseReply) ProtoMessage() {}
 
 func (x *VerboseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[79]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5933,7 +6047,7 @@ func (x *VerboseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerboseReply.ProtoReflect.Descriptor instead.
 func (*VerboseReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{79}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *VerboseReply) GetLevel() string {
@@ -5959,7 +6073,7 @@ type Collect struct {
 
 func (x *Collect) Reset() {
 	*x = Collect{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5971,7 +6085,7 @@ func (x *Collect) String() string {
 func (*Collect) ProtoMessage() {}
 
 func (x *Collect) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[80]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5984,7 +6098,7 @@ func (x *Collect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collect.ProtoReflect.Descriptor instead.
 func (*Collect) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{80}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
 }
 
 type CollectReply struct {
@@ -5996,7 +6110,7 @@ type CollectReply struct {
 
 func (x *CollectReply) Reset() {
 	*x = CollectReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6008,7 +6122,7 @@ func (x *CollectReply) String() string {
 func (*CollectReply) ProtoMessage() {}
 
 func (x *CollectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[81]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6021,7 +6135,7 @@ func (x *CollectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectReply.ProtoReflect.Descriptor instead.
 func (*CollectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{81}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *CollectReply) GetFiles() []*CollectedFile {
@@ -6041,7 +6155,7 @@ type CollectedFile struct {
 
 func (x *CollectedFile) Reset() {
 	*x = CollectedFile{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6053,7 +6167,7 @@ func (x *CollectedFile) String() string {
 func (*CollectedFile) ProtoMessage() {}
 
 func (x *CollectedFile) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[82]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6066,7 +6180,7 @@ func (x *CollectedFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectedFile.ProtoReflect.Descriptor instead.
 func (*CollectedFile) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{82}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *CollectedFile) GetName() string {
@@ -6097,7 +6211,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6109,7 +6223,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[83]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6122,7 +6236,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{83}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Follow) GetRun() uint64 {
@@ -6165,7 +6279,7 @@ type Follower struct {
 
 func (x *Follower) Reset() {
 	*x = Follower{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6177,7 +6291,7 @@ func (x *Follower) String() string {
 func (*Follower) ProtoMessage() {}
 
 func (x *Follower) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[84]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6190,7 +6304,7 @@ func (x *Follower) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follower.ProtoReflect.Descriptor instead.
 func (*Follower) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{84}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Follower) GetPlayer() uint64 {
@@ -6231,7 +6345,7 @@ type FollowReply struct {
 
 func (x *FollowReply) Reset() {
 	*x = FollowReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6243,7 +6357,7 @@ func (x *FollowReply) String() string {
 func (*FollowReply) ProtoMessage() {}
 
 func (x *FollowReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[85]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6256,7 +6370,7 @@ func (x *FollowReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowReply.ProtoReflect.Descriptor instead.
 func (*FollowReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{85}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *FollowReply) GetTold() []*Told {
@@ -6285,7 +6399,7 @@ type Told struct {
 
 func (x *Told) Reset() {
 	*x = Told{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6297,7 +6411,7 @@ func (x *Told) String() string {
 func (*Told) ProtoMessage() {}
 
 func (x *Told) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[86]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6310,7 +6424,7 @@ func (x *Told) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Told.ProtoReflect.Descriptor instead.
 func (*Told) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{86}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Told) GetPlayers() []uint64 {
@@ -6347,7 +6461,7 @@ type Tell struct {
 
 func (x *Tell) Reset() {
 	*x = Tell{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6359,7 +6473,7 @@ func (x *Tell) String() string {
 func (*Tell) ProtoMessage() {}
 
 func (x *Tell) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[87]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6372,7 +6486,7 @@ func (x *Tell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tell.ProtoReflect.Descriptor instead.
 func (*Tell) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{87}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Tell) GetPlayers() []uint64 {
@@ -6403,7 +6517,8 @@ func (x *Tell) GetId() uint64 {
 	return 0
 }
 
-// Stale invalidates the cached ratings, scores and names of these players. No decision depends on it, so it may be lost.
+// Stale invalidates the cached ratings, scores and names of these players. It may be lost: nodes also read blocks, mutes and
+// takedowns from the database, and their other caches expire.
 type Stale struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Players []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"`
@@ -6421,7 +6536,7 @@ type Stale struct {
 
 func (x *Stale) Reset() {
 	*x = Stale{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6433,7 +6548,7 @@ func (x *Stale) String() string {
 func (*Stale) ProtoMessage() {}
 
 func (x *Stale) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[88]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6446,7 +6561,7 @@ func (x *Stale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stale.ProtoReflect.Descriptor instead.
 func (*Stale) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{88}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Stale) GetPlayers() []uint64 {
@@ -6508,7 +6623,7 @@ type TellReply struct {
 
 func (x *TellReply) Reset() {
 	*x = TellReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6520,7 +6635,7 @@ func (x *TellReply) String() string {
 func (*TellReply) ProtoMessage() {}
 
 func (x *TellReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[89]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6533,7 +6648,7 @@ func (x *TellReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellReply.ProtoReflect.Descriptor instead.
 func (*TellReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{89}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *TellReply) GetHere() []*Follower {
@@ -6567,7 +6682,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6579,7 +6694,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[90]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6592,7 +6707,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{90}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Object) GetVerb() Object_Verb {
@@ -6660,7 +6775,7 @@ type ObjectReply struct {
 
 func (x *ObjectReply) Reset() {
 	*x = ObjectReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6672,7 +6787,7 @@ func (x *ObjectReply) String() string {
 func (*ObjectReply) ProtoMessage() {}
 
 func (x *ObjectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[91]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6685,7 +6800,7 @@ func (x *ObjectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply.ProtoReflect.Descriptor instead.
 func (*ObjectReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{91}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ObjectReply) GetFault() ObjectReply_Fault {
@@ -6755,7 +6870,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6767,7 +6882,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[92]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6780,7 +6895,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{92}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Live) GetTables() uint32 {
@@ -6816,7 +6931,7 @@ type LiveReply struct {
 
 func (x *LiveReply) Reset() {
 	*x = LiveReply{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6828,7 +6943,7 @@ func (x *LiveReply) String() string {
 func (*LiveReply) ProtoMessage() {}
 
 func (x *LiveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[93]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6841,7 +6956,7 @@ func (x *LiveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveReply.ProtoReflect.Descriptor instead.
 func (*LiveReply) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{93}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *LiveReply) GetGroups() []*LiveGroup {
@@ -6933,7 +7048,7 @@ type Stores struct {
 
 func (x *Stores) Reset() {
 	*x = Stores{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6945,7 +7060,7 @@ func (x *Stores) String() string {
 func (*Stores) ProtoMessage() {}
 
 func (x *Stores) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[94]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6958,7 +7073,7 @@ func (x *Stores) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stores.ProtoReflect.Descriptor instead.
 func (*Stores) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{94}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Stores) GetDatabase() string {
@@ -6992,7 +7107,7 @@ type LiveGateway struct {
 
 func (x *LiveGateway) Reset() {
 	*x = LiveGateway{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7004,7 +7119,7 @@ func (x *LiveGateway) String() string {
 func (*LiveGateway) ProtoMessage() {}
 
 func (x *LiveGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[95]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7017,7 +7132,7 @@ func (x *LiveGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGateway.ProtoReflect.Descriptor instead.
 func (*LiveGateway) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{95}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *LiveGateway) GetName() string {
@@ -7052,7 +7167,7 @@ type LiveGroup struct {
 
 func (x *LiveGroup) Reset() {
 	*x = LiveGroup{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7064,7 +7179,7 @@ func (x *LiveGroup) String() string {
 func (*LiveGroup) ProtoMessage() {}
 
 func (x *LiveGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7077,7 +7192,7 @@ func (x *LiveGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveGroup.ProtoReflect.Descriptor instead.
 func (*LiveGroup) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{96}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *LiveGroup) GetGroup() uint32 {
@@ -7168,7 +7283,7 @@ type LiveTable struct {
 
 func (x *LiveTable) Reset() {
 	*x = LiveTable{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[97]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7180,7 +7295,7 @@ func (x *LiveTable) String() string {
 func (*LiveTable) ProtoMessage() {}
 
 func (x *LiveTable) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[97]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7193,7 +7308,7 @@ func (x *LiveTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveTable.ProtoReflect.Descriptor instead.
 func (*LiveTable) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{97}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *LiveTable) GetId() uint64 {
@@ -7276,7 +7391,7 @@ type LiveSeat struct {
 
 func (x *LiveSeat) Reset() {
 	*x = LiveSeat{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[98]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7288,7 +7403,7 @@ func (x *LiveSeat) String() string {
 func (*LiveSeat) ProtoMessage() {}
 
 func (x *LiveSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[98]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7301,7 +7416,7 @@ func (x *LiveSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveSeat.ProtoReflect.Descriptor instead.
 func (*LiveSeat) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{98}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *LiveSeat) GetPlayer() uint64 {
@@ -7331,7 +7446,7 @@ type Reattach_Session struct {
 
 func (x *Reattach_Session) Reset() {
 	*x = Reattach_Session{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[99]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7343,7 +7458,7 @@ func (x *Reattach_Session) String() string {
 func (*Reattach_Session) ProtoMessage() {}
 
 func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[99]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7356,7 +7471,7 @@ func (x *Reattach_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reattach_Session.ProtoReflect.Descriptor instead.
 func (*Reattach_Session) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{1, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{3, 0}
 }
 
 func (x *Reattach_Session) GetTable() uint64 {
@@ -7407,7 +7522,7 @@ type OldReply_Kind struct {
 
 func (x *OldReply_Kind) Reset() {
 	*x = OldReply_Kind{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[101]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7419,7 +7534,7 @@ func (x *OldReply_Kind) String() string {
 func (*OldReply_Kind) ProtoMessage() {}
 
 func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[101]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7432,7 +7547,7 @@ func (x *OldReply_Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OldReply_Kind.ProtoReflect.Descriptor instead.
 func (*OldReply_Kind) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{50, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{52, 0}
 }
 
 func (x *OldReply_Kind) GetWhat() string {
@@ -7482,7 +7597,7 @@ type Nodes_Move struct {
 
 func (x *Nodes_Move) Reset() {
 	*x = Nodes_Move{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[102]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7494,7 +7609,7 @@ func (x *Nodes_Move) String() string {
 func (*Nodes_Move) ProtoMessage() {}
 
 func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[102]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7507,7 +7622,7 @@ func (x *Nodes_Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Move.ProtoReflect.Descriptor instead.
 func (*Nodes_Move) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{53, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{55, 0}
 }
 
 func (x *Nodes_Move) GetShard() uint32 {
@@ -7541,7 +7656,7 @@ type Nodes_Zone struct {
 
 func (x *Nodes_Zone) Reset() {
 	*x = Nodes_Zone{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[103]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7553,7 +7668,7 @@ func (x *Nodes_Zone) String() string {
 func (*Nodes_Zone) ProtoMessage() {}
 
 func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[103]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7566,7 +7681,7 @@ func (x *Nodes_Zone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nodes_Zone.ProtoReflect.Descriptor instead.
 func (*Nodes_Zone) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{53, 1}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{55, 1}
 }
 
 func (x *Nodes_Zone) GetNode() string {
@@ -7593,7 +7708,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[108]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7605,7 +7720,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[108]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7618,7 +7733,7 @@ func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restoring_Failure.ProtoReflect.Descriptor instead.
 func (*Restoring_Failure) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{56, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{58, 0}
 }
 
 func (x *Restoring_Failure) GetMatch() uint64 {
@@ -7651,7 +7766,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[109]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7663,7 +7778,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[109]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7676,7 +7791,7 @@ func (x *Records_Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Records_Record.ProtoReflect.Descriptor instead.
 func (*Records_Record) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{58, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{60, 0}
 }
 
 func (x *Records_Record) GetName() string {
@@ -7739,7 +7854,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[111]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7751,7 +7866,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[111]
+	mi := &file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7764,7 +7879,7 @@ func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReply_Listed.ProtoReflect.Descriptor instead.
 func (*ObjectReply_Listed) Descriptor() ([]byte, []int) {
-	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{91, 0}
+	return file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP(), []int{93, 0}
 }
 
 func (x *ObjectReply_Listed) GetId() []byte {
@@ -7796,7 +7911,14 @@ const file_pkg_cluster_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05Watch\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\rR\x04from\x12\x12\n" +
-	"\x04said\x18\x03 \x01(\x04R\x04said\"\xd3\x01\n" +
+	"\x04said\x18\x03 \x01(\x04R\x04said\"\x8d\x01\n" +
+	"\vWatchAnswer\x12.\n" +
+	"\awatched\x18\x01 \x01(\v2\x14.teahouse.v1.WatchedR\awatched\x12\x19\n" +
+	"\bdelay_ms\x18\x02 \x01(\rR\adelayMs\x123\n" +
+	"\x04chat\x18\x0f \x01(\v2\x1f.teahouse.link.v1.SpectatorChatR\x04chat\"C\n" +
+	"\rSpectatorChat\x12\x18\n" +
+	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x18\n" +
+	"\anumbers\x18\x02 \x03(\x04R\anumbers\"\xd3\x01\n" +
 	"\bReattach\x12>\n" +
 	"\bsessions\x18\x01 \x03(\v2\".teahouse.link.v1.Reattach.SessionR\bsessions\x1a\x86\x01\n" +
 	"\aSession\x12\x14\n" +
@@ -8482,205 +8604,210 @@ func file_pkg_cluster_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_cluster_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_cluster_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 112)
+var file_pkg_cluster_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 114)
 var file_pkg_cluster_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
 	(Object_Verb)(0),           // 2: teahouse.link.v1.Object.Verb
 	(ObjectReply_Fault)(0),     // 3: teahouse.link.v1.ObjectReply.Fault
 	(*Watch)(nil),              // 4: teahouse.link.v1.Watch
-	(*Reattach)(nil),           // 5: teahouse.link.v1.Reattach
-	(*ReattachReply)(nil),      // 6: teahouse.link.v1.ReattachReply
-	(*CreateTable)(nil),        // 7: teahouse.link.v1.CreateTable
-	(*OpenSeats)(nil),          // 8: teahouse.link.v1.OpenSeats
-	(*Arrival)(nil),            // 9: teahouse.link.v1.Arrival
-	(*Reservation)(nil),        // 10: teahouse.link.v1.Reservation
-	(*Timers)(nil),             // 11: teahouse.link.v1.Timers
-	(*Seat)(nil),               // 12: teahouse.link.v1.Seat
-	(*CreateTableReply)(nil),   // 13: teahouse.link.v1.CreateTableReply
-	(*TableEnded)(nil),         // 14: teahouse.link.v1.TableEnded
-	(*Attendance)(nil),         // 15: teahouse.link.v1.Attendance
-	(*Position)(nil),           // 16: teahouse.link.v1.Position
-	(*TableEndedReply)(nil),    // 17: teahouse.link.v1.TableEndedReply
-	(*Confirm)(nil),            // 18: teahouse.link.v1.Confirm
-	(*ConfirmReply)(nil),       // 19: teahouse.link.v1.ConfirmReply
-	(*Yield)(nil),              // 20: teahouse.link.v1.Yield
-	(*Standing)(nil),           // 21: teahouse.link.v1.Standing
-	(*Work)(nil),               // 22: teahouse.link.v1.Work
-	(*DatabasePath)(nil),       // 23: teahouse.link.v1.DatabasePath
-	(*YieldReply)(nil),         // 24: teahouse.link.v1.YieldReply
-	(*Join)(nil),               // 25: teahouse.link.v1.Join
-	(*JoinReply)(nil),          // 26: teahouse.link.v1.JoinReply
-	(*Stop)(nil),               // 27: teahouse.link.v1.Stop
-	(*StopReply)(nil),          // 28: teahouse.link.v1.StopReply
-	(*Distrust)(nil),           // 29: teahouse.link.v1.Distrust
-	(*DistrustReply)(nil),      // 30: teahouse.link.v1.DistrustReply
-	(*Level)(nil),              // 31: teahouse.link.v1.Level
-	(*LevelReply)(nil),         // 32: teahouse.link.v1.LevelReply
-	(*Queues)(nil),             // 33: teahouse.link.v1.Queues
-	(*QueuesReply)(nil),        // 34: teahouse.link.v1.QueuesReply
-	(*Unled)(nil),              // 35: teahouse.link.v1.Unled
-	(*Present)(nil),            // 36: teahouse.link.v1.Present
-	(*Holder)(nil),             // 37: teahouse.link.v1.Holder
-	(*PresentReply)(nil),       // 38: teahouse.link.v1.PresentReply
-	(*Align)(nil),              // 39: teahouse.link.v1.Align
-	(*AlignReply)(nil),         // 40: teahouse.link.v1.AlignReply
-	(*Revoked)(nil),            // 41: teahouse.link.v1.Revoked
-	(*RevokedReply)(nil),       // 42: teahouse.link.v1.RevokedReply
-	(*Revocation)(nil),         // 43: teahouse.link.v1.Revocation
-	(*Renew)(nil),              // 44: teahouse.link.v1.Renew
-	(*RenewReply)(nil),         // 45: teahouse.link.v1.RenewReply
-	(*Enter)(nil),              // 46: teahouse.link.v1.Enter
-	(*Leave)(nil),              // 47: teahouse.link.v1.Leave
-	(*Rename)(nil),             // 48: teahouse.link.v1.Rename
-	(*Ban)(nil),                // 49: teahouse.link.v1.Ban
-	(*BanReply)(nil),           // 50: teahouse.link.v1.BanReply
-	(*Boards)(nil),             // 51: teahouse.link.v1.Boards
-	(*BoardsReply)(nil),        // 52: teahouse.link.v1.BoardsReply
-	(*Old)(nil),                // 53: teahouse.link.v1.Old
-	(*OldReply)(nil),           // 54: teahouse.link.v1.OldReply
-	(*Announcement)(nil),       // 55: teahouse.link.v1.Announcement
-	(*AnnouncementReply)(nil),  // 56: teahouse.link.v1.AnnouncementReply
-	(*Nodes)(nil),              // 57: teahouse.link.v1.Nodes
-	(*NodesReply)(nil),         // 58: teahouse.link.v1.NodesReply
-	(*Wanted)(nil),             // 59: teahouse.link.v1.Wanted
-	(*Restoring)(nil),          // 60: teahouse.link.v1.Restoring
-	(*Loss)(nil),               // 61: teahouse.link.v1.Loss
-	(*Records)(nil),            // 62: teahouse.link.v1.Records
-	(*ReplicasReply)(nil),      // 63: teahouse.link.v1.ReplicasReply
-	(*Usage)(nil),              // 64: teahouse.link.v1.Usage
-	(*Resource)(nil),           // 65: teahouse.link.v1.Resource
-	(*TableUse)(nil),           // 66: teahouse.link.v1.TableUse
-	(*Applicant)(nil),          // 67: teahouse.link.v1.Applicant
-	(*Placement)(nil),          // 68: teahouse.link.v1.Placement
-	(*Spare)(nil),              // 69: teahouse.link.v1.Spare
-	(*SpareReply)(nil),         // 70: teahouse.link.v1.SpareReply
-	(*Audit)(nil),              // 71: teahouse.link.v1.Audit
-	(*AuditReply)(nil),         // 72: teahouse.link.v1.AuditReply
-	(*AuditEntry)(nil),         // 73: teahouse.link.v1.AuditEntry
-	(*Maintain)(nil),           // 74: teahouse.link.v1.Maintain
-	(*MaintainReply)(nil),      // 75: teahouse.link.v1.MaintainReply
-	(*Place)(nil),              // 76: teahouse.link.v1.Place
-	(*PlaceReply)(nil),         // 77: teahouse.link.v1.PlaceReply
-	(*Why)(nil),                // 78: teahouse.link.v1.Why
-	(*WhyReply)(nil),           // 79: teahouse.link.v1.WhyReply
-	(*Seated)(nil),             // 80: teahouse.link.v1.Seated
-	(*SeatedReply)(nil),        // 81: teahouse.link.v1.SeatedReply
-	(*Verbose)(nil),            // 82: teahouse.link.v1.Verbose
-	(*VerboseReply)(nil),       // 83: teahouse.link.v1.VerboseReply
-	(*Collect)(nil),            // 84: teahouse.link.v1.Collect
-	(*CollectReply)(nil),       // 85: teahouse.link.v1.CollectReply
-	(*CollectedFile)(nil),      // 86: teahouse.link.v1.CollectedFile
-	(*Follow)(nil),             // 87: teahouse.link.v1.Follow
-	(*Follower)(nil),           // 88: teahouse.link.v1.Follower
-	(*FollowReply)(nil),        // 89: teahouse.link.v1.FollowReply
-	(*Told)(nil),               // 90: teahouse.link.v1.Told
-	(*Tell)(nil),               // 91: teahouse.link.v1.Tell
-	(*Stale)(nil),              // 92: teahouse.link.v1.Stale
-	(*TellReply)(nil),          // 93: teahouse.link.v1.TellReply
-	(*Object)(nil),             // 94: teahouse.link.v1.Object
-	(*ObjectReply)(nil),        // 95: teahouse.link.v1.ObjectReply
-	(*Live)(nil),               // 96: teahouse.link.v1.Live
-	(*LiveReply)(nil),          // 97: teahouse.link.v1.LiveReply
-	(*Stores)(nil),             // 98: teahouse.link.v1.Stores
-	(*LiveGateway)(nil),        // 99: teahouse.link.v1.LiveGateway
-	(*LiveGroup)(nil),          // 100: teahouse.link.v1.LiveGroup
-	(*LiveTable)(nil),          // 101: teahouse.link.v1.LiveTable
-	(*LiveSeat)(nil),           // 102: teahouse.link.v1.LiveSeat
-	(*Reattach_Session)(nil),   // 103: teahouse.link.v1.Reattach.Session
-	nil,                        // 104: teahouse.link.v1.LevelReply.GatewaysEntry
-	(*OldReply_Kind)(nil),      // 105: teahouse.link.v1.OldReply.Kind
-	(*Nodes_Move)(nil),         // 106: teahouse.link.v1.Nodes.Move
-	(*Nodes_Zone)(nil),         // 107: teahouse.link.v1.Nodes.Zone
-	nil,                        // 108: teahouse.link.v1.NodesReply.ProbationEntry
-	nil,                        // 109: teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	nil,                        // 110: teahouse.link.v1.NodesReply.ImpairmentsEntry
-	nil,                        // 111: teahouse.link.v1.NodesReply.UsageEntry
-	(*Restoring_Failure)(nil),  // 112: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 113: teahouse.link.v1.Records.Record
-	nil,                        // 114: teahouse.link.v1.Resource.ShardsEntry
-	(*ObjectReply_Listed)(nil), // 115: teahouse.link.v1.ObjectReply.Listed
-	(*wirepb.RoundResult)(nil), // 116: teahouse.v1.RoundResult
-	(*GatewayLoad)(nil),        // 117: teahouse.link.v1.GatewayLoad
-	(*Versions)(nil),           // 118: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 119: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 120: teahouse.link.v1.Members
-	(*Traffic)(nil),            // 121: teahouse.link.v1.Traffic
-	(*wirepb.Progress)(nil),    // 122: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 123: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 124: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 125: teahouse.v1.Removed
+	(*WatchAnswer)(nil),        // 5: teahouse.link.v1.WatchAnswer
+	(*SpectatorChat)(nil),      // 6: teahouse.link.v1.SpectatorChat
+	(*Reattach)(nil),           // 7: teahouse.link.v1.Reattach
+	(*ReattachReply)(nil),      // 8: teahouse.link.v1.ReattachReply
+	(*CreateTable)(nil),        // 9: teahouse.link.v1.CreateTable
+	(*OpenSeats)(nil),          // 10: teahouse.link.v1.OpenSeats
+	(*Arrival)(nil),            // 11: teahouse.link.v1.Arrival
+	(*Reservation)(nil),        // 12: teahouse.link.v1.Reservation
+	(*Timers)(nil),             // 13: teahouse.link.v1.Timers
+	(*Seat)(nil),               // 14: teahouse.link.v1.Seat
+	(*CreateTableReply)(nil),   // 15: teahouse.link.v1.CreateTableReply
+	(*TableEnded)(nil),         // 16: teahouse.link.v1.TableEnded
+	(*Attendance)(nil),         // 17: teahouse.link.v1.Attendance
+	(*Position)(nil),           // 18: teahouse.link.v1.Position
+	(*TableEndedReply)(nil),    // 19: teahouse.link.v1.TableEndedReply
+	(*Confirm)(nil),            // 20: teahouse.link.v1.Confirm
+	(*ConfirmReply)(nil),       // 21: teahouse.link.v1.ConfirmReply
+	(*Yield)(nil),              // 22: teahouse.link.v1.Yield
+	(*Standing)(nil),           // 23: teahouse.link.v1.Standing
+	(*Work)(nil),               // 24: teahouse.link.v1.Work
+	(*DatabasePath)(nil),       // 25: teahouse.link.v1.DatabasePath
+	(*YieldReply)(nil),         // 26: teahouse.link.v1.YieldReply
+	(*Join)(nil),               // 27: teahouse.link.v1.Join
+	(*JoinReply)(nil),          // 28: teahouse.link.v1.JoinReply
+	(*Stop)(nil),               // 29: teahouse.link.v1.Stop
+	(*StopReply)(nil),          // 30: teahouse.link.v1.StopReply
+	(*Distrust)(nil),           // 31: teahouse.link.v1.Distrust
+	(*DistrustReply)(nil),      // 32: teahouse.link.v1.DistrustReply
+	(*Level)(nil),              // 33: teahouse.link.v1.Level
+	(*LevelReply)(nil),         // 34: teahouse.link.v1.LevelReply
+	(*Queues)(nil),             // 35: teahouse.link.v1.Queues
+	(*QueuesReply)(nil),        // 36: teahouse.link.v1.QueuesReply
+	(*Unled)(nil),              // 37: teahouse.link.v1.Unled
+	(*Present)(nil),            // 38: teahouse.link.v1.Present
+	(*Holder)(nil),             // 39: teahouse.link.v1.Holder
+	(*PresentReply)(nil),       // 40: teahouse.link.v1.PresentReply
+	(*Align)(nil),              // 41: teahouse.link.v1.Align
+	(*AlignReply)(nil),         // 42: teahouse.link.v1.AlignReply
+	(*Revoked)(nil),            // 43: teahouse.link.v1.Revoked
+	(*RevokedReply)(nil),       // 44: teahouse.link.v1.RevokedReply
+	(*Revocation)(nil),         // 45: teahouse.link.v1.Revocation
+	(*Renew)(nil),              // 46: teahouse.link.v1.Renew
+	(*RenewReply)(nil),         // 47: teahouse.link.v1.RenewReply
+	(*Enter)(nil),              // 48: teahouse.link.v1.Enter
+	(*Leave)(nil),              // 49: teahouse.link.v1.Leave
+	(*Rename)(nil),             // 50: teahouse.link.v1.Rename
+	(*Ban)(nil),                // 51: teahouse.link.v1.Ban
+	(*BanReply)(nil),           // 52: teahouse.link.v1.BanReply
+	(*Boards)(nil),             // 53: teahouse.link.v1.Boards
+	(*BoardsReply)(nil),        // 54: teahouse.link.v1.BoardsReply
+	(*Old)(nil),                // 55: teahouse.link.v1.Old
+	(*OldReply)(nil),           // 56: teahouse.link.v1.OldReply
+	(*Announcement)(nil),       // 57: teahouse.link.v1.Announcement
+	(*AnnouncementReply)(nil),  // 58: teahouse.link.v1.AnnouncementReply
+	(*Nodes)(nil),              // 59: teahouse.link.v1.Nodes
+	(*NodesReply)(nil),         // 60: teahouse.link.v1.NodesReply
+	(*Wanted)(nil),             // 61: teahouse.link.v1.Wanted
+	(*Restoring)(nil),          // 62: teahouse.link.v1.Restoring
+	(*Loss)(nil),               // 63: teahouse.link.v1.Loss
+	(*Records)(nil),            // 64: teahouse.link.v1.Records
+	(*ReplicasReply)(nil),      // 65: teahouse.link.v1.ReplicasReply
+	(*Usage)(nil),              // 66: teahouse.link.v1.Usage
+	(*Resource)(nil),           // 67: teahouse.link.v1.Resource
+	(*TableUse)(nil),           // 68: teahouse.link.v1.TableUse
+	(*Applicant)(nil),          // 69: teahouse.link.v1.Applicant
+	(*Placement)(nil),          // 70: teahouse.link.v1.Placement
+	(*Spare)(nil),              // 71: teahouse.link.v1.Spare
+	(*SpareReply)(nil),         // 72: teahouse.link.v1.SpareReply
+	(*Audit)(nil),              // 73: teahouse.link.v1.Audit
+	(*AuditReply)(nil),         // 74: teahouse.link.v1.AuditReply
+	(*AuditEntry)(nil),         // 75: teahouse.link.v1.AuditEntry
+	(*Maintain)(nil),           // 76: teahouse.link.v1.Maintain
+	(*MaintainReply)(nil),      // 77: teahouse.link.v1.MaintainReply
+	(*Place)(nil),              // 78: teahouse.link.v1.Place
+	(*PlaceReply)(nil),         // 79: teahouse.link.v1.PlaceReply
+	(*Why)(nil),                // 80: teahouse.link.v1.Why
+	(*WhyReply)(nil),           // 81: teahouse.link.v1.WhyReply
+	(*Seated)(nil),             // 82: teahouse.link.v1.Seated
+	(*SeatedReply)(nil),        // 83: teahouse.link.v1.SeatedReply
+	(*Verbose)(nil),            // 84: teahouse.link.v1.Verbose
+	(*VerboseReply)(nil),       // 85: teahouse.link.v1.VerboseReply
+	(*Collect)(nil),            // 86: teahouse.link.v1.Collect
+	(*CollectReply)(nil),       // 87: teahouse.link.v1.CollectReply
+	(*CollectedFile)(nil),      // 88: teahouse.link.v1.CollectedFile
+	(*Follow)(nil),             // 89: teahouse.link.v1.Follow
+	(*Follower)(nil),           // 90: teahouse.link.v1.Follower
+	(*FollowReply)(nil),        // 91: teahouse.link.v1.FollowReply
+	(*Told)(nil),               // 92: teahouse.link.v1.Told
+	(*Tell)(nil),               // 93: teahouse.link.v1.Tell
+	(*Stale)(nil),              // 94: teahouse.link.v1.Stale
+	(*TellReply)(nil),          // 95: teahouse.link.v1.TellReply
+	(*Object)(nil),             // 96: teahouse.link.v1.Object
+	(*ObjectReply)(nil),        // 97: teahouse.link.v1.ObjectReply
+	(*Live)(nil),               // 98: teahouse.link.v1.Live
+	(*LiveReply)(nil),          // 99: teahouse.link.v1.LiveReply
+	(*Stores)(nil),             // 100: teahouse.link.v1.Stores
+	(*LiveGateway)(nil),        // 101: teahouse.link.v1.LiveGateway
+	(*LiveGroup)(nil),          // 102: teahouse.link.v1.LiveGroup
+	(*LiveTable)(nil),          // 103: teahouse.link.v1.LiveTable
+	(*LiveSeat)(nil),           // 104: teahouse.link.v1.LiveSeat
+	(*Reattach_Session)(nil),   // 105: teahouse.link.v1.Reattach.Session
+	nil,                        // 106: teahouse.link.v1.LevelReply.GatewaysEntry
+	(*OldReply_Kind)(nil),      // 107: teahouse.link.v1.OldReply.Kind
+	(*Nodes_Move)(nil),         // 108: teahouse.link.v1.Nodes.Move
+	(*Nodes_Zone)(nil),         // 109: teahouse.link.v1.Nodes.Zone
+	nil,                        // 110: teahouse.link.v1.NodesReply.ProbationEntry
+	nil,                        // 111: teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	nil,                        // 112: teahouse.link.v1.NodesReply.ImpairmentsEntry
+	nil,                        // 113: teahouse.link.v1.NodesReply.UsageEntry
+	(*Restoring_Failure)(nil),  // 114: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 115: teahouse.link.v1.Records.Record
+	nil,                        // 116: teahouse.link.v1.Resource.ShardsEntry
+	(*ObjectReply_Listed)(nil), // 117: teahouse.link.v1.ObjectReply.Listed
+	(*wirepb.Watched)(nil),     // 118: teahouse.v1.Watched
+	(*wirepb.RoundResult)(nil), // 119: teahouse.v1.RoundResult
+	(*GatewayLoad)(nil),        // 120: teahouse.link.v1.GatewayLoad
+	(*Versions)(nil),           // 121: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 122: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 123: teahouse.link.v1.Members
+	(*Traffic)(nil),            // 124: teahouse.link.v1.Traffic
+	(*wirepb.Progress)(nil),    // 125: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 126: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 127: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 128: teahouse.v1.Removed
 }
 var file_pkg_cluster_link_linkpb_cluster_proto_depIdxs = []int32{
-	103, // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
-	12,  // 1: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
-	11,  // 2: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
-	10,  // 3: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
-	8,   // 4: teahouse.link.v1.CreateTable.open:type_name -> teahouse.link.v1.OpenSeats
-	9,   // 5: teahouse.link.v1.CreateTable.arrival:type_name -> teahouse.link.v1.Arrival
-	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
-	15,  // 7: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
-	16,  // 8: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
-	116, // 9: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
-	117, // 10: teahouse.link.v1.Yield.reports:type_name -> teahouse.link.v1.GatewayLoad
-	23,  // 11: teahouse.link.v1.Yield.database:type_name -> teahouse.link.v1.DatabasePath
-	21,  // 12: teahouse.link.v1.Yield.standing:type_name -> teahouse.link.v1.Standing
-	22,  // 13: teahouse.link.v1.Standing.work:type_name -> teahouse.link.v1.Work
-	118, // 14: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	119, // 15: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	120, // 16: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	104, // 17: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
-	37,  // 18: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	37,  // 19: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	43,  // 20: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,   // 21: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	105, // 22: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	106, // 23: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	107, // 24: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	120, // 25: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	68,  // 26: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	67,  // 27: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	98,  // 28: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	60,  // 29: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
-	61,  // 30: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	108, // 31: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	121, // 32: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
-	109, // 33: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	110, // 34: teahouse.link.v1.NodesReply.impairments:type_name -> teahouse.link.v1.NodesReply.ImpairmentsEntry
-	111, // 35: teahouse.link.v1.NodesReply.usage:type_name -> teahouse.link.v1.NodesReply.UsageEntry
-	59,  // 36: teahouse.link.v1.NodesReply.wanted:type_name -> teahouse.link.v1.Wanted
-	112, // 37: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	113, // 38: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	59,  // 39: teahouse.link.v1.Records.wanted:type_name -> teahouse.link.v1.Wanted
-	64,  // 40: teahouse.link.v1.ReplicasReply.usage:type_name -> teahouse.link.v1.Usage
-	65,  // 41: teahouse.link.v1.Usage.resources:type_name -> teahouse.link.v1.Resource
-	114, // 42: teahouse.link.v1.Resource.shards:type_name -> teahouse.link.v1.Resource.ShardsEntry
-	66,  // 43: teahouse.link.v1.Resource.tables:type_name -> teahouse.link.v1.TableUse
-	73,  // 44: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	122, // 45: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	123, // 46: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	124, // 47: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	86,  // 48: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	88,  // 49: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 50: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	90,  // 51: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	125, // 52: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	88,  // 53: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 54: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 55: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	115, // 56: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	100, // 57: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	101, // 58: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	58,  // 59: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	99,  // 60: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	98,  // 61: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	102, // 62: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	64,  // 63: teahouse.link.v1.NodesReply.UsageEntry.value:type_name -> teahouse.link.v1.Usage
-	64,  // [64:64] is the sub-list for method output_type
-	64,  // [64:64] is the sub-list for method input_type
-	64,  // [64:64] is the sub-list for extension type_name
-	64,  // [64:64] is the sub-list for extension extendee
-	0,   // [0:64] is the sub-list for field type_name
+	118, // 0: teahouse.link.v1.WatchAnswer.watched:type_name -> teahouse.v1.Watched
+	6,   // 1: teahouse.link.v1.WatchAnswer.chat:type_name -> teahouse.link.v1.SpectatorChat
+	105, // 2: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
+	14,  // 3: teahouse.link.v1.CreateTable.seats:type_name -> teahouse.link.v1.Seat
+	13,  // 4: teahouse.link.v1.CreateTable.timers:type_name -> teahouse.link.v1.Timers
+	12,  // 5: teahouse.link.v1.CreateTable.reserves:type_name -> teahouse.link.v1.Reservation
+	10,  // 6: teahouse.link.v1.CreateTable.open:type_name -> teahouse.link.v1.OpenSeats
+	11,  // 7: teahouse.link.v1.CreateTable.arrival:type_name -> teahouse.link.v1.Arrival
+	14,  // 8: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
+	17,  // 9: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
+	18,  // 10: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
+	119, // 11: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
+	120, // 12: teahouse.link.v1.Yield.reports:type_name -> teahouse.link.v1.GatewayLoad
+	25,  // 13: teahouse.link.v1.Yield.database:type_name -> teahouse.link.v1.DatabasePath
+	23,  // 14: teahouse.link.v1.Yield.standing:type_name -> teahouse.link.v1.Standing
+	24,  // 15: teahouse.link.v1.Standing.work:type_name -> teahouse.link.v1.Work
+	121, // 16: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	122, // 17: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	123, // 18: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	106, // 19: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
+	39,  // 20: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	39,  // 21: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	45,  // 22: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 23: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	107, // 24: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	108, // 25: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	109, // 26: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	123, // 27: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	70,  // 28: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	69,  // 29: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	100, // 30: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	62,  // 31: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	63,  // 32: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	110, // 33: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	124, // 34: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
+	111, // 35: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	112, // 36: teahouse.link.v1.NodesReply.impairments:type_name -> teahouse.link.v1.NodesReply.ImpairmentsEntry
+	113, // 37: teahouse.link.v1.NodesReply.usage:type_name -> teahouse.link.v1.NodesReply.UsageEntry
+	61,  // 38: teahouse.link.v1.NodesReply.wanted:type_name -> teahouse.link.v1.Wanted
+	114, // 39: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	115, // 40: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	61,  // 41: teahouse.link.v1.Records.wanted:type_name -> teahouse.link.v1.Wanted
+	66,  // 42: teahouse.link.v1.ReplicasReply.usage:type_name -> teahouse.link.v1.Usage
+	67,  // 43: teahouse.link.v1.Usage.resources:type_name -> teahouse.link.v1.Resource
+	116, // 44: teahouse.link.v1.Resource.shards:type_name -> teahouse.link.v1.Resource.ShardsEntry
+	68,  // 45: teahouse.link.v1.Resource.tables:type_name -> teahouse.link.v1.TableUse
+	75,  // 46: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	125, // 47: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	126, // 48: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	127, // 49: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	88,  // 50: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	90,  // 51: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 52: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	92,  // 53: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	128, // 54: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	90,  // 55: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 56: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 57: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	117, // 58: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	102, // 59: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	103, // 60: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	60,  // 61: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	101, // 62: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	100, // 63: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	104, // 64: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	66,  // 65: teahouse.link.v1.NodesReply.UsageEntry.value:type_name -> teahouse.link.v1.Usage
+	66,  // [66:66] is the sub-list for method output_type
+	66,  // [66:66] is the sub-list for method input_type
+	66,  // [66:66] is the sub-list for extension type_name
+	66,  // [66:66] is the sub-list for extension extendee
+	0,   // [0:66] is the sub-list for field type_name
 }
 
 func init() { file_pkg_cluster_link_linkpb_cluster_proto_init() }
@@ -8691,19 +8818,19 @@ func file_pkg_cluster_link_linkpb_cluster_proto_init() {
 	file_pkg_cluster_link_linkpb_correspondence_proto_init()
 	file_pkg_cluster_link_linkpb_link_proto_init()
 	file_pkg_cluster_link_linkpb_load_proto_init()
-	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
-	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[7].OneofWrappers = []any{}
-	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[53].OneofWrappers = []any{}
-	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[61].OneofWrappers = []any{}
-	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[70].OneofWrappers = []any{}
-	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[95].OneofWrappers = []any{}
+	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[5].OneofWrappers = []any{}
+	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[9].OneofWrappers = []any{}
+	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[55].OneofWrappers = []any{}
+	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[63].OneofWrappers = []any{}
+	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[72].OneofWrappers = []any{}
+	file_pkg_cluster_link_linkpb_cluster_proto_msgTypes[97].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_cluster_link_linkpb_cluster_proto_rawDesc), len(file_pkg_cluster_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   112,
+			NumMessages:   114,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

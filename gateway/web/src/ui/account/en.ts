@@ -57,7 +57,7 @@ export const en = {
   botKey: "Reset key",
   botDrop: "Delete",
   data: "Your data",
-  dataSays: "Download your account details, stats, hands, friends, bots, clip list and messages as one file.",
+  dataSays: "Download your account details, stats, inventories, hands, matches, friends, bots, clip list and messages as one file.",
   save: "Download",
   remove: "Delete account",
   removeSays: "This permanently deletes your account and points. Your name is removed from other players' hands within a day. This can't be undone.",

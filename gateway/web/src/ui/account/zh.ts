@@ -57,7 +57,7 @@ export const zh: Record<keyof typeof en, Text> = {
   botKey: "重置密钥",
   botDrop: "删除",
   data: "个人数据",
-  dataSays: "将账号信息、战绩、对局、好友、机器人、短片列表和聊天记录下载为一个文件。",
+  dataSays: "将账号信息、战绩、物品、对局、好友、机器人、短片列表和聊天记录下载为一个文件。",
   save: "下载",
   remove: "注销账号",
   removeSays: "账号和积分将被永久删除，其他玩家对局记录中的用户名会在一天内移除。此操作无法撤销。",

@@ -18,6 +18,7 @@ namespace Teahouse.Engine
             "table.hints",
             "account.profile",
             "account.hands",
+            "account.records",
             "board.show",
             "chat.lines",
             "chat.said",

@@ -6,6 +6,8 @@
 
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
+import type { DailyResult } from "./daily_pb";
+import { file_pkg_wire_wirepb_daily } from "./daily_pb";
 import type { Person } from "./people_pb";
 import { file_pkg_wire_wirepb_people } from "./people_pb";
 import type { RoomLeft } from "./room_pb";
@@ -18,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/methods.proto.
  */
 export const file_pkg_wire_wirepb_methods: GenFile = /*@__PURE__*/
-  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlByb2ZpbGVSZXF1ZXN0ImoKDFByb2ZpbGVSZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSDgoGcG9pbnRzGAYgASgDIi0KDEhhbmRzUmVxdWVzdBINCgVsaW1pdBgBIAEoDRIOCgZiZWZvcmUYAiABKAQiMgoKSGFuZHNSZXBseRIkCgVoYW5kcxgBIAMoCzIVLnRlYWhvdXNlLnYxLkhhbmRMaW5lIosCCghIYW5kTGluZRIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEgwKBHNlYXQYBCABKA0SDQoFc2NvcmUYBSABKAMSGAoQZmluaXNoZWRfdW5peF9tcxgGIAEoAxINCgVxdWV1ZRgHIAEoCRIMCgRnYW1lGAggASgJEiYKCW9wcG9uZW50cxgJIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgVwbGFjZRgKIAEoDRIaCg1yYXRpbmdfY2hhbmdlGAsgASgSSACIAQESDgoGcGxhY2VzGA0gAygNEg0KBW1hdGNoGAwgASgEQhAKDl9yYXRpbmdfY2hhbmdlIncKDEJvYXJkUmVxdWVzdBINCgVib2FyZBgBIAEoCRIMCgRtb2RlGAIgASgJEgwKBGZyb20YAyABKA0SDQoFbGltaXQYBCABKA0SDgoGYXJvdW5kGAUgASgNEg0KBWFtb25nGAYgASgJEg4KBmJlZm9yZRgHIAEoDSLEAQoKQm9hcmRSZXBseRIlCgVsaW5lcxgBIAMoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRIPCgdwbGF5ZXJzGAIgASgEEiMKA293bhgDIAEoCzIWLnRlYWhvdXNlLnYxLkJvYXJkTGluZRINCgVtb2RlcxgEIAMoCRIVCg11bnRpbF91bml4X21zGAUgASgDEg8KB3BhcnRpYWwYBiABKAgSDwoHZWFybGllchgHIAEoDRIRCglmaXJzdF9kYXkYCCABKA0iRwoJQm9hcmRMaW5lEg0KBXBsYWNlGAEgASgEEg4KBnBsYXllchgCIAEoBBIMCgRuYW1lGAMgASgJEg0KBXZhbHVlGAQgASgDIkoKC0hhbmRSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SEwoGb2Zmc2V0GAMgASgNSACIAQFCCQoHX29mZnNldCI6CglIYW5kUmVwbHkSDwoHYXJjaGl2ZRgBIAEoDBIMCgRzaXplGAIgASgNEg4KBnNoYTI1NhgDIAEoDCqMAQoLVGFibGVBY3Rpb24SFgoSQUNUSU9OX1VOU1BFQ0lGSUVEEAASDgoKT0ZGRVJfRFJBVxABEg8KC0FDQ0VQVF9EUkFXEAISEAoMREVDTElORV9EUkFXEAMSCQoFQUJPUlQQBBILCgdTSVRfT1VUEAUSCgoGU0lUX0lOEAYSDgoKTU9WRV9UQUJMRRAHKjkKCEF1dG9QbGF5EhIKDkFVVE9fVU5DSEFOR0VEEAASCwoHQVVUT19PThABEgwKCEFVVE9fT0ZGEAIySAoFQm9hcmQSPwoEU2hvdxIZLnRlYWhvdXNlLnYxLkJvYXJkUmVxdWVzdBoXLnRlYWhvdXNlLnYxLkJvYXJkUmVwbHkiA5ACATI9CgNBcHASNgoEQ2FsbBIXLnRlYWhvdXNlLnYxLkFwcFJlcXVlc3QaFS50ZWFob3VzZS52MS5BcHBSZXBseUIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room, file_pkg_wire_wirepb_table]);
+  fileDesc("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlJlY29yZHNSZXF1ZXN0Ir4BCgxSZWNvcmRzUmVwbHkSLwoLaW52ZW50b3JpZXMYASADKAsyGi50ZWFob3VzZS52MS5HYW1lSW52ZW50b3J5EigKB3JhdGluZ3MYAiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmF0aW5nEicKBWRhaWx5GAMgAygLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSKgoGbG9naW5zGAQgAygLMhoudGVhaG91c2UudjEuUHJvdmlkZXJMb2dpbiIrCg1HYW1lSW52ZW50b3J5EgwKBGdhbWUYASABKAkSDAoEanNvbhgCIAEoCSIqCgpNb2RlUmF0aW5nEgwKBG1vZGUYASABKAkSDgoGcmF0aW5nGAIgASgDIjAKDVByb3ZpZGVyTG9naW4SDgoGaXNzdWVyGAEgASgJEg8KB3N1YmplY3QYAiABKAkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUiiwIKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARIOCgZwbGFjZXMYDSADKA0SDQoFbWF0Y2gYDCABKARCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKowBCgtUYWJsZUFjdGlvbhIWChJBQ1RJT05fVU5TUEVDSUZJRUQQABIOCgpPRkZFUl9EUkFXEAESDwoLQUNDRVBUX0RSQVcQAhIQCgxERUNMSU5FX0RSQVcQAxIJCgVBQk9SVBAEEgsKB1NJVF9PVVQQBRIKCgZTSVRfSU4QBhIOCgpNT1ZFX1RBQkxFEAcqOQoIQXV0b1BsYXkSEgoOQVVUT19VTkNIQU5HRUQQABILCgdBVVRPX09OEAESDAoIQVVUT19PRkYQAjJICgVCb2FyZBI/CgRTaG93EhkudGVhaG91c2UudjEuQm9hcmRSZXF1ZXN0GhcudGVhaG91c2UudjEuQm9hcmRSZXBseSIDkAIBMj0KA0FwcBI2CgRDYWxsEhcudGVhaG91c2UudjEuQXBwUmVxdWVzdBoVLnRlYWhvdXNlLnYxLkFwcFJlcGx5QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_daily, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room, file_pkg_wire_wirepb_table]);
 
 /**
  * @generated from message teahouse.v1.GuestRequest
@@ -1940,6 +1942,131 @@ export const LeaveReplySchema: GenMessage<LeaveReply> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_methods, 66);
 
 /**
+ * @generated from message teahouse.v1.RecordsRequest
+ */
+export type RecordsRequest = Message<"teahouse.v1.RecordsRequest"> & {
+};
+
+/**
+ * Describes the message teahouse.v1.RecordsRequest.
+ * Use `create(RecordsRequestSchema)` to create a new message.
+ */
+export const RecordsRequestSchema: GenMessage<RecordsRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 67);
+
+/**
+ * @generated from message teahouse.v1.RecordsReply
+ */
+export type RecordsReply = Message<"teahouse.v1.RecordsReply"> & {
+  /**
+   * by game, including games that the server does not offer any more
+   *
+   * @generated from field: repeated teahouse.v1.GameInventory inventories = 1;
+   */
+  inventories: GameInventory[];
+
+  /**
+   * by mode
+   *
+   * @generated from field: repeated teahouse.v1.ModeRating ratings = 2;
+   */
+  ratings: ModeRating[];
+
+  /**
+   * newest first
+   *
+   * @generated from field: repeated teahouse.v1.DailyResult daily = 3;
+   */
+  daily: DailyResult[];
+
+  /**
+   * by issuer
+   *
+   * @generated from field: repeated teahouse.v1.ProviderLogin logins = 4;
+   */
+  logins: ProviderLogin[];
+};
+
+/**
+ * Describes the message teahouse.v1.RecordsReply.
+ * Use `create(RecordsReplySchema)` to create a new message.
+ */
+export const RecordsReplySchema: GenMessage<RecordsReply> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 68);
+
+/**
+ * @generated from message teahouse.v1.GameInventory
+ */
+export type GameInventory = Message<"teahouse.v1.GameInventory"> & {
+  /**
+   * @generated from field: string game = 1;
+   */
+  game: string;
+
+  /**
+   * as in InventoryReply
+   *
+   * @generated from field: string json = 2;
+   */
+  json: string;
+};
+
+/**
+ * Describes the message teahouse.v1.GameInventory.
+ * Use `create(GameInventorySchema)` to create a new message.
+ */
+export const GameInventorySchema: GenMessage<GameInventory> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 69);
+
+/**
+ * @generated from message teahouse.v1.ModeRating
+ */
+export type ModeRating = Message<"teahouse.v1.ModeRating"> & {
+  /**
+   * empty = all modes
+   *
+   * @generated from field: string mode = 1;
+   */
+  mode: string;
+
+  /**
+   * @generated from field: int64 rating = 2;
+   */
+  rating: bigint;
+};
+
+/**
+ * Describes the message teahouse.v1.ModeRating.
+ * Use `create(ModeRatingSchema)` to create a new message.
+ */
+export const ModeRatingSchema: GenMessage<ModeRating> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 70);
+
+/**
+ * ProviderLogin is the user of an OIDC provider who logs in as the player.
+ *
+ * @generated from message teahouse.v1.ProviderLogin
+ */
+export type ProviderLogin = Message<"teahouse.v1.ProviderLogin"> & {
+  /**
+   * @generated from field: string issuer = 1;
+   */
+  issuer: string;
+
+  /**
+   * @generated from field: string subject = 2;
+   */
+  subject: string;
+};
+
+/**
+ * Describes the message teahouse.v1.ProviderLogin.
+ * Use `create(ProviderLoginSchema)` to create a new message.
+ */
+export const ProviderLoginSchema: GenMessage<ProviderLogin> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_methods, 71);
+
+/**
  * @generated from message teahouse.v1.ProfileRequest
  */
 export type ProfileRequest = Message<"teahouse.v1.ProfileRequest"> & {
@@ -1950,7 +2077,7 @@ export type ProfileRequest = Message<"teahouse.v1.ProfileRequest"> & {
  * Use `create(ProfileRequestSchema)` to create a new message.
  */
 export const ProfileRequestSchema: GenMessage<ProfileRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 67);
+  messageDesc(file_pkg_wire_wirepb_methods, 72);
 
 /**
  * @generated from message teahouse.v1.ProfileReply
@@ -2000,7 +2127,7 @@ export type ProfileReply = Message<"teahouse.v1.ProfileReply"> & {
  * Use `create(ProfileReplySchema)` to create a new message.
  */
 export const ProfileReplySchema: GenMessage<ProfileReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 68);
+  messageDesc(file_pkg_wire_wirepb_methods, 73);
 
 /**
  * @generated from message teahouse.v1.HandsRequest
@@ -2026,7 +2153,7 @@ export type HandsRequest = Message<"teahouse.v1.HandsRequest"> & {
  * Use `create(HandsRequestSchema)` to create a new message.
  */
 export const HandsRequestSchema: GenMessage<HandsRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 69);
+  messageDesc(file_pkg_wire_wirepb_methods, 74);
 
 /**
  * @generated from message teahouse.v1.HandsReply
@@ -2043,7 +2170,7 @@ export type HandsReply = Message<"teahouse.v1.HandsReply"> & {
  * Use `create(HandsReplySchema)` to create a new message.
  */
 export const HandsReplySchema: GenMessage<HandsReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 70);
+  messageDesc(file_pkg_wire_wirepb_methods, 75);
 
 /**
  * @generated from message teahouse.v1.HandLine
@@ -2136,7 +2263,7 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
  * Use `create(HandLineSchema)` to create a new message.
  */
 export const HandLineSchema: GenMessage<HandLine> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 71);
+  messageDesc(file_pkg_wire_wirepb_methods, 76);
 
 /**
  * @generated from message teahouse.v1.BoardRequest
@@ -2199,7 +2326,7 @@ export type BoardRequest = Message<"teahouse.v1.BoardRequest"> & {
  * Use `create(BoardRequestSchema)` to create a new message.
  */
 export const BoardRequestSchema: GenMessage<BoardRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 72);
+  messageDesc(file_pkg_wire_wirepb_methods, 77);
 
 /**
  * @generated from message teahouse.v1.BoardReply
@@ -2267,7 +2394,7 @@ export type BoardReply = Message<"teahouse.v1.BoardReply"> & {
  * Use `create(BoardReplySchema)` to create a new message.
  */
 export const BoardReplySchema: GenMessage<BoardReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 73);
+  messageDesc(file_pkg_wire_wirepb_methods, 78);
 
 /**
  * @generated from message teahouse.v1.BoardLine
@@ -2303,7 +2430,7 @@ export type BoardLine = Message<"teahouse.v1.BoardLine"> & {
  * Use `create(BoardLineSchema)` to create a new message.
  */
 export const BoardLineSchema: GenMessage<BoardLine> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 74);
+  messageDesc(file_pkg_wire_wirepb_methods, 79);
 
 /**
  * @generated from message teahouse.v1.HandRequest
@@ -2332,7 +2459,7 @@ export type HandRequest = Message<"teahouse.v1.HandRequest"> & {
  * Use `create(HandRequestSchema)` to create a new message.
  */
 export const HandRequestSchema: GenMessage<HandRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 75);
+  messageDesc(file_pkg_wire_wirepb_methods, 80);
 
 /**
  * @generated from message teahouse.v1.HandReply
@@ -2365,7 +2492,7 @@ export type HandReply = Message<"teahouse.v1.HandReply"> & {
  * Use `create(HandReplySchema)` to create a new message.
  */
 export const HandReplySchema: GenMessage<HandReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_methods, 76);
+  messageDesc(file_pkg_wire_wirepb_methods, 81);
 
 /**
  * TableAction is a move that the table decides without the game. It affects no clock and no prompt. One that is not possible now gets

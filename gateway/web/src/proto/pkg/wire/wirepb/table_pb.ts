@@ -584,7 +584,7 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
   over: boolean;
 
   /**
-   * spectator chat; numbered separately, and may be repeated
+   * spectator chat, which the table's players do not get; numbered separately, and may be repeated
    *
    * @generated from field: repeated teahouse.v1.ChatLine said = 6;
    */

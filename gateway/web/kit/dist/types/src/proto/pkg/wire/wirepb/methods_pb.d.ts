@@ -1,4 +1,5 @@
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
+import type { DailyResult } from "./daily_pb.js";
 import type { Person } from "./people_pb.js";
 import type { RoomLeft } from "./room_pb.js";
 import type { Progress, RematchOffered, RoundResult, Unqueued, Unseated, Watched } from "./table_pb.js";
@@ -1582,6 +1583,109 @@ export type LeaveReply = Message<"teahouse.v1.LeaveReply"> & {};
  * Use `create(LeaveReplySchema)` to create a new message.
  */
 export declare const LeaveReplySchema: GenMessage<LeaveReply>;
+/**
+ * @generated from message teahouse.v1.RecordsRequest
+ */
+export type RecordsRequest = Message<"teahouse.v1.RecordsRequest"> & {};
+/**
+ * Describes the message teahouse.v1.RecordsRequest.
+ * Use `create(RecordsRequestSchema)` to create a new message.
+ */
+export declare const RecordsRequestSchema: GenMessage<RecordsRequest>;
+/**
+ * @generated from message teahouse.v1.RecordsReply
+ */
+export type RecordsReply = Message<"teahouse.v1.RecordsReply"> & {
+    /**
+     * by game, including games that the server does not offer any more
+     *
+     * @generated from field: repeated teahouse.v1.GameInventory inventories = 1;
+     */
+    inventories: GameInventory[];
+    /**
+     * by mode
+     *
+     * @generated from field: repeated teahouse.v1.ModeRating ratings = 2;
+     */
+    ratings: ModeRating[];
+    /**
+     * newest first
+     *
+     * @generated from field: repeated teahouse.v1.DailyResult daily = 3;
+     */
+    daily: DailyResult[];
+    /**
+     * by issuer
+     *
+     * @generated from field: repeated teahouse.v1.ProviderLogin logins = 4;
+     */
+    logins: ProviderLogin[];
+};
+/**
+ * Describes the message teahouse.v1.RecordsReply.
+ * Use `create(RecordsReplySchema)` to create a new message.
+ */
+export declare const RecordsReplySchema: GenMessage<RecordsReply>;
+/**
+ * @generated from message teahouse.v1.GameInventory
+ */
+export type GameInventory = Message<"teahouse.v1.GameInventory"> & {
+    /**
+     * @generated from field: string game = 1;
+     */
+    game: string;
+    /**
+     * as in InventoryReply
+     *
+     * @generated from field: string json = 2;
+     */
+    json: string;
+};
+/**
+ * Describes the message teahouse.v1.GameInventory.
+ * Use `create(GameInventorySchema)` to create a new message.
+ */
+export declare const GameInventorySchema: GenMessage<GameInventory>;
+/**
+ * @generated from message teahouse.v1.ModeRating
+ */
+export type ModeRating = Message<"teahouse.v1.ModeRating"> & {
+    /**
+     * empty = all modes
+     *
+     * @generated from field: string mode = 1;
+     */
+    mode: string;
+    /**
+     * @generated from field: int64 rating = 2;
+     */
+    rating: bigint;
+};
+/**
+ * Describes the message teahouse.v1.ModeRating.
+ * Use `create(ModeRatingSchema)` to create a new message.
+ */
+export declare const ModeRatingSchema: GenMessage<ModeRating>;
+/**
+ * ProviderLogin is the user of an OIDC provider who logs in as the player.
+ *
+ * @generated from message teahouse.v1.ProviderLogin
+ */
+export type ProviderLogin = Message<"teahouse.v1.ProviderLogin"> & {
+    /**
+     * @generated from field: string issuer = 1;
+     */
+    issuer: string;
+    /**
+     * @generated from field: string subject = 2;
+     */
+    subject: string;
+};
+/**
+ * Describes the message teahouse.v1.ProviderLogin.
+ * Use `create(ProviderLoginSchema)` to create a new message.
+ */
+export declare const ProviderLoginSchema: GenMessage<ProviderLogin>;
 /**
  * @generated from message teahouse.v1.ProfileRequest
  */
