@@ -205,10 +205,13 @@ func (s *session) moveStream(clientTable, previous, next game.TableID) {
 func (h *Hub) follow(st *watchedTable, at whereabouts) {
 	w := &h.spectators
 	w.mu.Lock()
+	if at.table != st.table {
+		st.said = 0 // another shard numbers the chat by its own log time
+	}
 	st.table, st.asking = at.table, false
 	if st.seen != nil && !at.resumable {
 		st.seen.Watched = &wirepb.Watched{Table: uint64(st.id)}
-		h.tellWatchers(slices.Collect(maps.Keys(st.clients)), st.seen.Watched)
+		h.tellWatchers(st, slices.Collect(maps.Keys(st.clients)), st.seen.Watched)
 	}
 	w.mu.Unlock()
 	h.askTable(st)

@@ -37,6 +37,8 @@ type watchedTable struct {
 	first   []waiter // watch calls that wait for the table's answer to the first poll
 	back    []viewer // spectators adopted in a hot restart, which also wait for the answer to the first poll
 	asking  bool
+	said    uint64   // the number of the last chat message that the table has sent, even if it is not cached any more
+	players []uint64 // the players at the table, who get none of its spectator chat; written only by Hub.show
 }
 
 // current returns the cached hand, with the age of its turn brought up to date.
@@ -91,7 +93,11 @@ func (h *Hub) watch(s *session, c *wirepb.Call) {
 // answerWatch replies with the first page of the hand, and sends the other pages as notices. The caller holds the
 // spectators' lock, so later updates follow them.
 func (h *Hub) answerWatch(st *watchedTable, to waiter) {
-	all := pages(st.current(h.cfg.Now()))
+	hand := st.current(h.cfg.Now())
+	if st.seats(to.s) {
+		hand = withoutChat(hand)
+	}
+	all := pages(hand)
 	payload, err := proto.Marshal(&wirepb.WatchReply{Watched: all[0], DelayMs: st.seen.DelayMs})
 	if err != nil {
 		panic(err) // cannot happen: the data was decoded from protobuf
@@ -150,7 +156,7 @@ func (h *Hub) returned(st *watchedTable, code wirepb.Code) {
 			h.catchUp(st, v)
 		default: // the table is gone, and its last events were lost with a node
 			h.spectators.leaveLocked(v.s)
-			h.tellWatchers([]*session{v.s}, &wirepb.Watched{Table: uint64(st.id), Hand: v.seen.Hand, From: v.seen.Items, Over: true})
+			h.tellWatchers(st, []*session{v.s}, &wirepb.Watched{Table: uint64(st.id), Hand: v.seen.Hand, From: v.seen.Items, Over: true})
 		}
 	}
 	st.back = nil
@@ -165,7 +171,7 @@ func (h *Hub) catchUp(st *watchedTable, v viewer) {
 		news = &wirepb.Watched{Table: all.Table, Hand: all.Hand, From: uint32(from), Items: all.Items[from:], Over: all.Over, TurnAgeMs: all.TurnAgeMs}
 	}
 	if len(news.Items) > 0 || news.Over {
-		h.tellWatchers([]*session{v.s}, news)
+		h.tellWatchers(st, []*session{v.s}, news)
 	}
 }
 
@@ -220,7 +226,7 @@ func (h *Hub) askTable(st *watchedTable) {
 	}
 	st.asking = true
 	table := st.table
-	ask := &linkpb.Watch{Hand: st.seen.GetWatched().GetHand(), From: uint32(len(st.seen.GetWatched().GetItems())), Said: lastSaid(st.seen.GetWatched())}
+	ask := &linkpb.Watch{Hand: st.seen.GetWatched().GetHand(), From: uint32(len(st.seen.GetWatched().GetItems())), Said: st.said}
 	w.mu.Unlock()
 	payload, err := proto.Marshal(ask)
 	if err != nil {
@@ -267,10 +273,11 @@ func (h *Hub) show(ctx context.Context) {
 }
 
 func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
-	m := &wirepb.WatchReply{}
-	if r.Code == wirepb.Code_OK && (proto.Unmarshal(r.Payload, m) != nil || m.Watched == nil) {
+	answer := &linkpb.WatchAnswer{}
+	if r.Code == wirepb.Code_OK && (proto.Unmarshal(r.Payload, answer) != nil || answer.Watched == nil) {
 		r = refuse(wirepb.Code_INTERNAL, "the node sent a malformed view")
 	}
+	m := &wirepb.WatchReply{Watched: answer.Watched, DelayMs: answer.DelayMs}
 	if m.Watched != nil {
 		m.Watched.Table = uint64(st.id)
 	}
@@ -281,6 +288,9 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 		st.turnAt = h.cfg.Now().Add(-time.Duration(age) * time.Millisecond)
 	} else if r.Code == wirepb.Code_OK {
 		st.turnAt = time.Time{}
+	}
+	if r.Code == wirepb.Code_OK {
+		st.followChat(answer)
 	}
 	clients := slices.Collect(maps.Keys(st.clients))
 	news := &wirepb.Watched{}
@@ -306,9 +316,12 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 	} else {
 		news = st.learn(r.Code, m)
 	}
+	if seen := st.seen.GetWatched(); seen.GetOver() { // no further poll could report a takedown
+		seen.Said = nil
+	}
 	w.mu.Unlock()
-	if len(news.Items) > 0 || len(news.Said) > 0 || news.Over {
-		h.tellWatchers(clients, news)
+	if hasNews(news) {
+		h.tellWatchers(st, clients, news)
 	}
 	if r.Code == wirepb.Code_OK { // poll again at once; after an error, the periodic Hub.sweep retries instead
 		h.askTable(st)
@@ -319,7 +332,6 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 func (st *watchedTable) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
 	seen := st.seen.Watched
 	if code == wirepb.Code_OK {
-		m.Watched.Said = slices.DeleteFunc(m.Watched.Said, func(l *wirepb.ChatLine) bool { return l.Number <= lastSaid(seen) })
 		seen.Said = append(seen.Said, m.Watched.Said...)
 		seen.Said = seen.Said[max(0, len(seen.Said)-chat.CircleLines):]
 	}
@@ -342,17 +354,27 @@ func (st *watchedTable) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Wa
 	return &wirepb.Watched{}
 }
 
-// lastSaid returns the number of the last spectator chat message, or 0.
-func lastSaid(m *wirepb.Watched) uint64 {
-	if said := m.GetSaid(); len(said) > 0 {
-		return said[len(said)-1].Number
+func hasNews(m *wirepb.Watched) bool { return len(m.Items) > 0 || len(m.Said) > 0 || m.Over }
+
+// tellWatchers sends an update to spectators. Those who sit at the table get it without the chat, and nothing if it has only chat.
+func (h *Hub) tellWatchers(st *watchedTable, clients []*session, news *wirepb.Watched) {
+	var seated, others []*session
+	for _, s := range clients {
+		if len(news.Said) > 0 && st.seats(s) {
+			seated = append(seated, s)
+		} else {
+			others = append(others, s)
+		}
 	}
-	return 0
+	h.sendUpdate(others, news)
+	if rest := withoutChat(news); len(seated) > 0 && hasNews(rest) {
+		h.sendUpdate(seated, rest)
+	}
 }
 
-// tellWatchers sends an update to spectators. It skips a client that reads too slowly, so that the updates do not crowd out the
-// events of that client's own table. The client sees the gap and asks again.
-func (h *Hub) tellWatchers(clients []*session, news *wirepb.Watched) {
+// sendUpdate skips a client that reads too slowly, so that the updates do not crowd out the events of that client's own table. The
+// client sees the gap and asks again.
+func (h *Hub) sendUpdate(clients []*session, news *wirepb.Watched) {
 	all, now := notices(pages(news)), h.cfg.Now()
 	for _, s := range clients {
 		if s.behind(len(all[0])) {

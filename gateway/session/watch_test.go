@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -163,6 +164,71 @@ func TestWatchersTalk(t *testing.T) {
 	if m := one.notice().GetWatched(); len(m.Said) != 1 || m.Said[0].Number != 7 || m.Table != uint64(table) || m.Hand != 2 || m.From != 1 {
 		t.Errorf("while the show is behind, the spectator gets %v", m)
 	}
+}
+
+// chatting returns a table's answer with new messages. players sit at the table, and the chat retains the messages in kept.
+func chatting(m *wirepb.WatchReply, players, kept []uint64, said ...uint64) *linkpb.WatchAnswer {
+	for _, number := range said {
+		m.Watched.Said = append(m.Watched.Said, &wirepb.ChatLine{Number: number, Player: 100 + number})
+	}
+	return &linkpb.WatchAnswer{Watched: m.Watched, Chat: &linkpb.SpectatorChat{Players: players, Numbers: kept}}
+}
+
+func wantChat(t *testing.T, who string, m *wirepb.Watched, items int, want ...uint64) {
+	t.Helper()
+	var got []uint64
+	for _, line := range m.Said {
+		got = append(got, line.Number)
+	}
+	if !slices.Equal(got, want) || len(m.Items) != items {
+		t.Errorf("%s gets the messages %v and %d items, want %v and %d", who, got, len(m.Items), want, items)
+	}
+}
+
+// A player who watches the own table gets its hand, but neither its spectator chat nor a sign of a message.
+func TestPlayersGetNoSpectatorChat(t *testing.T) {
+	d := watching(t, nil)
+	player, spectator := d.client().login(9, 4), d.client().login(8, 5)
+	player.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	d.asked(table, 0, 0).answer(wirepb.Code_OK, chatting(seen(1, 0, 3), []uint64{9}, []uint64{5}, 5))
+	wantChat(t, "the player", player.watched(wirepb.Code_OK), 3)
+	spectator.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	wantChat(t, "the spectator", spectator.watched(wirepb.Code_OK), 3, 5)
+
+	d.asked(table, 1, 3).answer(wirepb.Code_OK, chatting(seen(1, 3, 0), []uint64{9}, []uint64{5, 6}, 6))
+	wantChat(t, "the spectator", spectator.notice().GetWatched(), 0, 6)
+	d.asked(table, 1, 3).answer(wirepb.Code_OK, chatting(seen(1, 3, 1), []uint64{9}, []uint64{5, 6, 7}, 7))
+	wantChat(t, "the spectator", spectator.notice().GetWatched(), 1, 7)
+	wantChat(t, "the player", player.notice().GetWatched(), 1)
+
+	last := chatting(seen(1, 4, 0), []uint64{8}, []uint64{5, 6, 7, 8}, 8)
+	last.Watched.Over = true
+	d.asked(table, 1, 4).answer(wirepb.Code_OK, last)
+	wantChat(t, "the player who has left", player.notice().GetWatched(), 0, 8)
+	end := spectator.notice().GetWatched()
+	if wantChat(t, "the spectator who has sat down", end, 0); !end.Over {
+		t.Error("the spectator who has sat down misses the end")
+	}
+	player.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	wantChat(t, "a spectator after the end", player.watched(wirepb.Code_OK), 4)
+}
+
+// A message is gone once either the table or a notice says so, although the other may have missed the takedown.
+func TestRemovedSpectatorChatStaysAway(t *testing.T) {
+	d := watching(t, nil)
+	one, two := d.client().login(9, 4), d.client().login(8, 5)
+	one.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	d.asked(table, 0, 0).answer(wirepb.Code_OK, chatting(seen(1, 0, 1), nil, []uint64{5, 6, 7}, 5, 6, 7))
+	one.watched(wirepb.Code_OK)
+	removal, err := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Removed{Removed: &wirepb.Removed{Player: 107}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	d.hub.spectators.applyRemoval(removal)
+	d.asked(table, 1, 1).answer(wirepb.Code_OK, chatting(seen(1, 1, 1), nil, []uint64{6, 7}, 7))
+	wantChat(t, "the spectator", one.notice().GetWatched(), 1)
+	two.call(wirepb.MethodTableWatch, table, &wirepb.WatchRequest{})
+	wantChat(t, "a new spectator", two.watched(wirepb.Code_OK), 2, 6)
 }
 
 // A failed poll is retried, and the cached hand is kept. Spectators learn at once that a table is gone.

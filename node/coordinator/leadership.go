@@ -78,7 +78,7 @@ func newSender[K comparable](l *leadership, timeout, pause time.Duration) duty.S
 }
 
 // End implements leader.Work.
-func (l *leadership) End() {}
+func (l *leadership) End() { l.c.forgetChat() }
 
 // Turn implements leader.Work.
 func (l *leadership) Turn(passed time.Duration) {

@@ -1,7 +1,10 @@
 package coordinator
 
 import (
+	"time"
+
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -25,11 +28,19 @@ func (c *Coordinator) MatchOf(table game.TableID) game.TableID {
 	return c.state.MatchOf(table)
 }
 
-// RemoveMessages drops a player's recent messages from all rooms.
-func (c *Coordinator) RemoveMessages(player game.PlayerID) {
+// RemoveMessages drops a player's messages up to a time from all rooms.
+func (c *Coordinator) RemoveMessages(player game.PlayerID, until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.said.Remove(player)
+	c.said.Remove(player, until)
+}
+
+// forgetChat drops all messages when the leadership ends. The node may have lost it because it was paused or cut off, and so have
+// missed a takedown.
+func (c *Coordinator) forgetChat() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.said = chat.Circles[uint32]{}
 }
 
 // reportLine handles a room.talk request that reports a message for moderation. It returns false if it has not handled the request.

@@ -76,7 +76,7 @@ func (n *node) stale(c service.Call[linkpb.Stale]) {
 		n.chat.NoteMute(game.PlayerID(c.Body.Muted), !c.Body.Unmuted)
 	}
 	if c.Body.Removed != nil {
-		n.lookup.Submit(func() { n.forgetContent(c.Body) }) // if the pool is full, the message is dropped as if it were lost
+		n.lookup.Submit(func() { n.forgetContent(c.Body, time.Now()) }) // if the pool is full, followTakedowns does it
 	}
 	c.Reply(&linkpb.Response{})
 }

@@ -2,11 +2,14 @@ package host
 
 import (
 	"context"
+	"time"
 
 	"teahouse/node/services/admin"
 	"teahouse/node/services/topic"
+	"teahouse/node/storage/takedown"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/store"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -22,7 +25,7 @@ func (n *node) enforcement() admin.Enforcement {
 				stale = &linkpb.Stale{Players: []uint64{renamed.Player}, Removed: new(wirepb.Removed)}
 			}
 			if stale.Removed != nil {
-				n.forgetContent(stale)
+				n.forgetContent(stale, time.Now())
 				n.broadcastStale(stale)
 			}
 			n.topics.Publish(topic.News, m)
@@ -30,21 +33,41 @@ func (n *node) enforcement() admin.Enforcement {
 	}
 }
 
-// forgetContent drops removed messages and announcements from this node's memory. m.Players are players that a moderator has renamed.
-func (n *node) forgetContent(m *linkpb.Stale) {
+// followTakedowns applies the takedowns in the database, whose broadcast this node may have missed, until ctx ends.
+func (n *node) followTakedowns(ctx context.Context) error {
+	return takedown.Follow(ctx, n.store.Moderation.Takedowns, func(t store.Takedown) {
+		m := &linkpb.Stale{Removed: new(wirepb.Removed)}
+		switch t.Kind {
+		case store.MessagesTakenDown:
+			m.Removed.Player = t.ID
+		case store.LobbyMessageTakenDown:
+			m.Removed.Lobby = t.ID
+		case store.AnnouncementTakenDown:
+			m.Removed.News = t.ID
+		case store.NameTakenDown:
+			m.Players = []uint64{t.ID}
+		}
+		n.forgetContent(m, t.At)
+	})
+}
+
+// forgetContent drops removed announcements and messages up to a time from this node's memory. m.Players are players that a moderator
+// has renamed.
+func (n *node) forgetContent(m *linkpb.Stale, until time.Time) {
 	for _, player := range m.Players {
+		n.cached.known.Forget(game.PlayerID(player))
 		n.roster.ForgetName(game.PlayerID(player))
-		n.chat.Forget(&wirepb.Removed{Player: player}) // the database has these messages under the new name
+		n.chat.Forget(&wirepb.Removed{Player: player}, until) // the database has these messages under the new name
 	}
 	r := m.Removed
-	n.chat.Forget(r)
+	n.chat.Forget(r, until)
 	if r.News != 0 {
 		n.people.ForgetNews(r.News)
 	}
 	if player := game.PlayerID(r.Player); player != 0 {
-		n.coord.RemoveMessages(player)
+		n.coord.RemoveMessages(player, until)
 		for _, replica := range n.member.Replicas() {
-			replica.Shard.RemoveMessages(player)
+			replica.Shard.RemoveMessages(player, until)
 		}
 	}
 }

@@ -103,6 +103,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "ladder", Off: n.off("ladder"), Methods: service.Methods{wirepb.MethodLadderShow: bots.Show, wirepb.MethodLadderPlay: bots.Play}},
 		{Name: "blocks", Methods: blocks, Run: n.blocks.Run},
 		{Name: "chat", Off: n.off("chat"), Methods: messages, Run: n.chat.Run, Status: func(s *Status) { s.Chat = n.chat.Stats() }},
+		{Name: "takedowns", Run: n.followTakedowns},
 		{Name: "blocklist", Run: n.words.Run},
 		{Name: "people", Methods: others},
 		{Name: "friends", Off: n.off("friends"), Methods: friends},

@@ -93,6 +93,7 @@ func (l *leadership) End() {
 	}
 	l.endDepartures()
 	l.endShows()
+	l.s.forgetChat()
 	l.scripts.end()
 }
 

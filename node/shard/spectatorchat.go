@@ -1,18 +1,23 @@
 package shard
 
 import (
+	"cmp"
+	"time"
+
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/chat"
 	"teahouse/pkg/wire/wirepb"
 )
 
 // watchers is the audience of spectator chat: player 0 stands for all spectators.
 var watchers = []game.PlayerID{0}
 
-// handleSpectatorChat posts to a table's spectator chat. Gateways fetch the messages for their spectators, so none reaches a seat. They last
-// until the table changes leader.
+// handleSpectatorChat posts to a table's spectator chat. Gateways fetch the messages for their spectators, and withhold them from
+// the table's players. They last until the table changes leader.
 func (s *Shard) handleSpectatorChat(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m wirepb.TalkRequest
 	if err := decode(req, &m); err != nil {
@@ -42,12 +47,20 @@ func (s *Shard) handleSpectatorChat(req *linkpb.Request, reply func(*linkpb.Resp
 	return nil
 }
 
-// RemoveMessages drops a player's recent messages from the chat of all tables and their spectators.
-func (s *Shard) RemoveMessages(player game.PlayerID) {
+// RemoveMessages drops a player's messages up to a time from the chat of all tables and their spectators.
+func (s *Shard) RemoveMessages(player game.PlayerID, until time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.said.Remove(player)
-	s.spectatorChat.Remove(player)
+	s.said.Remove(player, until)
+	s.spectatorChat.Remove(player, until)
+}
+
+// forgetChat drops all messages when the leadership ends. The node may have lost it because it was paused or cut off, and so have
+// missed a takedown.
+func (s *Shard) forgetChat() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.said, s.spectatorChat = chat.Circles[game.TableID]{}, chat.Circles[game.TableID]{}
 }
 
 func (s *Shard) postSpectatorChat(id game.TableID, player game.PlayerID, line *wirepb.ChatLine, encode func(*wirepb.ChatLine) ([]byte, error)) ([]byte, error) {
@@ -71,9 +84,23 @@ func (s *Shard) postSpectatorChat(id game.TableID, player game.PlayerID, line *w
 	return encode(known)
 }
 
-// spectatorChatAfter returns the messages of a table's spectator chat after the given number.
-func (s *Shard) spectatorChatAfter(id game.TableID, number uint64) []*wirepb.ChatLine {
+// readSpectatorChat returns a table's spectator chat together with the players who sit there at the same moment, so that no message
+// reaches a player who has just sat down. shown stands in for a table that the shard has removed.
+func (s *Shard) readSpectatorChat(id game.TableID, shown *table.Table) ([]*wirepb.ChatLine, *linkpb.SpectatorChat) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.spectatorChat.After(id, watchers[0], number)
+	t, about := cmp.Or(s.state.Table(id), shown), new(linkpb.SpectatorChat)
+	lines := s.spectatorChat.After(id, watchers[0], 0)
+	if len(lines) == 0 || t.Open() != nil {
+		return nil, about
+	}
+	for _, line := range lines {
+		about.Numbers = append(about.Numbers, line.Number)
+	}
+	for _, player := range t.Guests() {
+		if t.Holds(player) {
+			about.Players = append(about.Players, uint64(player))
+		}
+	}
+	return lines, about
 }

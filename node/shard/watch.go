@@ -2,6 +2,7 @@ package shard
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -149,17 +150,18 @@ func (l *leadership) playOn(id game.TableID, sh *show) {
 
 // tellWatchers answers the long polls that have new items or messages, or have timed out.
 func (l *leadership) tellWatchers(id game.TableID, sh *show) {
+	lines, chat := l.s.readSpectatorChat(id, sh.table)
 	waiting := sh.asks[:0]
 	for _, a := range sh.asks {
 		m := sh.show.After(a.ask.GetHand(), a.ask.GetFrom())
-		m.Said = l.s.spectatorChatAfter(id, a.ask.GetSaid())
+		m.Said = slices.DeleteFunc(slices.Clone(lines), func(line *wirepb.ChatLine) bool { return line.Number <= a.ask.GetSaid() })
 		if len(m.Items) == 0 && len(m.Said) == 0 && !m.Over && l.now() < a.until {
 			waiting = append(waiting, a)
 			continue
 		}
 		m.Table = uint64(id)
 		m = link.ThinWatched(m, sh.show.After(m.Hand, 0).Items)
-		payload, err := proto.Marshal(&wirepb.WatchReply{Watched: m, DelayMs: uint32(sh.delay / time.Millisecond)})
+		payload, err := proto.Marshal(&linkpb.WatchAnswer{Watched: m, DelayMs: uint32(sh.delay / time.Millisecond), Chat: chat})
 		if err != nil {
 			replyIfError(err, a.reply)
 			continue

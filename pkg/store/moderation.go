@@ -17,6 +17,24 @@ type NearbyComplaint struct {
 	At     time.Time
 }
 
+// Takedown records that a moderator has removed content, so that every node can drop its copies.
+type Takedown struct {
+	Kind TakedownKind
+	ID   uint64
+	At   time.Time // by the clock of the node that has stored it
+}
+
+// TakedownKind says what a Takedown has removed, and what its ID means. The values are stored.
+type TakedownKind string
+
+// The kinds of a Takedown.
+const (
+	MessagesTakenDown     TakedownKind = "messages" // all of a player's messages until then, except private ones
+	LobbyMessageTakenDown TakedownKind = "lobby"    // the lobby message with this number
+	AnnouncementTakenDown TakedownKind = "news"     // the announcement with this id
+	NameTakenDown         TakedownKind = "name"     // a player's name
+)
+
 // CaseKind says what was reported.
 type CaseKind string
 

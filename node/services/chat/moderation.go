@@ -125,13 +125,15 @@ func (s *Service) MayPost(player game.PlayerID, then func(error)) {
 	}
 }
 
-// Forget drops removed lobby messages from this node's memory.
-func (s *Service) Forget(r *wirepb.Removed) {
+// Forget drops removed lobby messages from this node's memory. Of a player's messages, it drops those up to a time.
+func (s *Service) Forget(r *wirepb.Removed, until time.Time) {
 	l := s.lobby
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.newest = nil
 	l.recent = slices.DeleteFunc(l.recent, func(line store.Line) bool {
-		return uint64(line.Player) == r.Player || r.Lobby != 0 && line.Number == r.Lobby
+		byAuthor := uint64(line.Player) == r.Player && !line.At.After(until)
+		byNumber := r.Lobby != 0 && line.Number == r.Lobby
+		return byAuthor || byNumber
 	})
 }

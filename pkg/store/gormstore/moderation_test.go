@@ -2,6 +2,7 @@ package gormstore_test
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -191,6 +192,7 @@ func testEnforcement(t *testing.T, dsn string) {
 	})
 
 	t.Run("Takedowns", func(t *testing.T) {
+		began := time.Now().Truncate(time.Millisecond)
 		_, err := s.Chat.Say(ctx, []store.Line{{Player: 3, Name: "Bonny", Text: "stays", At: now, Key: 1}, {Player: 3, Text: "goes", At: now, Key: 2}})
 		must(t, errors.Join(err, s.Chat.RemoveMessage(ctx, 3), s.ReplaceName(ctx, 3, "Bonny", "player-3", nil)))
 		if n, err := s.RemoveMessages(ctx, 2); n != 1 || err != nil {
@@ -220,6 +222,26 @@ func testEnforcement(t *testing.T, dsn string) {
 		must(t, errors.Join(err, s.People.RemoveAnnouncement(ctx, a.ID)))
 		if err := s.People.RemoveAnnouncement(ctx, a.ID); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("removed twice: %v", err)
+		}
+
+		recorded, err := s.Moderation.Takedowns(ctx, began)
+		must(t, err)
+		got := make(map[store.Takedown]bool)
+		for _, takedown := range recorded {
+			if takedown.At.Before(began) || takedown.At.After(time.Now()) {
+				t.Errorf("%+v is not from this test", takedown)
+			}
+			got[store.Takedown{Kind: takedown.Kind, ID: takedown.ID}] = true
+		}
+		want := map[store.Takedown]bool{
+			{Kind: store.LobbyMessageTakenDown, ID: 3}: true, {Kind: store.MessagesTakenDown, ID: 2}: true,
+			{Kind: store.NameTakenDown, ID: 3}: true, {Kind: store.NameTakenDown, ID: 1}: true, {Kind: store.AnnouncementTakenDown, ID: a.ID}: true,
+		}
+		if !maps.Equal(got, want) {
+			t.Errorf("the takedowns are %v, want %v", got, want)
+		}
+		if later, err := s.Moderation.Takedowns(ctx, time.Now().Add(time.Second)); err != nil || len(later) != 0 {
+			t.Errorf("the later takedowns are %v, %v", later, err)
 		}
 	})
 

@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
+	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -50,6 +53,7 @@ func (s *AccountStore) WithdrawName(ctx context.Context, player game.PlayerID, w
 			tx.Model(&guest{}).Where("player = ?", id).Update("name", replacement).Error,
 			startCleanups(tx, id, replacement, renameInMessages, renameInMatches, renameInHands),
 			renamePlayer(tx, id, replacement),
+			recordTakedown(tx, store.NameTakenDown, uint64(player)),
 		)
 	})
 	if err != nil {
@@ -60,7 +64,13 @@ func (s *AccountStore) WithdrawName(ctx context.Context, player game.PlayerID, w
 
 // WithdrawMessages has CleanUp delete a player's messages in the lobby and in matches. It is safe to repeat.
 func (s *ChatStore) WithdrawMessages(ctx context.Context, player game.PlayerID) error {
-	if err := s.write(ctx, func(tx *gorm.DB) error { return startCleanups(tx, int64(player), "", deleteMessages) }); err != nil {
+	err := s.write(ctx, func(tx *gorm.DB) error {
+		if err := startCleanups(tx, int64(player), "", deleteMessages); err != nil {
+			return err
+		}
+		return recordTakedown(tx, store.MessagesTakenDown, uint64(player))
+	})
+	if err != nil {
 		return fmt.Errorf("gormstore: remove the messages of player %d: %w", player, err)
 	}
 	return nil
@@ -68,24 +78,61 @@ func (s *ChatStore) WithdrawMessages(ctx context.Context, player game.PlayerID) 
 
 // RemoveMessage deletes a lobby message, or returns store.ErrNotFound.
 func (s *ChatStore) RemoveMessage(ctx context.Context, number uint64) error {
-	return s.removeOne(ctx, "message", &chatLine{}, "low = 0 AND high = 0 AND number = ?", number)
+	return s.removeOne(ctx, "message", store.LobbyMessageTakenDown, &chatLine{}, "low = 0 AND high = 0 AND number = ?", number)
 }
 
 // RemoveAnnouncement deletes an announcement, or returns store.ErrNotFound.
 func (s *PeopleStore) RemoveAnnouncement(ctx context.Context, id uint64) error {
-	return s.removeOne(ctx, "announcement", &announcement{}, "id = ?", id)
+	return s.removeOne(ctx, "announcement", store.AnnouncementTakenDown, &announcement{}, "id = ?", id)
 }
 
-func (s *connection) removeOne(ctx context.Context, what string, row any, where string, key uint64) error {
+func (s *connection) removeOne(ctx context.Context, what string, kind store.TakedownKind, row any, where string, key uint64) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		deleted := tx.Where(where, int64(key)).Delete(row)
-		if deleted.Error == nil && deleted.RowsAffected == 0 {
+		if deleted.Error != nil {
+			return deleted.Error
+		}
+		if deleted.RowsAffected == 0 {
 			return store.ErrNotFound
 		}
-		return deleted.Error
+		return recordTakedown(tx, kind, key)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: remove %s %d: %w", what, key, err)
 	}
 	return nil
+}
+
+// takedownPrefix begins the name of a takedown's row in marks: "takedown:MILLISECONDS:KIND:ID". The time has a fixed width, so the
+// recent takedowns are a range of the index.
+const takedownPrefix = "takedown:"
+
+func takedownsAt(at time.Time) string {
+	return fmt.Sprintf("%s%015d:", takedownPrefix, max(at.UnixMilli(), 0))
+}
+
+func recordTakedown(tx *gorm.DB, kind store.TakedownKind, id uint64) error {
+	now := time.Now()
+	return replaceMarks(tx, mark{fmt.Sprintf("%s%s:%d", takedownsAt(now), kind, id), now.UnixMilli()})
+}
+
+// Takedowns returns the takedowns from a time on, oldest first.
+func (s *ModerationStore) Takedowns(ctx context.Context, since time.Time) (all []store.Takedown, err error) {
+	var rows []mark
+	err = s.read(ctx, func(db *gorm.DB) error {
+		return db.Where("name > ? AND name < ?", takedownsAt(since), pastPrefix(takedownPrefix)).Order("name").Find(&rows).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: list takedowns: %w", err)
+	}
+	for _, row := range rows {
+		t := store.Takedown{At: time.UnixMilli(row.Reached).UTC()}
+		kind, id, _ := strings.Cut(strings.TrimPrefix(row.Name, takedownsAt(t.At)), ":")
+		t.Kind = store.TakedownKind(kind)
+		if t.ID, err = strconv.ParseUint(id, 10, 64); err != nil {
+			return nil, fmt.Errorf("gormstore: read the mark %q: %w", row.Name, err)
+		}
+		all = append(all, t)
+	}
+	return all, nil
 }

@@ -84,11 +84,11 @@ func (c *Circles[K]) After(in K, player game.PlayerID, number uint64) (lines []*
 	return lines
 }
 
-// Remove drops a player's messages from all circles. Their numbers are not used again.
-func (c *Circles[K]) Remove(player game.PlayerID) {
+// Remove drops a player's messages up to a time from all circles. Their numbers are not used again.
+func (c *Circles[K]) Remove(player game.PlayerID, until time.Time) {
 	for _, at := range c.all {
 		for i, h := range at.lines {
-			if h.line.Player == uint64(player) {
+			if h.line.Player == uint64(player) && h.line.TimeMs <= until.UnixMilli() {
 				at.lines[i].by = nil
 			}
 		}

@@ -9,6 +9,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
+func TestRemoveKeepsLaterMessagesAndOtherPlayers(t *testing.T) {
+	var c Circles[int]
+	for _, line := range []*wirepb.ChatLine{{Player: 7, TimeMs: 4}, {Player: 8, TimeMs: 4}, {Player: 7, TimeMs: 5}, {Player: 7, TimeMs: 6}} {
+		c.Say(1, line, []game.PlayerID{9}, 0, time.UnixMilli(line.TimeMs))
+	}
+	c.Remove(7, time.UnixMilli(5))
+	if got := c.After(1, 9, 0); len(got) != 2 || got[0].Player != 8 || got[1].TimeMs != 6 {
+		t.Errorf("what is left: %v", got)
+	}
+}
+
 // A circle retains its latest messages, returns each only to its recipients, and rate-limits the senders.
 func TestCircles(t *testing.T) {
 	var c Circles[int]
