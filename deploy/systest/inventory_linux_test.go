@@ -15,6 +15,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/systest/internal/duel"
+	"teahouse/deploy/systest/internal/rockets"
 	"teahouse/node/host"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/client"
@@ -69,6 +70,26 @@ func TestInventoryGuide(t *testing.T) {
 	}
 	playOn()
 	crowd.Audit(now.Database)
+}
+
+// TestInventoryHasOneHolder in package whole does the same for Go.
+func TestScriptsHoldInventories(t *testing.T) {
+	t.Parallel()
+	scriptExamples(t, "python3") // skips the test if python3 is missing
+	dir := scriptExamples(t, "node")
+	must(t, os.WriteFile(dir+"/rockets.js", rockets.JavaScript, 0o600))
+	must(t, os.WriteFile(dir+"/rockets.py", rockets.Python, 0o600))
+	commands := []string{fmt.Sprintf("node '%s/rockets.js'", dir), fmt.Sprintf("python3 '%s/rockets.py'", dir)}
+	ctx, now := ready(t, start(t, cluster.Config{Nodes: 1, Gateways: 1, Scripts: host.Scripts{Commands: commands, Workers: 1, Timeout: 30 * time.Second}}))
+	backend := operate(t, now)
+	for _, name := range []string{"rockets-js", "rockets-py"} {
+		rockets.Check(ctx, t, func() *rockets.Player {
+			guest, err := client.Dial(ctx, client.Config{Addr: now.Address})
+			must(t, err)
+			t.Cleanup(func() { guest.Close() })
+			return rockets.NewPlayer(guest, backend, name)
+		})
+	}
 }
 
 // testInventoryOverHTTP lets a player and a backend change one inventory.

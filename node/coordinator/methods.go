@@ -85,6 +85,7 @@ var methods = map[string]method{
 	link.MethodRelay:         {handle: query(call.present)},
 	link.MethodEngaged:       {handle: query(call.engaged)},
 	link.MethodPlaying:       {handle: typed(call.playing)},
+	link.MethodSpending:      {read: decoded(call.readSpending)},
 	link.MethodRevoked:       {handle: query(call.revocations)},
 	link.MethodWho:           {handle: query(call.who)},
 	link.MethodWhy:           {handle: query(call.why)},

@@ -33,7 +33,8 @@ func TestTraits(t *testing.T) {
 		link.MethodRename: &linkpb.Rename{}, link.MethodBan: &linkpb.Ban{}, link.MethodMaintain: &linkpb.Maintain{}, link.MethodPlace: &linkpb.Place{},
 		link.MethodRevoked: &linkpb.Revoked{}, link.MethodWho: &coordpb.Who{}, link.MethodEngaged: &linkpb.Engaged{}, link.MethodWhy: &linkpb.Why{},
 		link.MethodBlock: &linkpb.Block{}, link.MethodChallenges: &linkpb.ChallengeFilter{}, link.MethodWithdrawChallenges: &linkpb.ChallengeFilter{},
-		link.MethodPlaying: &linkpb.Inventory{}, link.MethodPlayerMatches: &linkpb.PlayerMatches{}, link.MethodPresent: &linkpb.Present{}, link.MethodRelay: &linkpb.Present{},
+		link.MethodPlaying: &linkpb.Inventory{}, link.MethodSpending: &coordpb.Spending{},
+		link.MethodPlayerMatches: &linkpb.PlayerMatches{}, link.MethodPresent: &linkpb.Present{}, link.MethodRelay: &linkpb.Present{},
 	}
 	var got strings.Builder
 	pin := func(method string, request protoreflect.MessageDescriptor) {

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/outbox"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/membership"
@@ -229,6 +230,11 @@ func (n *node) connect(cfg link.Config) (err error) {
 // ended delivers a shard's TableEnded message to the coordinator.
 func (n *node) ended(ctx context.Context, m *linkpb.TableEnded) error {
 	return n.member.Call(ctx, game.Coordinator, link.MethodEnded, m.Table, m, new(linkpb.TableEndedReply))
+}
+
+// spends tells the coordinator that the hands of a game spend from inventories.
+func (n *node) spends(ctx context.Context, name string, version uint32) error {
+	return n.member.Call(ctx, game.Coordinator, link.MethodSpending, 0, &coordpb.Spending{Game: name, Version: version}, new(coordpb.Spending))
 }
 
 // lost is called when the link to another node has broken. If the node also refuses a new connection, its

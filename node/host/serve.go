@@ -78,7 +78,7 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 	}
 	return shard.New(shard.Config{
 		Group: id, Cluster: n.birth.Cluster, Node: n.name, Games: n.games, DefaultQueue: tables, AttachWait: patience(), DetachAfter: patience(),
-		Results: n.cached.results, Inventories: n.store.Inventories, Reports: n.store.Moderation,
+		Results: n.cached.results, Inventories: n.store.Inventories, Spends: n.spends, Reports: n.store.Moderation,
 		Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: n.pool, Tell: n.matches.Tell,
 		Push:          func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Silent:        func() map[string]time.Duration { return n.in.Silent() },

@@ -25,7 +25,7 @@ const settlement = "settlement"
 // recordSettlement tells the watch of an attempt to settle a hand.
 func (n *node) recordSettlement(r store.HandResult, err error) {
 	task := workwatch.Task{Kind: settlement, Table: r.Key.Table.String(), Repeat: func(ctx context.Context) error { return n.store.Results.Rehearse(ctx, r) }}
-	refused := errors.Is(err, store.ErrResultConflict) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_TABLE_GONE
+	refused := errors.Is(err, store.ErrResultConflict) || errors.Is(err, store.ErrOverdrawn) || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_TABLE_GONE
 	switch {
 	case refused, errors.Is(err, context.Canceled):
 		return

@@ -57,6 +57,8 @@ type Config struct {
 	Results store.Results
 	// Inventories is required for games that declare an inventory; called in Pool.
 	Inventories store.Inventories
+	// Spends tells the coordinator that the hands of a game's version spend from inventories; called in Pool. Optional.
+	Spends func(ctx context.Context, game string, version uint32) error
 	// Checkpoints stores correspondence matches; called in Pool. Default: they are stored nowhere, and leave no result.
 	Checkpoints store.Checkpoints
 	// Notify tells a player of a turn or the end of a correspondence match. It must neither block nor call the Shard. Optional.

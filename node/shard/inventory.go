@@ -2,9 +2,11 @@ package shard
 
 import (
 	"context"
+	"time"
 
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
 
@@ -47,4 +49,33 @@ func (s *Shard) readInventories(ctx context.Context, q *inventoryQuery) error {
 		e.Json = stored[game.PlayerID(e.Player)]
 	}
 	return nil
+}
+
+// spendsTimeout limits how long a settlement waits for the coordinator. If that is down, a later hand tells it.
+const spendsTimeout = time.Second
+
+// prepareChanges gives a hand's result the inventories that the hand has read. If it spends from one, the coordinator is told first, so
+// that the game's matches hold inventories by the time that the hand's players are free.
+func (s *Shard) prepareChanges(ctx context.Context, one *job) {
+	r := &one.result
+	if r.InventoryChanges == nil || !versions.Holders.At(s.cfg.Level()) {
+		return
+	}
+	r.InventoriesRead = table.InventoriesRead(r.Archive)
+	key := gameVersion{r.Game, one.version}
+	if _, told := s.spending.Load(key); told || s.cfg.Spends == nil {
+		return
+	}
+	spends := false
+	for seat, read := range r.InventoriesRead {
+		spends = spends || game.Spends(read, r.InventoryChanges[seat])
+	}
+	if !spends {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, spendsTimeout)
+	defer cancel()
+	if s.cfg.Spends(ctx, key.name, key.version) == nil {
+		s.spending.Store(key, true)
+	}
 }

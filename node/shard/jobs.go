@@ -51,8 +51,12 @@ type job struct {
 	result store.HandResult
 	// ratings is what the settlement of result has done to the players' ratings, by seat.
 	ratings []*wirepb.RatingChange
-	ended   *linkpb.TableEnded
-	voided  *store.VoidedRound // not nil if the ended table was voided, or is an open table that has closed
+	// overdrawn: the database has refused result with store.ErrOverdrawn.
+	overdrawn bool
+	version   uint32 // of the game that has played result
+
+	ended  *linkpb.TableEnded
+	voided *store.VoidedRound // not nil if the ended table was voided, or is an open table that has closed
 	// finished is not nil if the ended table is a correspondence match.
 	finished *store.MatchResult
 	// exit is not nil if key.player leaves a correspondence match.
@@ -106,7 +110,7 @@ func (l *leadership) findJobs(t *table.Table) {
 			key := jobKey{table: t.ID(), hand: hand}
 			if r, ok := t.Result(hand); ok && !j.known[key] {
 				r.Key.Cluster, r.JSON = cluster, game.TraitsOf(t.Game()).JSON
-				one := &job{key: key, result: r, unconfirmed: t.Checked()}
+				one := &job{key: key, result: r, version: t.GameVersion(), unconfirmed: t.Checked()}
 				if t.NeedsTranscript() {
 					one.transcribe = t.Game()
 				}
@@ -217,7 +221,12 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 		}
 		return s.cfg.Ended(ctx, one.ended)
 	}
+	s.prepareChanges(ctx, one)
 	err := s.settle(ctx, one.result, one.transcribed)
+	if errors.Is(err, store.ErrOverdrawn) {
+		one.overdrawn = true
+		return nil
+	}
 	if err == nil {
 		one.ratings, err = s.ratingChanges(ctx, one.result)
 	}
@@ -288,7 +297,7 @@ func (one *job) done() *tablepb.Command {
 	case one.ended != nil:
 		c.Body = &tablepb.Command_Freed{Freed: &tablepb.Freed{Player: one.key.player, Ticket: one.key.ticket, Unsettled: one.ended.GetUnsettled()}}
 	default:
-		c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand, Ratings: one.ratings}}
+		c.Body = &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: one.key.hand, Ratings: one.ratings, Overdrawn: one.overdrawn}}
 	}
 	return c
 }

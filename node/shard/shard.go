@@ -51,6 +51,7 @@ type Shard struct {
 	proposed proposed
 	known    known
 	progress progress
+	spending sync.Map                // its keys are the gameVersions that Config.Spends has been told of
 	scripts  atomic.Pointer[scripts] // the scripted work of the newest leadership term
 
 	transfers atomic.Pointer[tablepb.Transfers] // as of the last entry

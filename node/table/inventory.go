@@ -156,6 +156,19 @@ func (inv *inventories) update(r game.Result) {
 	}
 }
 
+// InventoriesRead returns, by seat, the inventories with which the hand of an archive was dealt. It returns nil if the archive is
+// unreadable, or if the table's copies lacked the changes of its earlier hands.
+func InventoriesRead(archive []byte) (read [][]byte) {
+	_, before, err := decodeArchive(archive)
+	if err != nil || !before.GetTiming().GetRounds().GetInventories().GetCurrent() {
+		return nil
+	}
+	for _, s := range before.GetSeats() {
+		read = append(read, s.GetInventory())
+	}
+	return read
+}
+
 // SettlesInOrder reports whether a hand must wait until the earlier ones are settled. At a checked table, a dispute also discards
 // the later hands. Inventory changes apply in the order of their hands.
 func (t *Table) SettlesInOrder() bool { return t.Checked() || t.inventories.declared().GetChanges() }

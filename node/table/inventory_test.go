@@ -117,6 +117,52 @@ func TestHandsSeeEarlierChanges(t *testing.T) {
 	r.wantDealt("queue [{{11}} {{12}} {{13}}]")
 }
 
+func (r fixtureRound) playHands(n int) {
+	for range n {
+		for r.table.Phase() != tablepb.Phase_PLAYING {
+			r.wait()
+		}
+		r.play("0:end")
+	}
+}
+
+func TestArchiveHasTheInventoriesThatItsHandHasRead(t *testing.T) {
+	f := wallets
+	f.reward = `{"add":{"of":100}}`
+	f.inBothForms(t, "", func(t *testing.T, f fixture) {
+		for level, want := range map[uint32]string{
+			versions.Leavers.Level():            `[]`,
+			versions.CurrentInventories.Level(): `[{"of":111,"secret":1} {"of":112,"secret":1} {"of":100}]`,
+		} {
+			r := f.open(t, level, &linkpb.CreateTable{Hands: 2, Seats: withBot()})
+			r.readInventories(10)
+			r.playHands(2)
+			hands, _ := r.finish()
+			if got := fmt.Sprintf("%s", table.InventoriesRead(hands[1].Archive)); got != want {
+				t.Errorf("level %d: got %s, want %s", level, got, want)
+			}
+		}
+	})
+}
+
+func TestOverdrawnHandVoidsTheRound(t *testing.T) {
+	wallets.inBothForms(t, "", func(t *testing.T, f fixture) {
+		for _, spec := range []*linkpb.CreateTable{{Hands: 3}, {Hands: 4}, {Hands: 3, Timers: matchTimers}} {
+			r := f.open(t, versions.Holders.Level(), spec)
+			r.readInventories(10)
+			r.playHands(3)
+			r.apply(settledCommand(1))
+			for range 2 {
+				r.apply(&tablepb.Command{Body: &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: 2, Overdrawn: true}}})
+			}
+			unsettled, ended := r.finish()
+			if len(unsettled) != 0 || !ended.GetVoided() || fmt.Sprint(ended.Totals) != "[1 0 0]" || !strings.Contains(ended.Reason, "already spent") {
+				t.Errorf("%v: %d hands are left to settle, and the round ends with %v", spec, len(unsettled), ended)
+			}
+		}
+	})
+}
+
 func TestOriginDecidesWhetherHandsChangeInventories(t *testing.T) {
 	for _, c := range []struct {
 		spec    *linkpb.CreateTable

@@ -79,8 +79,8 @@ func (pd *pending) playerIn(p *tablepb.Pending, seat int) game.PlayerID {
 // coordinator gives an unsettled player no other live table of the game. The table's last message ends that wait, because a seat is
 // dealt into every hand of its round. An open table ends it earlier, once the stay's last hand is settled.
 
-// leavesUnsettled reports whether a player that is being freed has to wait. A correspondence match may take weeks, so it delays no
-// live table.
+// leavesUnsettled reports whether a player that is being freed has to wait. For a correspondence match the coordinator decides that,
+// because only it knows whether the match holds inventories.
 func (pd *pending) leavesUnsettled(s *seat) bool {
 	if !pd.policy.BindingChanges || pd.Correspondence() {
 		return false

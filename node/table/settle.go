@@ -89,14 +89,20 @@ func (t *Table) Result(hand uint32) (r store.HandResult, ok bool) {
 	return r, true
 }
 
-// settled records that a hand is in the database.
+// settled records that a hand is in the database, or voids the round if the database has refused the hand.
 func (t *Table) settled(c *tablepb.Settled) {
 	hand := c.GetHand()
 	if t.pending.find(hand) == nil {
 		return
 	}
-	t.pending.remove(hand)
 	t.cmd.out.changed = true
+	if c.GetOverdrawn() {
+		t.discardAfter(hand - 1)
+		t.voidWithReason("A player has used an item that was already spent or sold.")
+		t.endRound()
+		return
+	}
+	t.pending.remove(hand)
 	t.results.noteRatings(c.GetRatings())
 	t.events.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: hand}}})
 	t.endRound()

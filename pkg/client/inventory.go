@@ -19,7 +19,7 @@ func (c *Client) Inventory(ctx context.Context, game string, inventory any) erro
 
 // ChangeInventory sends a request, such as a purchase, to the game's change function, and decodes the new inventory into inventory,
 // which may be nil. It retries until the outcome is definite, and the request takes effect at most once. The game's rejection has the
-// code APP_REFUSED, and AT_TABLE means that the player has a live round of the game, after which the request can be repeated.
+// code APP_REFUSED, and AT_TABLE means that a table or match holds the inventory; the request can be repeated after its end.
 // After OUTCOME_UNKNOWN or the end of ctx it may have taken effect; ChangeInventoryWithKey can be repeated then.
 func (c *Client) ChangeInventory(ctx context.Context, game string, request, inventory any) error {
 	return c.ChangeInventoryWithKey(ctx, game, strconv.FormatUint(newKey(), 10), request, inventory)

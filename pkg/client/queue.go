@@ -125,7 +125,7 @@ func (c *Client) WaitRoom(ctx context.Context, seen *wirepb.Room) (room *wirepb.
 // must not be modified. The cluster says what is new about once a second.
 //
 // Full means that the servers have no capacity for another table, and Place is then the ticket's place in line. Unsettled means
-// that a player of the ticket has left a table that may still change that player's inventory. The ticket of a room's own table has
+// that a match, or a table that a player of the ticket has left, holds that player's inventory. The ticket of a room's own table has
 // a report only during these waits.
 //
 //	for p, err := c.WaitProgress(ctx, nil); p != nil; p, err = c.WaitProgress(ctx, p) {

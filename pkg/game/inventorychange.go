@@ -84,13 +84,21 @@ func (m members) bySize() []string {
 //
 // Tables run Apply on every replica and in replays, so another result for the same input needs a cluster level.
 func (i *Inventory) Apply(inventory, change []byte) (changed []byte, misfit error) {
-	if len(change) > MaxInventoryChange {
-		return inventory, errLargeChange
-	}
-	c, err := parseChange(change)
+	c, err := parseFitted(change)
 	if err != nil {
 		return inventory, err
 	}
+	return i.apply(inventory, c)
+}
+
+func parseFitted(change []byte) (inventoryChange, error) {
+	if len(change) > MaxInventoryChange {
+		return inventoryChange{}, errLargeChange
+	}
+	return parseChange(change)
+}
+
+func (i *Inventory) apply(inventory []byte, c inventoryChange) (changed []byte, misfit error) {
 	before := membersOf(inventory)
 	if before == nil {
 		return inventory, errNoObject

@@ -4,7 +4,11 @@ import (
 	"context"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
 )
+
+// ErrInventoryChanged refuses a write that names another version than the current one.
+var ErrInventoryChanged = game.Errorf(wirepb.Code_INVENTORY_CHANGED, "the inventory no longer has this version; read it again")
 
 // StoredInventory is a player's inventory in one game, as the database has it.
 type StoredInventory struct {

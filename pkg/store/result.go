@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"teahouse/pkg/game"
@@ -19,6 +20,8 @@ var (
 	// ErrResultConflict means that a hand is already stored with another result: an alarm for a
 	// person. It is of use to try again, rarely, because a person may take that result away.
 	ErrResultConflict = errors.New("store: hand settled with another result")
+	// ErrOverdrawn means that a hand is not stored, because a player who has not lost it no longer owns what it spends.
+	ErrOverdrawn = errors.New("store: a player no longer owns what the hand spends")
 )
 
 // HandKey identifies a finished hand for good.
@@ -79,6 +82,18 @@ type HandResult struct {
 
 	// InventoryChanges is as in Result, without those of bots. It is set from cluster level 15 on, and is not part of Hash.
 	InventoryChanges [][]byte
+	// InventoriesRead has, by seat, the inventories with which the hand was dealt, for game.Inventory.Merge. If it is nil, the changes
+	// apply as they are written. It is not part of Hash.
+	InventoriesRead [][]byte
+}
+
+// Lost reports whether a seat has the lowest score and another seat a higher one. In a round's last hand, the totals decide.
+func (r *HandResult) Lost(seat int) bool {
+	scores := r.Scores
+	if len(r.RoundTotals) == len(scores) {
+		scores = r.RoundTotals
+	}
+	return scores[seat] == slices.Min(scores) && scores[seat] < slices.Max(scores)
 }
 
 // MoveCount says how many of a seat's public prompts its player has answered, and how many auto-play or a timeout has.

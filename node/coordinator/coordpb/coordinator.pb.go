@@ -189,7 +189,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -290,6 +290,7 @@ type Command struct {
 	//	*Command_Headroom
 	//	*Command_Carry
 	//	*Command_NodesWanted
+	//	*Command_Spending
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -701,6 +702,15 @@ func (x *Command) GetNodesWanted() *NodesWanted {
 	return nil
 }
 
+func (x *Command) GetSpending() *Spending {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Spending); ok {
+			return x.Spending
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -870,6 +880,10 @@ type Command_NodesWanted struct {
 	NodesWanted *NodesWanted `protobuf:"bytes,290,opt,name=nodes_wanted,json=nodesWanted,proto3,oneof"` // from level 17 on
 }
 
+type Command_Spending struct {
+	Spending *Spending `protobuf:"bytes,310,opt,name=spending,proto3,oneof"` // from level 18 on
+}
+
 func (*Command_Birth) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -951,6 +965,8 @@ func (*Command_Headroom) isCommand_Body() {}
 func (*Command_Carry) isCommand_Body() {}
 
 func (*Command_NodesWanted) isCommand_Body() {}
+
+func (*Command_Spending) isCommand_Body() {}
 
 // Carried is a row of the database's table carryover: a part of the state that a restored cluster gets back.
 type Carried struct {
@@ -2673,6 +2689,7 @@ type OpenMatch struct {
 	Digest        uint64   `protobuf:"fixed64,8,opt,name=digest,proto3" json:"digest,omitempty"`                                 // hash of the backend's request; 0 after a restore from the database
 	Former        []uint64 `protobuf:"varint,120,rep,packed,name=former,proto3" json:"former,omitempty"`                         // its tables before transfers, oldest first, but none from before a restore. From level 12 on
 	RatedUnixMs   uint64   `protobuf:"varint,170,opt,name=rated_unix_ms,json=ratedUnixMs,proto3" json:"rated_unix_ms,omitempty"` // for a rated challenge: when the last player accepted. From level 13 on
+	Leavers       []uint64 `protobuf:"varint,310,rep,packed,name=leavers,proto3" json:"leavers,omitempty"`                       // the released players whose inventories it still holds. From level 18 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2775,6 +2792,13 @@ func (x *OpenMatch) GetRatedUnixMs() uint64 {
 		return x.RatedUnixMs
 	}
 	return 0
+}
+
+func (x *OpenMatch) GetLeavers() []uint64 {
+	if x != nil {
+		return x.Leavers
+	}
+	return nil
 }
 
 // MatchSeat is a player's place in a correspondence match or ticket.
@@ -4075,6 +4099,59 @@ func (x *Tend) GetMembers() uint64 {
 	return 0
 }
 
+// Spending says that a hand of a game has spent or replaced something in an inventory (game.Spends).
+type Spending struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`
+	Version       uint32                 `protobuf:"varint,2,opt,name=version,proto3" json:"version,omitempty"` // of the game at that table
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Spending) Reset() {
+	*x = Spending{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Spending) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Spending) ProtoMessage() {}
+
+func (x *Spending) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Spending.ProtoReflect.Descriptor instead.
+func (*Spending) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *Spending) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *Spending) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
 // NodesWanted is the number of nodes that the cluster wants, with the fields of autoscale.State.
 type NodesWanted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4086,7 +4163,7 @@ type NodesWanted struct {
 
 func (x *NodesWanted) Reset() {
 	*x = NodesWanted{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4098,7 +4175,7 @@ func (x *NodesWanted) String() string {
 func (*NodesWanted) ProtoMessage() {}
 
 func (x *NodesWanted) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4111,7 +4188,7 @@ func (x *NodesWanted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodesWanted.ProtoReflect.Descriptor instead.
 func (*NodesWanted) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *NodesWanted) GetCount() uint32 {
@@ -4143,7 +4220,7 @@ type Birth struct {
 
 func (x *Birth) Reset() {
 	*x = Birth{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4155,7 +4232,7 @@ func (x *Birth) String() string {
 func (*Birth) ProtoMessage() {}
 
 func (x *Birth) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4168,7 +4245,7 @@ func (x *Birth) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Birth.ProtoReflect.Descriptor instead.
 func (*Birth) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Birth) GetCluster() string {
@@ -4225,7 +4302,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4237,7 +4314,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4250,7 +4327,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *TookOver) GetNode() string {
@@ -4280,7 +4357,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4292,7 +4369,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4305,7 +4382,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Place) GetGateway() string {
@@ -4346,7 +4423,7 @@ type Guest struct {
 
 func (x *Guest) Reset() {
 	*x = Guest{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4358,7 +4435,7 @@ func (x *Guest) String() string {
 func (*Guest) ProtoMessage() {}
 
 func (x *Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4371,7 +4448,7 @@ func (x *Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Guest.ProtoReflect.Descriptor instead.
 func (*Guest) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Guest) GetName() string {
@@ -4403,7 +4480,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4415,7 +4492,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4428,7 +4505,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Resume) GetPlayer() uint64 {
@@ -4493,7 +4570,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4505,7 +4582,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4518,7 +4595,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Rename) GetPlayer() uint64 {
@@ -4561,7 +4638,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4573,7 +4650,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4586,7 +4663,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Maintenance) GetFromUnixMs() int64 {
@@ -4624,7 +4701,7 @@ type PlaceTogether struct {
 
 func (x *PlaceTogether) Reset() {
 	*x = PlaceTogether{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4636,7 +4713,7 @@ func (x *PlaceTogether) String() string {
 func (*PlaceTogether) ProtoMessage() {}
 
 func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4649,7 +4726,7 @@ func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceTogether.ProtoReflect.Descriptor instead.
 func (*PlaceTogether) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *PlaceTogether) GetPlayers() []uint64 {
@@ -4699,7 +4776,7 @@ type OpenTable struct {
 
 func (x *OpenTable) Reset() {
 	*x = OpenTable{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4711,7 +4788,7 @@ func (x *OpenTable) String() string {
 func (*OpenTable) ProtoMessage() {}
 
 func (x *OpenTable) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4724,7 +4801,7 @@ func (x *OpenTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTable.ProtoReflect.Descriptor instead.
 func (*OpenTable) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *OpenTable) GetPlay() *RoomPlay {
@@ -4767,7 +4844,7 @@ type Order struct {
 
 func (x *Order) Reset() {
 	*x = Order{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4779,7 +4856,7 @@ func (x *Order) String() string {
 func (*Order) ProtoMessage() {}
 
 func (x *Order) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4792,7 +4869,7 @@ func (x *Order) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Order.ProtoReflect.Descriptor instead.
 func (*Order) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Order) GetKey() []byte {
@@ -4873,7 +4950,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4885,7 +4962,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4898,7 +4975,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Receipt) GetKey() []byte {
@@ -4981,7 +5058,7 @@ type RoomAct struct {
 
 func (x *RoomAct) Reset() {
 	*x = RoomAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4993,7 +5070,7 @@ func (x *RoomAct) String() string {
 func (*RoomAct) ProtoMessage() {}
 
 func (x *RoomAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5006,7 +5083,7 @@ func (x *RoomAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomAct.ProtoReflect.Descriptor instead.
 func (*RoomAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *RoomAct) GetPlayer() uint64 {
@@ -5278,7 +5355,7 @@ type SeatChoice struct {
 
 func (x *SeatChoice) Reset() {
 	*x = SeatChoice{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5290,7 +5367,7 @@ func (x *SeatChoice) String() string {
 func (*SeatChoice) ProtoMessage() {}
 
 func (x *SeatChoice) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5303,7 +5380,7 @@ func (x *SeatChoice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChoice.ProtoReflect.Descriptor instead.
 func (*SeatChoice) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *SeatChoice) GetSeat() uint32 {
@@ -5343,7 +5420,7 @@ type RoomPlay struct {
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5355,7 +5432,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5368,7 +5445,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -5509,7 +5586,7 @@ type Purse struct {
 
 func (x *Purse) Reset() {
 	*x = Purse{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5521,7 +5598,7 @@ func (x *Purse) String() string {
 func (*Purse) ProtoMessage() {}
 
 func (x *Purse) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5534,7 +5611,7 @@ func (x *Purse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Purse.ProtoReflect.Descriptor instead.
 func (*Purse) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Purse) GetPlayer() uint64 {
@@ -5577,7 +5654,7 @@ type Revoke struct {
 
 func (x *Revoke) Reset() {
 	*x = Revoke{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5589,7 +5666,7 @@ func (x *Revoke) String() string {
 func (*Revoke) ProtoMessage() {}
 
 func (x *Revoke) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5602,7 +5679,7 @@ func (x *Revoke) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoke.ProtoReflect.Descriptor instead.
 func (*Revoke) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Revoke) GetPlayer() uint64 {
@@ -5693,7 +5770,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5705,7 +5782,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5718,7 +5795,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Join) GetPlayer() uint64 {
@@ -5803,7 +5880,7 @@ type Cancel struct {
 
 func (x *Cancel) Reset() {
 	*x = Cancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5815,7 +5892,7 @@ func (x *Cancel) String() string {
 func (*Cancel) ProtoMessage() {}
 
 func (x *Cancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5828,7 +5905,7 @@ func (x *Cancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cancel.ProtoReflect.Descriptor instead.
 func (*Cancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Cancel) GetPlayer() uint64 {
@@ -5869,7 +5946,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5881,7 +5958,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5894,7 +5971,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Binding) GetPlayer() uint64 {
@@ -5925,7 +6002,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5937,7 +6014,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5950,7 +6027,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Presence) GetAway() []*Holder {
@@ -5993,7 +6070,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6005,7 +6082,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6018,7 +6095,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -6052,7 +6129,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6064,7 +6141,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6077,7 +6154,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Queues) GetQueues() []*Queue {
@@ -6098,7 +6175,7 @@ type Match struct {
 
 func (x *Match) Reset() {
 	*x = Match{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6110,7 +6187,7 @@ func (x *Match) String() string {
 func (*Match) ProtoMessage() {}
 
 func (x *Match) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6123,7 +6200,7 @@ func (x *Match) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Match.ProtoReflect.Descriptor instead.
 func (*Match) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Match) GetSeed() []byte {
@@ -6146,7 +6223,7 @@ type Created struct {
 
 func (x *Created) Reset() {
 	*x = Created{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6158,7 +6235,7 @@ func (x *Created) String() string {
 func (*Created) ProtoMessage() {}
 
 func (x *Created) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6171,7 +6248,7 @@ func (x *Created) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Created.ProtoReflect.Descriptor instead.
 func (*Created) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Created) GetTable() uint64 {
@@ -6225,7 +6302,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6237,7 +6314,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6250,7 +6327,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Ended) GetTable() uint64 {
@@ -6353,7 +6430,7 @@ type Replace struct {
 
 func (x *Replace) Reset() {
 	*x = Replace{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6365,7 +6442,7 @@ func (x *Replace) String() string {
 func (*Replace) ProtoMessage() {}
 
 func (x *Replace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6378,7 +6455,7 @@ func (x *Replace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replace.ProtoReflect.Descriptor instead.
 func (*Replace) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Replace) GetName() string {
@@ -6427,7 +6504,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6439,7 +6516,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6452,7 +6529,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Level) GetLevel() uint32 {
@@ -6480,7 +6557,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6492,7 +6569,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6505,7 +6582,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Replaced) GetServer() string {
@@ -6554,7 +6631,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6566,7 +6643,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6579,7 +6656,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Settings) GetQueues() []*Queue {
@@ -6738,7 +6815,7 @@ type Declaration struct {
 
 func (x *Declaration) Reset() {
 	*x = Declaration{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6750,7 +6827,7 @@ func (x *Declaration) String() string {
 func (*Declaration) ProtoMessage() {}
 
 func (x *Declaration) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6763,7 +6840,7 @@ func (x *Declaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Declaration.ProtoReflect.Descriptor instead.
 func (*Declaration) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Declaration) GetGame() string {
@@ -6850,7 +6927,7 @@ type Queue struct {
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6862,7 +6939,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6875,7 +6952,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Queue) GetName() string {
@@ -7057,7 +7134,7 @@ type Mode struct {
 
 func (x *Mode) Reset() {
 	*x = Mode{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7069,7 +7146,7 @@ func (x *Mode) String() string {
 func (*Mode) ProtoMessage() {}
 
 func (x *Mode) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7082,7 +7159,7 @@ func (x *Mode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mode.ProtoReflect.Descriptor instead.
 func (*Mode) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Mode) GetName() string {
@@ -7227,13 +7304,14 @@ type Snapshot struct {
 	BackendTurns  []*BackendTurn `protobuf:"bytes,241,rep,name=backend_turns,json=backendTurns,proto3" json:"backend_turns,omitempty"` // by game
 	Carried       uint64         `protobuf:"varint,250,opt,name=carried,proto3" json:"carried,omitempty"`                              // number of the records that Carry has applied; from level 17 on
 	NodesWanted   *NodesWanted   `protobuf:"bytes,290,opt,name=nodes_wanted,json=nodesWanted,proto3" json:"nodes_wanted,omitempty"`    // from level 17 on
+	Spending      []*Spending    `protobuf:"bytes,310,rep,name=spending,proto3" json:"spending,omitempty"`                             // by game; from level 18 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7245,7 +7323,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7258,7 +7336,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Snapshot) GetVersion() uint32 {
@@ -7520,6 +7598,13 @@ func (x *Snapshot) GetNodesWanted() *NodesWanted {
 	return nil
 }
 
+func (x *Snapshot) GetSpending() []*Spending {
+	if x != nil {
+		return x.Spending
+	}
+	return nil
+}
+
 // Room is a place where players gather to play together.
 type Room struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -7547,7 +7632,7 @@ type Room struct {
 
 func (x *Room) Reset() {
 	*x = Room{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7559,7 +7644,7 @@ func (x *Room) String() string {
 func (*Room) ProtoMessage() {}
 
 func (x *Room) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7572,7 +7657,7 @@ func (x *Room) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Room.ProtoReflect.Descriptor instead.
 func (*Room) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Room) GetCode() uint32 {
@@ -7698,7 +7783,7 @@ type RoomListing struct {
 
 func (x *RoomListing) Reset() {
 	*x = RoomListing{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7710,7 +7795,7 @@ func (x *RoomListing) String() string {
 func (*RoomListing) ProtoMessage() {}
 
 func (x *RoomListing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7723,7 +7808,7 @@ func (x *RoomListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomListing.ProtoReflect.Descriptor instead.
 func (*RoomListing) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *RoomListing) GetOrigin() uint64 {
@@ -7753,7 +7838,7 @@ type RoomClaim struct {
 
 func (x *RoomClaim) Reset() {
 	*x = RoomClaim{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7765,7 +7850,7 @@ func (x *RoomClaim) String() string {
 func (*RoomClaim) ProtoMessage() {}
 
 func (x *RoomClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7778,7 +7863,7 @@ func (x *RoomClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomClaim.ProtoReflect.Descriptor instead.
 func (*RoomClaim) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *RoomClaim) GetPlayer() uint64 {
@@ -7821,7 +7906,7 @@ type RoomRemoval struct {
 
 func (x *RoomRemoval) Reset() {
 	*x = RoomRemoval{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7833,7 +7918,7 @@ func (x *RoomRemoval) String() string {
 func (*RoomRemoval) ProtoMessage() {}
 
 func (x *RoomRemoval) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7846,7 +7931,7 @@ func (x *RoomRemoval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRemoval.ProtoReflect.Descriptor instead.
 func (*RoomRemoval) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *RoomRemoval) GetRoom() uint32 {
@@ -7885,7 +7970,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7897,7 +7982,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7910,7 +7995,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -7972,7 +8057,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7984,7 +8069,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7997,7 +8082,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -8079,7 +8164,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8091,7 +8176,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8104,7 +8189,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -8203,7 +8288,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8215,7 +8300,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8228,7 +8313,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Replacement) GetName() string {
@@ -8264,7 +8349,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8276,7 +8361,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8289,7 +8374,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -8336,7 +8421,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8348,7 +8433,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8361,7 +8446,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -8486,7 +8571,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8498,7 +8583,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8511,7 +8596,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Table) GetId() uint64 {
@@ -8616,7 +8701,7 @@ type Leaver struct {
 
 func (x *Leaver) Reset() {
 	*x = Leaver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8628,7 +8713,7 @@ func (x *Leaver) String() string {
 func (*Leaver) ProtoMessage() {}
 
 func (x *Leaver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8641,7 +8726,7 @@ func (x *Leaver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leaver.ProtoReflect.Descriptor instead.
 func (*Leaver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{87}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Leaver) GetPlayer() uint64 {
@@ -8696,7 +8781,7 @@ type Player struct {
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8708,7 +8793,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8721,7 +8806,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{88}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Player) GetId() uint64 {
@@ -8923,7 +9008,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8935,7 +9020,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8948,7 +9033,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{89}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -9016,7 +9101,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9028,7 +9113,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[90]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9041,7 +9126,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{90}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -9113,7 +9198,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9125,7 +9210,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[91]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9138,7 +9223,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{91}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *View) GetCluster() string {
@@ -9224,7 +9309,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9236,7 +9321,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[92]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9249,7 +9334,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{92}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Fetch) GetServer() string {
@@ -9284,7 +9369,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9296,7 +9381,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[93]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9309,7 +9394,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{93}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -9343,7 +9428,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9355,7 +9440,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[94]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9368,7 +9453,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{94}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -9387,7 +9472,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[95]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9399,7 +9484,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[95]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9412,7 +9497,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{95}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -9433,7 +9518,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[96]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9445,7 +9530,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[96]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9458,7 +9543,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{96}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *KeptView) GetServer() string {
@@ -9488,7 +9573,7 @@ type AbortedRound struct {
 
 func (x *AbortedRound) Reset() {
 	*x = AbortedRound{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[97]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9500,7 +9585,7 @@ func (x *AbortedRound) String() string {
 func (*AbortedRound) ProtoMessage() {}
 
 func (x *AbortedRound) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[97]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9513,7 +9598,7 @@ func (x *AbortedRound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortedRound.ProtoReflect.Descriptor instead.
 func (*AbortedRound) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{97}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *AbortedRound) GetQueue() string {
@@ -9548,7 +9633,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[98]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9560,7 +9645,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[98]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9606,7 +9691,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[99]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9618,7 +9703,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[99]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9654,7 +9739,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[100]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9666,7 +9751,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[100]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9679,7 +9764,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{95, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{96, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -9725,7 +9810,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
-	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xe5\x14\n" +
+	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xa7\x15\n" +
 	"\aCommand\x126\n" +
 	"\x05birth\x18\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BirthH\x00R\x05birth\x12@\n" +
 	"\ttook_over\x18\x02 \x01(\v2!.teahouse.coordinator.v1.TookOverH\x00R\btookOver\x126\n" +
@@ -9769,7 +9854,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\rgateway_drain\x18\xdc\x01 \x01(\v2%.teahouse.coordinator.v1.GatewayDrainH\x00R\fgatewayDrain\x12@\n" +
 	"\bheadroom\x18\xf0\x01 \x01(\v2!.teahouse.coordinator.v1.HeadroomH\x00R\bheadroom\x127\n" +
 	"\x05carry\x18\xfa\x01 \x01(\v2\x1e.teahouse.coordinator.v1.CarryH\x00R\x05carry\x12J\n" +
-	"\fnodes_wanted\x18\xa2\x02 \x01(\v2$.teahouse.coordinator.v1.NodesWantedH\x00R\vnodesWantedB\x06\n" +
+	"\fnodes_wanted\x18\xa2\x02 \x01(\v2$.teahouse.coordinator.v1.NodesWantedH\x00R\vnodesWanted\x12@\n" +
+	"\bspending\x18\xb6\x02 \x01(\v2!.teahouse.coordinator.v1.SpendingH\x00R\bspendingB\x06\n" +
 	"\x04body\"\xd7\x02\n" +
 	"\aCarried\x12F\n" +
 	"\bsettings\x18\x01 \x01(\v2(.teahouse.coordinator.v1.CarriedSettingsH\x00R\bsettings\x12B\n" +
@@ -9900,7 +9986,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tTransfers\x125\n" +
 	"\x04open\x18\x01 \x03(\v2!.teahouse.coordinator.v1.TransferR\x04open\x12\x12\n" +
 	"\x04last\x18\x02 \x01(\x04R\x04last\x12\x1a\n" +
-	"\bleveling\x18\x03 \x01(\bR\bleveling\"\x92\x02\n" +
+	"\bleveling\x18\x03 \x01(\bR\bleveling\"\xad\x02\n" +
 	"\tOpenMatch\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x128\n" +
@@ -9911,7 +9997,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x03key\x18\a \x01(\tR\x03key\x12\x16\n" +
 	"\x06digest\x18\b \x01(\x06R\x06digest\x12\x16\n" +
 	"\x06former\x18x \x03(\x04R\x06former\x12#\n" +
-	"\rrated_unix_ms\x18\xaa\x01 \x01(\x04R\vratedUnixMs\"\x85\x01\n" +
+	"\rrated_unix_ms\x18\xaa\x01 \x01(\x04R\vratedUnixMs\x12\x19\n" +
+	"\aleavers\x18\xb6\x02 \x03(\x04R\aleavers\"\x85\x01\n" +
 	"\tMatchSeat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06origin\x18\x02 \x01(\x06R\x06origin\x12\x18\n" +
@@ -10042,7 +10129,10 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x06_votesB\t\n" +
 	"\a_manualB\n" +
 	"\n" +
-	"\b_stopped\"9\n" +
+	"\b_stopped\"8\n" +
+	"\bSpending\x12\x12\n" +
+	"\x04game\x18\x01 \x01(\tR\x04game\x12\x18\n" +
+	"\aversion\x18\x02 \x01(\rR\aversion\"9\n" +
 	"\vNodesWanted\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12\x14\n" +
 	"\x05floor\x18\x02 \x01(\rR\x05floor\"\xbd\x01\n" +
@@ -10335,7 +10425,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"ends_round\x18\x8d\x01 \x01(\bR\tendsRound\x12 \n" +
 	"\vrating_pool\x18\xc8\x01 \x01(\tR\n" +
-	"ratingPool\"\xf0\r\n" +
+	"ratingPool\"\xb0\x0e\n" +
 	"\bSnapshot\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x15\n" +
 	"\x06now_ms\x18\x02 \x01(\x04R\x05nowMs\x12\x18\n" +
@@ -10379,7 +10469,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\bheadroom\x18\xf0\x01 \x01(\v2!.teahouse.coordinator.v1.HeadroomR\bheadroom\x12J\n" +
 	"\rbackend_turns\x18\xf1\x01 \x03(\v2$.teahouse.coordinator.v1.BackendTurnR\fbackendTurns\x12\x19\n" +
 	"\acarried\x18\xfa\x01 \x01(\x04R\acarried\x12H\n" +
-	"\fnodes_wanted\x18\xa2\x02 \x01(\v2$.teahouse.coordinator.v1.NodesWantedR\vnodesWantedJ\x04\b\x0f\x10\x10\"\xe5\x04\n" +
+	"\fnodes_wanted\x18\xa2\x02 \x01(\v2$.teahouse.coordinator.v1.NodesWantedR\vnodesWanted\x12>\n" +
+	"\bspending\x18\xb6\x02 \x03(\v2!.teahouse.coordinator.v1.SpendingR\bspendingJ\x04\b\x0f\x10\x10\"\xe5\x04\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12=\n" +
@@ -10589,7 +10680,7 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 101)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 102)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),       // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),           // 1: teahouse.coordinator.v1.Challenge.Stage
@@ -10636,111 +10727,112 @@ var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(*Arrange)(nil),                // 42: teahouse.coordinator.v1.Arrange
 	(*Arranged)(nil),               // 43: teahouse.coordinator.v1.Arranged
 	(*Tend)(nil),                   // 44: teahouse.coordinator.v1.Tend
-	(*NodesWanted)(nil),            // 45: teahouse.coordinator.v1.NodesWanted
-	(*Birth)(nil),                  // 46: teahouse.coordinator.v1.Birth
-	(*TookOver)(nil),               // 47: teahouse.coordinator.v1.TookOver
-	(*Place)(nil),                  // 48: teahouse.coordinator.v1.Place
-	(*Guest)(nil),                  // 49: teahouse.coordinator.v1.Guest
-	(*Resume)(nil),                 // 50: teahouse.coordinator.v1.Resume
-	(*Rename)(nil),                 // 51: teahouse.coordinator.v1.Rename
-	(*Maintenance)(nil),            // 52: teahouse.coordinator.v1.Maintenance
-	(*PlaceTogether)(nil),          // 53: teahouse.coordinator.v1.PlaceTogether
-	(*OpenTable)(nil),              // 54: teahouse.coordinator.v1.OpenTable
-	(*Order)(nil),                  // 55: teahouse.coordinator.v1.Order
-	(*Receipt)(nil),                // 56: teahouse.coordinator.v1.Receipt
-	(*RoomAct)(nil),                // 57: teahouse.coordinator.v1.RoomAct
-	(*SeatChoice)(nil),             // 58: teahouse.coordinator.v1.SeatChoice
-	(*RoomPlay)(nil),               // 59: teahouse.coordinator.v1.RoomPlay
-	(*Purse)(nil),                  // 60: teahouse.coordinator.v1.Purse
-	(*Revoke)(nil),                 // 61: teahouse.coordinator.v1.Revoke
-	(*Join)(nil),                   // 62: teahouse.coordinator.v1.Join
-	(*Cancel)(nil),                 // 63: teahouse.coordinator.v1.Cancel
-	(*Binding)(nil),                // 64: teahouse.coordinator.v1.Binding
-	(*Presence)(nil),               // 65: teahouse.coordinator.v1.Presence
-	(*Holder)(nil),                 // 66: teahouse.coordinator.v1.Holder
-	(*Queues)(nil),                 // 67: teahouse.coordinator.v1.Queues
-	(*Match)(nil),                  // 68: teahouse.coordinator.v1.Match
-	(*Created)(nil),                // 69: teahouse.coordinator.v1.Created
-	(*Ended)(nil),                  // 70: teahouse.coordinator.v1.Ended
-	(*Replace)(nil),                // 71: teahouse.coordinator.v1.Replace
-	(*Level)(nil),                  // 72: teahouse.coordinator.v1.Level
-	(*Replaced)(nil),               // 73: teahouse.coordinator.v1.Replaced
-	(*Settings)(nil),               // 74: teahouse.coordinator.v1.Settings
-	(*Declaration)(nil),            // 75: teahouse.coordinator.v1.Declaration
-	(*Queue)(nil),                  // 76: teahouse.coordinator.v1.Queue
-	(*Mode)(nil),                   // 77: teahouse.coordinator.v1.Mode
-	(*Snapshot)(nil),               // 78: teahouse.coordinator.v1.Snapshot
-	(*Room)(nil),                   // 79: teahouse.coordinator.v1.Room
-	(*RoomListing)(nil),            // 80: teahouse.coordinator.v1.RoomListing
-	(*RoomClaim)(nil),              // 81: teahouse.coordinator.v1.RoomClaim
-	(*RoomRemoval)(nil),            // 82: teahouse.coordinator.v1.RoomRemoval
-	(*RoomMember)(nil),             // 83: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),             // 84: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),                  // 85: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),            // 86: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),                // 87: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),                 // 88: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),                  // 89: teahouse.coordinator.v1.Table
-	(*Leaver)(nil),                 // 90: teahouse.coordinator.v1.Leaver
-	(*Player)(nil),                 // 91: teahouse.coordinator.v1.Player
-	(*Played)(nil),                 // 92: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                   // 93: teahouse.coordinator.v1.Pair
-	(*View)(nil),                   // 94: teahouse.coordinator.v1.View
-	(*Fetch)(nil),                  // 95: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),             // 96: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                    // 97: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),               // 98: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),               // 99: teahouse.coordinator.v1.KeptView
-	(*AbortedRound)(nil),           // 100: teahouse.coordinator.v1.AbortedRound
-	(*TransferStep_Begin)(nil),     // 101: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil),    // 102: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),        // 103: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),     // 104: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),     // 105: teahouse.link.v1.MatchClocks
-	(*linkpb.Member)(nil),          // 106: teahouse.link.v1.Member
-	(*linkpb.DrainedGateway)(nil),  // 107: teahouse.link.v1.DrainedGateway
-	(*linkpb.CreateTable)(nil),     // 108: teahouse.link.v1.CreateTable
-	(*linkpb.Attendance)(nil),      // 109: teahouse.link.v1.Attendance
-	(*linkpb.ChallengeFilter)(nil), // 110: teahouse.link.v1.ChallengeFilter
-	(*linkpb.Timers)(nil),          // 111: teahouse.link.v1.Timers
-	(*linkpb.Position)(nil),        // 112: teahouse.link.v1.Position
-	(*wirepb.RoundResult)(nil),     // 113: teahouse.v1.RoundResult
-	(*linkpb.Versions)(nil),        // 114: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),         // 115: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil),    // 116: teahouse.link.v1.RevokedReply
+	(*Spending)(nil),               // 45: teahouse.coordinator.v1.Spending
+	(*NodesWanted)(nil),            // 46: teahouse.coordinator.v1.NodesWanted
+	(*Birth)(nil),                  // 47: teahouse.coordinator.v1.Birth
+	(*TookOver)(nil),               // 48: teahouse.coordinator.v1.TookOver
+	(*Place)(nil),                  // 49: teahouse.coordinator.v1.Place
+	(*Guest)(nil),                  // 50: teahouse.coordinator.v1.Guest
+	(*Resume)(nil),                 // 51: teahouse.coordinator.v1.Resume
+	(*Rename)(nil),                 // 52: teahouse.coordinator.v1.Rename
+	(*Maintenance)(nil),            // 53: teahouse.coordinator.v1.Maintenance
+	(*PlaceTogether)(nil),          // 54: teahouse.coordinator.v1.PlaceTogether
+	(*OpenTable)(nil),              // 55: teahouse.coordinator.v1.OpenTable
+	(*Order)(nil),                  // 56: teahouse.coordinator.v1.Order
+	(*Receipt)(nil),                // 57: teahouse.coordinator.v1.Receipt
+	(*RoomAct)(nil),                // 58: teahouse.coordinator.v1.RoomAct
+	(*SeatChoice)(nil),             // 59: teahouse.coordinator.v1.SeatChoice
+	(*RoomPlay)(nil),               // 60: teahouse.coordinator.v1.RoomPlay
+	(*Purse)(nil),                  // 61: teahouse.coordinator.v1.Purse
+	(*Revoke)(nil),                 // 62: teahouse.coordinator.v1.Revoke
+	(*Join)(nil),                   // 63: teahouse.coordinator.v1.Join
+	(*Cancel)(nil),                 // 64: teahouse.coordinator.v1.Cancel
+	(*Binding)(nil),                // 65: teahouse.coordinator.v1.Binding
+	(*Presence)(nil),               // 66: teahouse.coordinator.v1.Presence
+	(*Holder)(nil),                 // 67: teahouse.coordinator.v1.Holder
+	(*Queues)(nil),                 // 68: teahouse.coordinator.v1.Queues
+	(*Match)(nil),                  // 69: teahouse.coordinator.v1.Match
+	(*Created)(nil),                // 70: teahouse.coordinator.v1.Created
+	(*Ended)(nil),                  // 71: teahouse.coordinator.v1.Ended
+	(*Replace)(nil),                // 72: teahouse.coordinator.v1.Replace
+	(*Level)(nil),                  // 73: teahouse.coordinator.v1.Level
+	(*Replaced)(nil),               // 74: teahouse.coordinator.v1.Replaced
+	(*Settings)(nil),               // 75: teahouse.coordinator.v1.Settings
+	(*Declaration)(nil),            // 76: teahouse.coordinator.v1.Declaration
+	(*Queue)(nil),                  // 77: teahouse.coordinator.v1.Queue
+	(*Mode)(nil),                   // 78: teahouse.coordinator.v1.Mode
+	(*Snapshot)(nil),               // 79: teahouse.coordinator.v1.Snapshot
+	(*Room)(nil),                   // 80: teahouse.coordinator.v1.Room
+	(*RoomListing)(nil),            // 81: teahouse.coordinator.v1.RoomListing
+	(*RoomClaim)(nil),              // 82: teahouse.coordinator.v1.RoomClaim
+	(*RoomRemoval)(nil),            // 83: teahouse.coordinator.v1.RoomRemoval
+	(*RoomMember)(nil),             // 84: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),             // 85: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),                  // 86: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),            // 87: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),                // 88: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),                 // 89: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),                  // 90: teahouse.coordinator.v1.Table
+	(*Leaver)(nil),                 // 91: teahouse.coordinator.v1.Leaver
+	(*Player)(nil),                 // 92: teahouse.coordinator.v1.Player
+	(*Played)(nil),                 // 93: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                   // 94: teahouse.coordinator.v1.Pair
+	(*View)(nil),                   // 95: teahouse.coordinator.v1.View
+	(*Fetch)(nil),                  // 96: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),             // 97: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                    // 98: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),               // 99: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),               // 100: teahouse.coordinator.v1.KeptView
+	(*AbortedRound)(nil),           // 101: teahouse.coordinator.v1.AbortedRound
+	(*TransferStep_Begin)(nil),     // 102: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil),    // 103: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),        // 104: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),     // 105: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),     // 106: teahouse.link.v1.MatchClocks
+	(*linkpb.Member)(nil),          // 107: teahouse.link.v1.Member
+	(*linkpb.DrainedGateway)(nil),  // 108: teahouse.link.v1.DrainedGateway
+	(*linkpb.CreateTable)(nil),     // 109: teahouse.link.v1.CreateTable
+	(*linkpb.Attendance)(nil),      // 110: teahouse.link.v1.Attendance
+	(*linkpb.ChallengeFilter)(nil), // 111: teahouse.link.v1.ChallengeFilter
+	(*linkpb.Timers)(nil),          // 112: teahouse.link.v1.Timers
+	(*linkpb.Position)(nil),        // 113: teahouse.link.v1.Position
+	(*wirepb.RoundResult)(nil),     // 114: teahouse.v1.RoundResult
+	(*linkpb.Versions)(nil),        // 115: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),         // 116: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil),    // 117: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
-	46,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
-	47,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
-	49,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
-	50,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
-	62,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
-	63,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
-	64,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
-	68,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
-	69,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
-	70,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
-	71,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
-	73,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
-	72,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
-	65,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
-	67,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
-	61,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	104, // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	47,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
+	48,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
+	50,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
+	51,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
+	63,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
+	64,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
+	65,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
+	69,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
+	70,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
+	71,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
+	72,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
+	74,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
+	73,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
+	66,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
+	68,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
+	62,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
+	105, // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
 	42,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
 	43,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
 	44,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
-	51,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
-	57,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
-	52,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	53,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
-	54,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
+	52,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
+	58,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
+	53,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	54,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
+	55,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
 	20,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
 	21,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
 	22,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
 	23,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	105, // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	106, // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
 	24,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
 	19,  // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
 	14,  // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
@@ -10751,124 +10843,126 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	18,  // 38: teahouse.coordinator.v1.Command.gateway_drain:type_name -> teahouse.coordinator.v1.GatewayDrain
 	9,   // 39: teahouse.coordinator.v1.Command.headroom:type_name -> teahouse.coordinator.v1.Headroom
 	8,   // 40: teahouse.coordinator.v1.Command.carry:type_name -> teahouse.coordinator.v1.Carry
-	45,  // 41: teahouse.coordinator.v1.Command.nodes_wanted:type_name -> teahouse.coordinator.v1.NodesWanted
-	6,   // 42: teahouse.coordinator.v1.Carried.settings:type_name -> teahouse.coordinator.v1.CarriedSettings
-	36,  // 43: teahouse.coordinator.v1.Carried.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	39,  // 44: teahouse.coordinator.v1.Carried.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	88,  // 45: teahouse.coordinator.v1.Carried.ticket:type_name -> teahouse.coordinator.v1.Ticket
-	7,   // 46: teahouse.coordinator.v1.Carried.penalty:type_name -> teahouse.coordinator.v1.Penalty
-	76,  // 47: teahouse.coordinator.v1.CarriedSettings.queues:type_name -> teahouse.coordinator.v1.Queue
-	52,  // 48: teahouse.coordinator.v1.CarriedSettings.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	106, // 49: teahouse.coordinator.v1.CarriedSettings.nodes:type_name -> teahouse.link.v1.Member
-	107, // 50: teahouse.coordinator.v1.CarriedSettings.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
-	5,   // 51: teahouse.coordinator.v1.Carry.records:type_name -> teahouse.coordinator.v1.Carried
-	32,  // 52: teahouse.coordinator.v1.Carry.players:type_name -> teahouse.coordinator.v1.ChallengeParty
-	10,  // 53: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
-	12,  // 54: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
-	11,  // 55: teahouse.coordinator.v1.Budget.accounts:type_name -> teahouse.coordinator.v1.Account
-	108, // 56: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
-	16,  // 57: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	109, // 58: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
-	108, // 59: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	101, // 60: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	102, // 61: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	25,  // 62: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	26,  // 63: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	29,  // 64: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	36,  // 65: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
-	0,   // 66: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
-	32,  // 67: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	110, // 68: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
-	1,   // 69: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
-	37,  // 70: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
-	59,  // 71: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	36,  // 72: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	36,  // 73: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
-	39,  // 74: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	38,  // 75: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
-	41,  // 76: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	106, // 77: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	74,  // 78: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	48,  // 79: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	48,  // 80: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	59,  // 81: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	60,  // 82: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	59,  // 83: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	60,  // 84: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	59,  // 85: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	59,  // 86: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	58,  // 87: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	60,  // 88: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	111, // 89: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	55,  // 90: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	66,  // 91: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	66,  // 92: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	66,  // 93: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	66,  // 94: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	76,  // 95: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	109, // 96: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
-	112, // 97: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
-	113, // 98: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
-	114, // 99: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	76,  // 100: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	75,  // 101: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	77,  // 102: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	111, // 103: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	74,  // 104: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	115, // 105: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	85,  // 106: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	91,  // 107: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	88,  // 108: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	89,  // 109: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	86,  // 110: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	84,  // 111: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	79,  // 112: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	52,  // 113: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	56,  // 114: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	28,  // 115: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	88,  // 116: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	105, // 117: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	27,  // 118: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	40,  // 119: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	9,   // 120: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
-	13,  // 121: teahouse.coordinator.v1.Snapshot.backend_turns:type_name -> teahouse.coordinator.v1.BackendTurn
-	45,  // 122: teahouse.coordinator.v1.Snapshot.nodes_wanted:type_name -> teahouse.coordinator.v1.NodesWanted
-	83,  // 123: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	59,  // 124: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	17,  // 125: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
-	80,  // 126: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
-	81,  // 127: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
-	87,  // 128: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 129: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	108, // 130: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	88,  // 131: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	59,  // 132: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	29,  // 133: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	15,  // 134: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	90,  // 135: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
-	48,  // 136: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	93,  // 137: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	92,  // 138: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	30,  // 139: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	100, // 140: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
-	82,  // 141: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
-	113, // 142: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
-	17,  // 143: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	115, // 144: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	85,  // 145: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	86,  // 146: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	105, // 147: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	94,  // 148: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	116, // 149: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	103, // 150: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	94,  // 151: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	112, // 152: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
-	25,  // 153: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	154, // [154:154] is the sub-list for method output_type
-	154, // [154:154] is the sub-list for method input_type
-	154, // [154:154] is the sub-list for extension type_name
-	154, // [154:154] is the sub-list for extension extendee
-	0,   // [0:154] is the sub-list for field type_name
+	46,  // 41: teahouse.coordinator.v1.Command.nodes_wanted:type_name -> teahouse.coordinator.v1.NodesWanted
+	45,  // 42: teahouse.coordinator.v1.Command.spending:type_name -> teahouse.coordinator.v1.Spending
+	6,   // 43: teahouse.coordinator.v1.Carried.settings:type_name -> teahouse.coordinator.v1.CarriedSettings
+	36,  // 44: teahouse.coordinator.v1.Carried.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	39,  // 45: teahouse.coordinator.v1.Carried.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	89,  // 46: teahouse.coordinator.v1.Carried.ticket:type_name -> teahouse.coordinator.v1.Ticket
+	7,   // 47: teahouse.coordinator.v1.Carried.penalty:type_name -> teahouse.coordinator.v1.Penalty
+	77,  // 48: teahouse.coordinator.v1.CarriedSettings.queues:type_name -> teahouse.coordinator.v1.Queue
+	53,  // 49: teahouse.coordinator.v1.CarriedSettings.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	107, // 50: teahouse.coordinator.v1.CarriedSettings.nodes:type_name -> teahouse.link.v1.Member
+	108, // 51: teahouse.coordinator.v1.CarriedSettings.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
+	5,   // 52: teahouse.coordinator.v1.Carry.records:type_name -> teahouse.coordinator.v1.Carried
+	32,  // 53: teahouse.coordinator.v1.Carry.players:type_name -> teahouse.coordinator.v1.ChallengeParty
+	10,  // 54: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
+	12,  // 55: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
+	11,  // 56: teahouse.coordinator.v1.Budget.accounts:type_name -> teahouse.coordinator.v1.Account
+	109, // 57: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	16,  // 58: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
+	110, // 59: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	109, // 60: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	102, // 61: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	103, // 62: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	25,  // 63: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	26,  // 64: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	29,  // 65: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	36,  // 66: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 67: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	32,  // 68: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	111, // 69: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
+	1,   // 70: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	37,  // 71: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	60,  // 72: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	36,  // 73: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	36,  // 74: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	39,  // 75: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	38,  // 76: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	41,  // 77: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	107, // 78: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	75,  // 79: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	49,  // 80: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	49,  // 81: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	60,  // 82: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	61,  // 83: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	60,  // 84: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	61,  // 85: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	60,  // 86: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	60,  // 87: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	59,  // 88: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	61,  // 89: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	112, // 90: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	56,  // 91: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	67,  // 92: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	67,  // 93: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	67,  // 94: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	67,  // 95: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	77,  // 96: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	110, // 97: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	113, // 98: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	114, // 99: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
+	115, // 100: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	77,  // 101: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	76,  // 102: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	78,  // 103: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	112, // 104: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	75,  // 105: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	116, // 106: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	86,  // 107: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	92,  // 108: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	89,  // 109: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	90,  // 110: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	87,  // 111: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	85,  // 112: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	80,  // 113: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	53,  // 114: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	57,  // 115: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	28,  // 116: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	89,  // 117: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	106, // 118: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	27,  // 119: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	40,  // 120: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	9,   // 121: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
+	13,  // 122: teahouse.coordinator.v1.Snapshot.backend_turns:type_name -> teahouse.coordinator.v1.BackendTurn
+	46,  // 123: teahouse.coordinator.v1.Snapshot.nodes_wanted:type_name -> teahouse.coordinator.v1.NodesWanted
+	45,  // 124: teahouse.coordinator.v1.Snapshot.spending:type_name -> teahouse.coordinator.v1.Spending
+	84,  // 125: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	60,  // 126: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	17,  // 127: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	81,  // 128: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
+	82,  // 129: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
+	88,  // 130: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 131: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	109, // 132: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	89,  // 133: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	60,  // 134: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	29,  // 135: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	15,  // 136: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	91,  // 137: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
+	49,  // 138: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	94,  // 139: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	93,  // 140: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	30,  // 141: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	101, // 142: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	83,  // 143: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
+	114, // 144: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
+	17,  // 145: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	116, // 146: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	86,  // 147: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	87,  // 148: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	106, // 149: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	95,  // 150: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	117, // 151: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	104, // 152: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	95,  // 153: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	113, // 154: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	25,  // 155: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	156, // [156:156] is the sub-list for method output_type
+	156, // [156:156] is the sub-list for method input_type
+	156, // [156:156] is the sub-list for extension type_name
+	156, // [156:156] is the sub-list for extension extendee
+	0,   // [0:156] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -10918,6 +11012,7 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*Command_Headroom)(nil),
 		(*Command_Carry)(nil),
 		(*Command_NodesWanted)(nil),
+		(*Command_Spending)(nil),
 	}
 	file_node_coordinator_coordpb_coordinator_proto_msgTypes[2].OneofWrappers = []any{
 		(*Carried_Settings)(nil),
@@ -10932,7 +11027,7 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*TransferStep_Finished)(nil),
 	}
 	file_node_coordinator_coordpb_coordinator_proto_msgTypes[41].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[54].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[55].OneofWrappers = []any{
 		(*RoomAct_Create)(nil),
 		(*RoomAct_Enter)(nil),
 		(*RoomAct_Leave)(nil),
@@ -10945,16 +11040,16 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Sit)(nil),
 		(*RoomAct_Publish)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[56].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[59].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[73].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[57].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[60].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[74].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   101,
+			NumMessages:   102,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

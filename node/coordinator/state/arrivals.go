@@ -184,7 +184,7 @@ func (s *State) sit(p *players.Player, e *Effects) game.Code {
 	ticket := &tickets.Ticket{Players: []game.PlayerID{p.ID}, Key: t.QueueKey(), Play: &coordpb.RoomPlay{Game: t.Spec().Game, Open: true}}
 	s.issue(ticket)
 	s.showRatings(ticket.Players, nil)
-	if s.tables.Unsettled(p.ID, t.Spec().Game, t.ID) != 0 {
+	if s.absentHolder(p.ID, t.Spec().Game, t.ID) != 0 {
 		s.live.Add(ticket) // see seatSettled
 	} else {
 		s.sendArrival(ticket, t, e)

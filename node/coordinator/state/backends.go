@@ -121,7 +121,7 @@ func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
 		}
 		people = append(people, id)
 	}
-	if err := s.refuseUnsettled(play, people); err != nil && !correspondence {
+	if err := s.refuseHeld(play, people); err != nil {
 		return err
 	}
 	switch {

@@ -16,30 +16,14 @@ import (
 // player for the same game keeps its place, but gets no table. A return to the same open table through a room or a backend does not
 // wait here, because that table knows when to read the inventory.
 
-// Plays reports whether a player has a live round of a game, from the pairing until the round can no longer change the player's
-// inventory.
-func (s *State) Plays(id game.PlayerID, name string) bool {
-	if s.tables.Unsettled(id, name, 0) != 0 {
-		return true
-	}
-	p := s.players.Get(id)
-	if p == nil {
-		return false
-	}
-	if t := s.tables.Get(p.Table); t != nil {
-		return t.Game == name
-	}
-	t := s.live.Get(p.Ticket)
-	return t != nil && t.Item() != 0 && s.gameOf(t.Key) == name
-}
-
-// unsettled reports whether a live ticket has a player that is unsettled in its game.
+// unsettled reports whether a live ticket has a player whose inventory in its game is held by a match, or by a table that the player
+// has left.
 func (s *State) unsettled(t *tickets.Ticket) bool {
-	if !s.tables.AnyUnsettled() {
+	if !s.tables.AnyUnsettled() && s.spending == nil {
 		return false
 	}
 	name := s.gameOf(t.Key)
-	return slices.ContainsFunc(t.Players, func(id game.PlayerID) bool { return s.tables.Unsettled(id, name, 0) != 0 })
+	return slices.ContainsFunc(t.Players, func(id game.PlayerID) bool { return s.absentHolder(id, name, 0) != 0 })
 }
 
 // pairable lists the waiting live tickets with a key that are not unsettled, oldest first. The list is valid until the tickets change.
@@ -49,16 +33,6 @@ func (s *State) pairable(key queueconfig.Key) []*tickets.Ticket {
 		return waiting
 	}
 	return slices.DeleteFunc(slices.Clone(waiting), s.unsettled)
-}
-
-// refuseUnsettled returns why a backend's order for a live table has to wait for one of its players, or nil.
-func (s *State) refuseUnsettled(play *coordpb.RoomPlay, people []game.PlayerID) error {
-	for _, id := range people {
-		if left := s.tables.Unsettled(id, play.GetGame(), game.TableID(play.GetOrder().GetTable())); left != 0 {
-			return game.Errorf(wirepb.Code_AT_TABLE, "player %d has left table %d, which may still change the player's inventory", uint64(id), uint64(left))
-		}
-	}
-	return nil
 }
 
 // trackLeavers updates a table's leavers from its shard's message, before the players are released. It returns the players that

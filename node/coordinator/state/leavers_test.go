@@ -256,7 +256,7 @@ func TestPlaysFromThePairingToTheSettlement(t *testing.T) {
 	c := newCasino(t, 3)
 	plays := func(when string, i int, want bool) {
 		t.Helper()
-		if got := c.Plays(c.all[i].Player, "mahjong"); got != want || c.Plays(c.all[i].Player, "gomoku") {
+		if got := c.InventoryHeld(c.all[i].Player, "mahjong"); got != want || c.InventoryHeld(c.all[i].Player, "gomoku") {
 			t.Errorf("%s: got %t, want %t, and only for that game", when, got, want)
 		}
 	}

@@ -76,7 +76,7 @@ func (s *State) matchAnswered(item *outbox.Item, c *coordpb.Created, e *Effects)
 	case item.Kind() == creation.Restore: // a failed restore must not keep other matches off the shard
 		s.strandMatch(m)
 		if c.GetPermanent() { // the match has finished meanwhile
-			s.closeMatch(m)
+			s.closeMatch(m, e)
 		}
 		return
 	case !c.GetPermanent():
@@ -90,7 +90,7 @@ func (s *State) matchAnswered(item *outbox.Item, c *coordpb.Created, e *Effects)
 			s.endMatchTicket(t, 0, wirepb.Code_QUEUE_CLOSED, e)
 		}
 	}
-	s.releaseFromMatch(m, m.Players())
+	s.releaseFromMatch(m, m.Players(), e)
 }
 
 // confirmMatch notifies the players of a match whose table its shard has confirmed.
@@ -136,24 +136,27 @@ func (s *State) matchEnded(m *matches.Match, released []uint64, e *Effects) {
 		}
 	}
 	if len(leavers) == len(m.Players()) {
-		s.closeMatch(m)
-	} else {
-		s.releaseFromMatch(m, leavers)
+		s.closeMatch(m, e)
+		return
 	}
+	if s.spends(s.gameOfMatch(m)) { // the open hand may still change their inventories
+		s.matches.AddLeavers(m, leavers)
+	}
+	s.releaseFromMatch(m, leavers, e)
 }
 
 // closeMatch frees all players of a match. A backend's match leaves a receipt, so the backend can read the result and retry its
 // request for as long as it could after a live table.
-func (s *State) closeMatch(m *matches.Match) {
+func (s *State) closeMatch(m *matches.Match, e *Effects) {
 	if m.Owner() != "" {
 		s.receipts.Expire(s.now)
 		s.receipts.Add(m.Receipt(s.now))
 	}
-	s.releaseFromMatch(m, m.Players())
+	s.releaseFromMatch(m, m.Players(), e)
 }
 
 // releaseFromMatch unbinds some of a match's players, and removes the match with the last one.
-func (s *State) releaseFromMatch(m *matches.Match, leavers []game.PlayerID) {
+func (s *State) releaseFromMatch(m *matches.Match, leavers []game.PlayerID, e *Effects) {
 	for _, id := range leavers {
 		s.matches.Release(m, id)
 		p := s.players.Get(id)
@@ -162,7 +165,11 @@ func (s *State) releaseFromMatch(m *matches.Match, leavers []game.PlayerID) {
 	}
 	if len(m.Players()) == 0 {
 		s.strandMatch(m)
+		held := slices.Concat(leavers, m.Leavers())
 		s.matches.Remove(m)
+		for _, id := range held {
+			s.seatSettled(id, e)
+		}
 	}
 	s.players.Evict()
 }
@@ -184,6 +191,11 @@ func (s *State) lockOut(id game.PlayerID, keepsMatches bool, e *Effects) {
 		s.endMatchTicket(s.matchTickets.Get(ticket), id, wirepb.Code_OK, e)
 	}
 	s.players.Evict()
+}
+
+// gameOfMatch returns the name of a match's game. The mode of a private match has that name.
+func (s *State) gameOfMatch(m *matches.Match) string {
+	return cmp.Or(s.config.Mode(m.Mode()).GetGame(), m.Mode().Mode)
 }
 
 // MatchTable returns the table of an open match; 0 = it waits for a restore.

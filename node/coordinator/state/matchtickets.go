@@ -200,6 +200,7 @@ func (s *State) planMatches(key queueconfig.Key, unixMs uint64) match.Plan {
 			eligible, seen[t.Players[0]] = append(eligible, t), true
 		}
 	}
+	eligible = s.withFreeInventories(eligible, s.gameOf(key))
 	settings := s.config.Matcher(key.ModeKey)
 	if key.Queue == queueconfig.Private || !s.env.Allows(versions.Challenges) {
 		return tickets.Plan(key, eligible, unixMs, settings)

@@ -80,7 +80,7 @@ func (s *State) Agenda() Agenda {
 	waiting, members := s.live.Waiting() > 0, s.topology.Members()
 	a := Agenda{
 		Waiting: waiting, Timed: waiting || s.rooms.Len() > 0 || s.players.AnyBarred(), MatchTickets: s.matchTickets.Len(),
-		Revision: Revision{s.matchTickets.Changes() + s.matches.Changes(), members, s.config.Settings(), s.maintenance},
+		Revision: Revision{s.matchTickets.Changes() + s.matches.Changes() + s.holdChanges, members, s.config.Settings(), s.maintenance},
 		Forfeits: s.forfeitChanges + s.tables.Changes() + members.GetNumber(), // with a new member list, a shard may have begun to retire
 	}
 	a.Stranded = s.tables.AnyStranded()

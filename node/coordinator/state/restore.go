@@ -1,7 +1,6 @@
 package state
 
 import (
-	"cmp"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -36,7 +35,7 @@ func (s *State) restoreMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 		for _, id := range m.Players() {
 			e.matchChanged(s.players.Get(id), &wirepb.MatchChanged{Kind: wirepb.MatchChanged_FINISHED, Id: r.Match})
 		}
-		s.closeMatch(m)
+		s.closeMatch(m, e)
 	}
 	return wirepb.Code_OK
 }
@@ -125,7 +124,7 @@ func (s *State) Stranded(id game.TableID) (out Stranded, ok bool) {
 	if m == nil || m.Table() != 0 {
 		return out, false
 	}
-	out = Stranded{Game: cmp.Or(s.config.Mode(m.Mode()).GetGame(), m.Mode().Mode), Queue: m.Mode().Queue, Key: m.Key()}
+	out = Stranded{Game: s.gameOfMatch(m), Queue: m.Mode().Queue, Key: m.Key()}
 	for _, player := range m.Players() {
 		out.Seats = append(out.Seats, &wirepb.SeatInfo{Player: uint64(player), Name: s.players.Get(player).Name})
 	}

@@ -43,7 +43,7 @@ func (s *State) Snapshot() io.WriterTo {
 	out := &coordpb.Snapshot{
 		Version: snapshotVersion, NowMs: s.now, Settings: s.config.Settings(), LastTicket: s.lastID, LastRevision: s.rooms.LastRevision(),
 		Maintenance: s.maintenance, MatchesFound: s.matchesFound, Carried: s.carried, NodesWanted: s.nodesWanted,
-		Receipts: s.receipts.All(), Transfers: s.transfers.Message(), Challenges: s.challenges.Message(),
+		Receipts: s.receipts.All(), Transfers: s.transfers.Message(), Challenges: s.challenges.Message(), Spending: s.spending,
 	}
 	s.topology.Save(out)
 	s.outboxes.Save(out)
@@ -94,7 +94,7 @@ func Restore(data []byte) (*State, error) {
 	}
 	s.players.Load(in)
 	s.now, s.lastID, s.maintenance, s.matchesFound = in.NowMs, in.LastTicket, in.Maintenance, in.MatchesFound
-	s.carried, s.nodesWanted = in.Carried, in.NodesWanted
+	s.carried, s.nodesWanted, s.spending = in.Carried, in.NodesWanted, in.Spending
 	if in.Settings != nil && !s.config.Adopt(in.Settings) {
 		return nil, errors.New("invalid settings")
 	}

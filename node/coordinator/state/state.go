@@ -49,9 +49,11 @@ type State struct {
 	matchesFound bool                 // a restored cluster has found all its saved correspondence matches and assigned them to their players
 	carried      uint64               // number of the records that a restored cluster has got back
 	nodesWanted  *coordpb.NodesWanted // nil = not decided yet; never modified
+	spending     []*coordpb.Spending  // the games whose hands have spent from inventories, by name; replaced, never modified
 
 	// These are in no snapshot, and decide nothing that is replicated.
 	forfeitChanges uint64 // rises whenever Forfeits may list more seats of matches
+	holdChanges    uint64 // rises whenever a live table may have let go of an inventory that a match waits for
 	waits          waits
 }
 
@@ -135,8 +137,12 @@ func (s *State) command(c *coordpb.Command, r *Result, e *Effects) {
 		r.Code = s.pair(c.Match.GetSeed(), e)
 	case *coordpb.Command_Created:
 		r.Code = s.answered(c.Created, e)
+		s.noteHoldChange()
 	case *coordpb.Command_Ended:
 		s.ended(c.Ended, e)
+		s.noteHoldChange()
+	case *coordpb.Command_Spending:
+		r.Code = s.noteSpending(c.Spending)
 
 	// Backends.
 	case *coordpb.Command_Place:

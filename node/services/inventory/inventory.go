@@ -3,9 +3,9 @@
 //
 // Every write names the version that it has read, so none overwrites a settlement. No transaction is open while the game's rules run.
 //
-// A player with a live round of the game can change nothing. A request reads the version, asks the coordinator, and then writes. The
-// coordinator knows a table before it reads an inventory, and that read changes the version. So either the table gets the request's
-// result, or the request starts over and is refused. No lock is stored, so none outlasts its table.
+// While a table holds an inventory, a write may only add to it. Any other one reads the version, asks the coordinator, and then writes.
+// The coordinator knows a table before it reads an inventory, and that read changes the version. So either the table gets the write's
+// result, or the write starts over and is refused. No lock is stored, so none outlasts its table.
 //
 // node/host wires the package.
 package inventory
@@ -74,7 +74,7 @@ type Config struct {
 	Level  func() uint32   // returns the cluster level
 	Pool   home.Pool
 	Logger *slog.Logger
-	// Playing asks the coordinator, and returns AT_TABLE if the player has a live round of the game.
+	// Playing asks the coordinator, and returns AT_TABLE if a table holds the player's inventory.
 	Playing func(context.Context, *linkpb.Inventory) error
 }
 
@@ -192,10 +192,12 @@ func (s *Service) change(ctx context.Context, player game.PlayerID, m *wirepb.In
 
 // attempt applies a request to the inventory that was read. Its error is INVENTORY_CHANGED if that one is out of date.
 func (s *Service) attempt(ctx context.Context, name string, v store.StoredInventory, id uint64, request []byte) ([]byte, error) {
-	if err := s.checkFree(ctx, v.Player, name); err != nil {
-		return nil, err
-	}
 	changed, err := s.askRules(name, v.JSON, request)
+	if err != nil || !s.passesHolder(name, v.JSON, changed) { // the holder's rewards may also make up for a rejection
+		if err := s.checkFree(ctx, v.Player, name); err != nil {
+			return nil, err
+		}
+	}
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_APP_REFUSED {
 		// A rejection ends the client's doubt, but the read may have missed an earlier attempt that was still committing.
 		return nil, cmp.Or(s.cfg.Store.ConfirmInventory(ctx, v), err)
@@ -209,7 +211,12 @@ func (s *Service) attempt(ctx context.Context, name string, v store.StoredInvent
 	return changed, err
 }
 
-// checkFree returns AT_TABLE while a player has a live round of a game.
+// passesHolder reports whether a write may go through while a table holds the inventory, because the settlement merges the two.
+func (s *Service) passesHolder(name string, before, after []byte) bool {
+	return versions.Holders.At(s.cfg.Level()) && Declared(s.cfg.Games[name]).OnlyAdds(before, after)
+}
+
+// checkFree returns AT_TABLE while a table holds a player's inventory in a game.
 func (s *Service) checkFree(ctx context.Context, player game.PlayerID, name string) error {
 	if !versions.CurrentInventories.At(s.cfg.Level()) {
 		return nil
@@ -223,7 +230,7 @@ func (s *Service) checkFree(ctx context.Context, player game.PlayerID, name stri
 	case err == nil:
 		return nil
 	case game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_AT_TABLE:
-		return game.Errorf(wirepb.Code_AT_TABLE, "the inventory is in use at a table; try again after the round")
+		return game.Errorf(wirepb.Code_AT_TABLE, "the inventory is in use at a table or in a match; try again after its end")
 	}
 	return game.Errorf(wirepb.Code_UNAVAILABLE, "the coordinator cannot say whether the inventory is in use; retry shortly")
 }
@@ -322,11 +329,19 @@ func (s *Service) Write(ctx context.Context, player game.PlayerID, name string, 
 	if version == "" {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "the version that was read is required")
 	}
-	v.JSON, err = Declared(s.cfg.Games[name]).AfterWrite(v.JSON, text)
+	changed, err := Declared(s.cfg.Games[name]).AfterWrite(v.JSON, text)
 	if err != nil {
 		return v, game.Errorf(wirepb.Code_BAD_REQUEST, "%v", err)
 	}
-	v.Version, v.Credit = version, true
+	if version != v.Version { // only a comparison with that version shows whether the write takes anything away
+		return v, store.ErrInventoryChanged
+	}
+	if versions.Holders.At(s.cfg.Level()) && !s.passesHolder(name, v.JSON, changed) {
+		if err := s.checkFree(ctx, player, name); err != nil {
+			return v, err
+		}
+	}
+	v.JSON, v.Credit = changed, true
 	v.Version, err = s.cfg.Store.WriteInventory(ctx, v)
 	return v, err
 }

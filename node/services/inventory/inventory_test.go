@@ -349,3 +349,41 @@ func TestShopIsClosedDuringALiveRound(t *testing.T) {
 		expect(t, s, "b", coin, `{"coins":101}`)
 	})
 }
+
+func TestOnlyAdditionsPassAHolder(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, store := start(t)
+		held := game.Errorf(wirepb.Code_AT_TABLE, "")
+		var answer error = held
+		s.cfg.Level = versions.Holders.Level
+		s.cfg.Playing = func(context.Context, *linkpb.Inventory) error { return answer }
+		write := func(text string, version int, want game.Code) {
+			t.Helper()
+			if _, err := s.Write(t.Context(), 1, "shop", []byte(text), fmt.Sprint(version)); game.CodeOf(err, wirepb.Code_OK) != want {
+				t.Errorf("writing %s: %v, want %v", text, err, want)
+			}
+		}
+		const fee = `{"add":{"coins":-1}}`
+		expect(t, s, "a", coin, `{"coins":6}`)
+		expect(t, s, "b", fee, "AT_TABLE")
+		expect(t, s, "c", `"no"`, "AT_TABLE")
+		write(`{"coins":106,"order":"1"}`, store.writes, wirepb.Code_OK)
+		write(`{"coins":105,"order":"2"}`, store.writes, wirepb.Code_AT_TABLE)
+
+		outdated := store.row // against it, the write would only add
+		outdated.JSON, outdated.Version = []byte(`{"coins":6}`), "old"
+		store.outdated = &outdated
+		write(`{"coins":7,"order":"2"}`, store.writes, wirepb.Code_INVENTORY_CHANGED)
+
+		answer = game.ErrOutcomeUnknown
+		write(`{"coins":206,"order":"2"}`, store.writes, wirepb.Code_OK)
+		write(`{"coins":1,"order":"3"}`, store.writes, wirepb.Code_UNAVAILABLE)
+		answer = nil
+		write(`{"coins":1,"order":"3"}`, store.writes, wirepb.Code_OK)
+		expect(t, s, "b", fee, `{"coins":0,"order":"3"}`)
+
+		answer, s.cfg.Level = held, versions.CurrentInventories.Level // nodes that do not merge may still settle hands
+		expect(t, s, "d", coin, "AT_TABLE")
+		write(`{"coins":0}`, store.writes, wirepb.Code_OK)
+	})
+}

@@ -3184,9 +3184,11 @@ func (x *Bot) GetMove() []byte {
 }
 
 type Settled struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
-	Ratings       []*wirepb.RatingChange `protobuf:"bytes,2,rep,name=ratings,proto3" json:"ratings,omitempty"` // level 15: by seat, after the last hand of a rated round; empty for a bot
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Hand    uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
+	Ratings []*wirepb.RatingChange `protobuf:"bytes,2,rep,name=ratings,proto3" json:"ratings,omitempty"` // level 15: by seat, after the last hand of a rated round; empty for a bot
+	// Level 18: the database has refused the hand with store.ErrOverdrawn. The table discards it and the later ones, and is voided.
+	Overdrawn     bool `protobuf:"varint,3,opt,name=overdrawn,proto3" json:"overdrawn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3233,6 +3235,13 @@ func (x *Settled) GetRatings() []*wirepb.RatingChange {
 		return x.Ratings
 	}
 	return nil
+}
+
+func (x *Settled) GetOverdrawn() bool {
+	if x != nil {
+		return x.Overdrawn
+	}
+	return false
 }
 
 // DelayEnd tells the players that the end of their round waits for the database. It has no effect unless that is so, and news to them.
@@ -6997,10 +7006,11 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x03Bot\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x16\n" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
-	"\x04move\x18\x03 \x01(\fR\x04move\"R\n" +
+	"\x04move\x18\x03 \x01(\fR\x04move\"p\n" +
 	"\aSettled\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x123\n" +
-	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\"\n" +
+	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\x12\x1c\n" +
+	"\toverdrawn\x18\x03 \x01(\bR\toverdrawn\"\n" +
 	"\n" +
 	"\bDelayEnd\"U\n" +
 	"\x05Freed\x12\x16\n" +

@@ -69,6 +69,7 @@ const (
 	MethodReadInventory  = "cluster.read-inventory"  // Inventory, to the coordinator's leader
 	MethodWriteInventory = "cluster.write-inventory" // Inventory, to the coordinator's leader
 	MethodPlaying        = "cluster.playing"         // Inventory, from a home node to the coordinator's leader; level 17
+	MethodSpending       = "cluster.spending"        // coordpb.Spending, from a shard's leader to the coordinator's; level 18
 
 	MethodPeek = "cluster.peek" // no payload, from the coordinator's leader to the leader of the shard of Request.table
 
@@ -160,6 +161,7 @@ var methods = []Method{
 	{Name: MethodFetch, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodWho, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodPlaying, Caller: peer.RoleNode, Target: ToCoordinator},
+	{Name: MethodSpending, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodPlayerMatches, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodReplicas, Caller: peer.RoleNode, Target: ToNode},
 	{Name: MethodNodeReport, Caller: peer.RoleNode, Target: ToNode},

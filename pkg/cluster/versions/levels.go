@@ -123,6 +123,8 @@ const (
 	Fairness Feature = 18
 	// TrueResults makes no player a quitter for missing moves, and lets a seat forfeit if the game fails at its deadline.
 	TrueResults Feature = Fairness
+	// Holders lets the matches of a game that spends hold their players' inventories, and merges a hand's change with other writes.
+	Holders Feature = Fairness
 )
 
 const (

@@ -136,7 +136,7 @@ func (s *ResultStore) settleAll(ctx context.Context, hands []*unsettled) {
 		switch {
 		case err == nil:
 			failures = 0
-		case !errors.Is(err, errVoid):
+		case !errors.Is(err, errVoid) && !errors.Is(err, store.ErrOverdrawn):
 			failures++
 		}
 		finish([]*unsettled{h}, err)

@@ -122,8 +122,6 @@ func creditedAmong(query *gorm.DB, players []int64) (credited []int64, err error
 	return credited, err
 }
 
-var errInventoryChanged = game.Errorf(wirepb.Code_INVENTORY_CHANGED, "the inventory no longer has this version; read it again")
-
 // WriteInventory stores v if the inventory still has v.Version, and returns the new version. Otherwise the error has the code
 // INVENTORY_CHANGED, or NOT_FOUND for a deleted account.
 func (s *InventoryStore) WriteInventory(ctx context.Context, v store.StoredInventory) (version string, err error) {
@@ -141,7 +139,7 @@ func (s *InventoryStore) WriteInventory(ctx context.Context, v store.StoredInven
 			return err
 		}
 		if s.versionOf(old) != v.Version {
-			return errInventoryChanged
+			return store.ErrInventoryChanged
 		}
 		row = old
 		row.Player, row.Game, row.Requests = int64(v.Player), v.Game, v.Requests
@@ -154,7 +152,7 @@ func (s *InventoryStore) WriteInventory(ctx context.Context, v store.StoredInven
 		}
 		inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
 		if inserted.Error == nil && inserted.RowsAffected == 0 { // a missing row cannot be locked
-			return errInventoryChanged
+			return store.ErrInventoryChanged
 		}
 		return inserted.Error
 	})
@@ -169,7 +167,7 @@ func (s *InventoryStore) ConfirmInventory(ctx context.Context, v store.StoredInv
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		row, err := s.lockInventory(tx, v.Player, v.Game)
 		if err == nil && s.versionOf(row) != v.Version {
-			return errInventoryChanged
+			return store.ErrInventoryChanged
 		}
 		return err
 	})
@@ -236,7 +234,7 @@ func (s *InventoryStore) SkippedChange(after time.Time) error {
 }
 
 // changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips in
-// part. It locks the rows in the order of their players, as every transaction does.
+// part. Its error may be store.ErrOverdrawn. It locks the rows in the order of their players, as every transaction does.
 func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who currentNames) error {
 	type key struct {
 		player int64
@@ -244,8 +242,8 @@ func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who 
 	}
 	type change struct {
 		key
-		hand store.HandKey
-		json []byte
+		hand *unsettled
+		seat int
 	}
 	var changes []change
 	var players []int64
@@ -253,7 +251,7 @@ func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who 
 	for _, h := range hands {
 		for seat, json := range h.InventoryChanges {
 			if player := int64(h.Players[seat]); len(json) > 0 && who.deleted[player] == "" {
-				changes = append(changes, change{key{player, h.Game}, h.Key, json})
+				changes = append(changes, change{key{player, h.Game}, h, seat})
 				players, games = append(players, player), append(games, h.Game)
 			}
 		}
@@ -271,13 +269,16 @@ func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who 
 	}
 	for _, c := range changes {
 		row, exists := stored[c.key]
-		data, misfit := s.declared(c.game).Apply(s.completed(row), c.json)
+		data, misfit := s.afterHand(row, &c.hand.HandResult, c.seat)
 		if !exists {
 			misfit = errors.New("the player has no inventory")
 		}
+		if errors.Is(misfit, game.ErrNotOwned) && !c.hand.Lost(c.seat) { // to refuse a loser's hand would be to undo the loss
+			return store.ErrOverdrawn
+		}
 		if misfit != nil {
 			s.cfg.Logger.Warn("skipped a hand's change to an inventory",
-				"game", c.game, "table", c.hand.Table.String(), "hand", c.hand.Hand, "player", uint64(c.player), "why", misfit)
+				"game", c.game, "table", c.hand.Key.Table.String(), "hand", c.hand.Key.Hand, "player", uint64(c.player), "why", misfit)
 			s.skipped.Store(&skippedChange{time.Now(), fmt.Errorf("game %s, player %d: %w", c.game, uint64(c.player), misfit)})
 		}
 		if exists {
@@ -287,6 +288,15 @@ func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who 
 	}
 	rows = sorted(changed, func(a, b inventory) int { return cmp.Or(cmp.Compare(a.Player, b.Player), cmp.Compare(a.Game, b.Game)) })
 	return upsertSized(tx, rows, func(row inventory) int { return len(row.Data) })
+}
+
+// afterHand returns a row's inventory with the change of a seat.
+func (s *InventoryStore) afterHand(row inventory, r *store.HandResult, seat int) (changed []byte, misfit error) {
+	declared, change := s.declared(r.Game), r.InventoryChanges[seat]
+	if r.InventoriesRead == nil {
+		return declared.Apply(s.completed(row), change)
+	}
+	return declared.Merge(s.completed(row), r.InventoriesRead[seat], change)
 }
 
 // lockInventory returns the zero value if there is no row.

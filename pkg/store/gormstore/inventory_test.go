@@ -1,6 +1,7 @@
 package gormstore_test
 
 import (
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -95,6 +96,35 @@ func testInventories(t *testing.T, dsn string) {
 		must(t, err)
 		if all, err := s.Inventories.InventoriesOf(ctx, 1); len(all) != 2 || all["Duel"] != "{}" || err != nil {
 			t.Errorf("two games: %q, %v", all, err)
+		}
+	})
+	t.Run("Overdrawn", func(t *testing.T) {
+		s := inventories{t, db}
+		const read, sold, rocket = `{"cards":[],"rockets":1}`, `{"cards":["paid"],"rockets":0}`, `{"add":{"rockets":-1},"set":{"cards":["prize"]}}`
+		s.seat(101, 102)
+		s.write(s.read(101), sold, wirepb.Code_OK)
+		s.write(s.read(102), `{"cards":["paid"],"rockets":1}`, wirepb.Code_OK)
+		hand := changing(101, 101, rocket, rocket)
+		hand.InventoriesRead = [][]byte{[]byte(read), []byte(read), nil, nil}
+		for _, c := range []struct{ scores, totals []int64 }{
+			{[]int64{3, 0, 0, 0}, nil}, {[]int64{1, 2, 0, 0}, nil}, {[]int64{0, 0, 0, 0}, nil}, {[]int64{0, 3, 0, 0}, []int64{9, 3, 0, 0}},
+		} {
+			hand.Scores, hand.RoundTotals = c.scores, c.totals
+			if err := s.Results.Settle(ctx, hand); !errors.Is(err, store.ErrOverdrawn) {
+				t.Errorf("scores %v, totals %v: %v", c.scores, c.totals, err)
+			}
+		}
+		must(t, s.Results.Rehearse(ctx, hand))
+		s.want(102, `{"cards":["paid"],"rockets":1}`)
+
+		hand.RoundTotals = nil // the first player has lost, which a sale must not undo
+		for range 2 {
+			must(t, s.Results.Settle(ctx, hand))
+		}
+		s.want(101, sold)
+		s.want(102, `{"cards":["prize","paid"],"rockets":0}`)
+		if err := s.Inventories.SkippedChange(time.Time{}); !errors.Is(err, game.ErrNotOwned) {
+			t.Errorf("the last skipped change: %v", err)
 		}
 	})
 	t.Run("Fill", func(t *testing.T) {

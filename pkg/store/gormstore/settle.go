@@ -92,6 +92,9 @@ func valid(r store.HandResult) error {
 	if n := len(r.InventoryChanges); n != 0 && n != len(r.Players) {
 		return fmt.Errorf("%d players, %d inventory changes", len(r.Players), n)
 	}
+	if r.InventoriesRead != nil && len(r.InventoriesRead) != len(r.Players) {
+		return fmt.Errorf("%d players, %d inventories", len(r.Players), len(r.InventoriesRead))
+	}
 	named := slices.Concat(r.Resigned, r.Forfeited, r.Defeated)
 	if slices.ContainsFunc(named, func(seat int) bool { return seat < 0 || seat >= len(r.Players) }) {
 		return fmt.Errorf("%d players, and the seats %v have quit or are defeated", len(r.Players), named)
@@ -117,7 +120,7 @@ func (s *ResultStore) Rehearse(ctx context.Context, r store.HandResult) error {
 	if valid(r) != nil { // the database is not to blame
 		return nil
 	}
-	r.Key.Cluster = "(rehearsal)"
+	r.Key.Cluster, r.InventoriesRead = "(rehearsal)", nil // the real hand may have spent what this one would
 	rollBack := errors.New("the rehearsal has succeeded")
 	write := s.settlementOf([]*unsettled{{HandResult: r}})
 	err := panics.Try(func() error {

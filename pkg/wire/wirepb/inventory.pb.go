@@ -185,13 +185,13 @@ const file_pkg_wire_wirepb_inventory_proto_rawDesc = "" +
 	"\x04json\x18\x02 \x01(\tR\x04json\x12'\n" +
 	"\x0fidempotency_key\x18\x03 \x01(\tR\x0eidempotencyKey\"$\n" +
 	"\x0eInventoryReply\x12\x12\n" +
-	"\x04json\x18\x01 \x01(\tR\x04json2\xc3\x04\n" +
+	"\x04json\x18\x01 \x01(\tR\x04json2\xdd\x04\n" +
 	"\vInventories\x12\xbe\x01\n" +
 	"\x03Get\x12\x1d.teahouse.v1.InventoryRequest\x1a\x1b.teahouse.v1.InventoryReply\"{\x88\xb5\x18\x01\x92\xb5\x18\rinventory.get\xa2\xb5\x18H\n" +
 	"\x03 %!\x12ANOT_FOUND if the game has no inventories; as for account.profile.\xaa\xb5\x18\x13\n" +
-	"\x11/api/v1/inventory\x90\x02\x01\x12\xf2\x02\n" +
-	"\x06Change\x12#.teahouse.v1.InventoryChangeRequest\x1a\x1b.teahouse.v1.InventoryReply\"\xa5\x02\x88\xb5\x18\x01\x92\xb5\x18\x10inventory.change\xa2\xb5\x18\xe7\x01\n" +
-	"\x05x* %!\x12\xdd\x01The request and the inventory have at most 4 KiB each. A burst of 10 calls, then 2 a second. NOT_FOUND if the game has no change function. AT_TABLE, without a payload, until the player's live round of the game is settled.\xaa\xb5\x18\x1a\x12\x18/api/v1/inventory/change\x90\x02\x02B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
+	"\x11/api/v1/inventory\x90\x02\x01\x12\x8c\x03\n" +
+	"\x06Change\x12#.teahouse.v1.InventoryChangeRequest\x1a\x1b.teahouse.v1.InventoryReply\"\xbf\x02\x88\xb5\x18\x01\x92\xb5\x18\x10inventory.change\xa2\xb5\x18\x81\x02\n" +
+	"\x05x* %!\x12\xf7\x01The request and the inventory have at most 4 KiB each. A burst of 10 calls, then 2 a second. NOT_FOUND if the game has no change function. AT_TABLE, without a payload, while a table or match holds the inventory, unless the request only adds to it.\xaa\xb5\x18\x1a\x12\x18/api/v1/inventory/change\x90\x02\x02B!Z\x1fteahouse/pkg/wire/wirepb;wirepbb\x06proto3"
 
 var (
 	file_pkg_wire_wirepb_inventory_proto_rawDescOnce sync.Once

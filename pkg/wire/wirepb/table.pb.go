@@ -1711,8 +1711,8 @@ type Progress struct {
 	// The ticket of a room's own table gets a Progress only with full or unsettled.
 	Full  bool   `protobuf:"varint,9,opt,name=full,proto3" json:"full,omitempty"`
 	Place uint32 `protobuf:"varint,10,opt,name=place,proto3" json:"place,omitempty"` // with full: the ticket's place in line, from 1
-	// A player of the ticket has left a table that may still change that player's inventory in this game. The ticket is not paired until
-	// those changes are stored, and the fields from 5 to 10 are not set.
+	// A correspondence match, or a table that a player of the ticket has left, holds that player's inventory in this game. The ticket is
+	// not paired until its changes are stored, and the fields from 5 to 10 are not set.
 	Unsettled     bool `protobuf:"varint,11,opt,name=unsettled,proto3" json:"unsettled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -22,9 +22,10 @@ const maxFormer = 8
 type Directory struct {
 	all records.Map[game.TableID, Match, *Match]
 
-	byTable    map[game.TableID]game.TableID // match ids by current table; a match without a table is in stranded
-	byFormer   map[game.TableID]game.TableID // match ids by earlier table, except the first, whose id is the match's
-	byKey      map[[16]byte][]game.TableID   // sorted match ids by the hash of their idempotency key
+	byTable    map[game.TableID]game.TableID    // match ids by current table; a match without a table is in stranded
+	byFormer   map[game.TableID]game.TableID    // match ids by earlier table, except the first, whose id is the match's
+	byKey      map[[16]byte][]game.TableID      // sorted match ids by the hash of their idempotency key
+	byLeaver   map[game.PlayerID][]game.TableID // sorted match ids by Match.Leavers
 	stranded   map[game.TableID]bool
 	forfeiting map[game.TableID]bool // matches with a seat that the leader must resign
 
@@ -39,7 +40,7 @@ type Directory struct {
 func NewDirectory() *Directory {
 	return &Directory{
 		byTable: make(map[game.TableID]game.TableID), byFormer: make(map[game.TableID]game.TableID), byKey: make(map[[16]byte][]game.TableID),
-		stranded: make(map[game.TableID]bool), forfeiting: make(map[game.TableID]bool),
+		byLeaver: make(map[game.PlayerID][]game.TableID), stranded: make(map[game.TableID]bool), forfeiting: make(map[game.TableID]bool),
 		onShard: make(map[game.GroupID]int), seated: make(map[queueconfig.ModeKey]int), origins: make(map[uint64]int),
 	}
 }
@@ -105,6 +106,9 @@ func (d *Directory) Add(in *coordpb.OpenMatch) *Match {
 		}
 	}
 	d.indexFormer(m)
+	for _, id := range m.Leavers() {
+		d.byLeaver[id] = records.With(d.byLeaver[id], m.id)
+	}
 	return m
 }
 
@@ -177,8 +181,25 @@ func (d *Directory) Release(m *Match, id game.PlayerID) {
 	}
 }
 
+// AddLeavers records that a match holds the inventories of players that it releases, until it is removed.
+func (d *Directory) AddLeavers(m *Match, leavers []game.PlayerID) {
+	for _, id := range leavers {
+		m.left = append(slices.Clip(m.left), uint64(id))
+		d.byLeaver[id] = records.With(d.byLeaver[id], m.id)
+	}
+}
+
+// LeftBy lists the matches that have a player among their leavers. The caller must not change the list.
+func (d *Directory) LeftBy(id game.PlayerID) []game.TableID { return d.byLeaver[id] }
+
 // Remove forgets a match that has neither players nor a table.
 func (d *Directory) Remove(m *Match) {
+	for _, id := range m.Leavers() {
+		d.byLeaver[id] = records.Without(d.byLeaver[id], m.id)
+		if d.byLeaver[id] == nil {
+			delete(d.byLeaver, id)
+		}
+	}
 	d.all.Delete(m.id)
 	delete(d.stranded, m.id)
 	d.forgetKey(m)

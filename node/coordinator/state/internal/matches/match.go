@@ -18,6 +18,7 @@ type Match struct {
 	kind   unique.Handle[kind]
 	seats  []seat   // players still bound to the match
 	former []uint64 // tables that the match was transferred from since its last restore, oldest first
+	left   []uint64 // released players whose inventories the match still holds; replaced, never modified
 	key    string
 	digest uint64
 	rated  uint64 // Unix ms at which the match's rated challenge was accepted; 0 = none recorded
@@ -41,7 +42,7 @@ type seat struct {
 func fromMessage(in *coordpb.OpenMatch) *Match {
 	m := &Match{
 		kind: unique.Make(kind{queueconfig.ModeKey{Queue: in.Queue, Mode: in.Mode}, in.Owner}),
-		id:   game.TableID(in.Id), key: in.Key, digest: in.Digest, former: in.Former, rated: in.RatedUnixMs,
+		id:   game.TableID(in.Id), key: in.Key, digest: in.Digest, former: in.Former, rated: in.RatedUnixMs, left: in.Leavers,
 	}
 	for _, s := range in.Seats {
 		m.seats = append(m.seats, seat{game.PlayerID(s.Player), s.Origin, s.Forfeit})
@@ -52,7 +53,7 @@ func fromMessage(in *coordpb.OpenMatch) *Match {
 func (m *Match) message() *coordpb.OpenMatch {
 	out := &coordpb.OpenMatch{
 		Id: uint64(m.id), Table: uint64(m.table), Queue: m.Mode().Queue, Mode: m.Mode().Mode, Owner: m.Owner(), Key: m.key, Digest: m.digest, Former: m.former,
-		RatedUnixMs: m.rated,
+		RatedUnixMs: m.rated, Leavers: m.left,
 	}
 	for _, s := range m.seats {
 		out.Seats = append(out.Seats, &coordpb.MatchSeat{Player: uint64(s.player), Origin: s.origin, Forfeit: s.forfeit})
@@ -78,6 +79,14 @@ func (m *Match) Key() string               { return m.key }
 func (m *Match) Players() (ids []game.PlayerID) {
 	for _, s := range m.seats {
 		ids = append(ids, s.player)
+	}
+	return ids
+}
+
+// Leavers returns a new list of the released players whose inventories the match still holds.
+func (m *Match) Leavers() (ids []game.PlayerID) {
+	for _, id := range m.left {
+		ids = append(ids, game.PlayerID(id))
 	}
 	return ids
 }
