@@ -18,6 +18,6 @@ test("while the servers are full, the place in line replaces the forecasts", () 
 });
 
 test("a wait for an earlier table replaces the forecasts", () => {
-  expect(bar(false, true)).toContain("Waiting for the results of a table that was left early.");
+  expect(bar(false, true)).toContain("Waiting for the results of another table or match of this game.");
   expect(bar(false, true)).not.toMatch(/usually|bots|seats filled/);
 });

@@ -3,7 +3,7 @@ export const en = {
   joining: "Waiting to join",
   crowded: "The server has not let you in yet. You keep your place.",
   full: "The servers are full. You are number {place} in line.",
-  unsettled: "Waiting for the results of a table that was left early.",
+  unsettled: "Waiting for the results of another table or match of this game.",
   usually: "usually about {time}",
   botsIn: "bots join in {time}",
   botsNow: "bots are joining",

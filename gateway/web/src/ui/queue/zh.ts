@@ -3,7 +3,7 @@ export const zh = {
   joining: "正在等待加入",
   crowded: "服务器尚未放行，你的排队位置会保留。",
   full: "服务器已满，你排在第 {place} 位。",
-  unsettled: "正在等待提前离开的那一桌结算。",
+  unsettled: "正在等待本游戏的另一桌或通信对局结算。",
   usually: "预计 {time}",
   botsIn: "{time}后机器人补位",
   botsNow: "机器人正在加入",

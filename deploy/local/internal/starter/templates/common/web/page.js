@@ -187,7 +187,7 @@ function showWait() {
   const { queueStage, capacityWait, inventoryWait } = client;
   let wait = queueStage ? waits[queueStage] : "";
   if (capacityWait) wait = `The servers are full. You are number ${capacityWait.place} in line.`;
-  if (inventoryWait) wait = "Waiting for the results of a table that was left early…";
+  if (inventoryWait) wait = "Waiting for the results of another table or match of this game…";
   if (wait || byId("status").textContent === shownWait) showStatus(wait); // the end of a wait clears no other status
   shownWait = wait;
   byId("busy").hidden = !wait;
