@@ -14514,7 +14514,7 @@ var GameClient = class {
 	get capacityWait() {
 		return capacityWaitOf(this.core.state);
 	}
-	/** Whether the ticket waits because one of its players has left a table that may still change that player's inventory. */
+	/** Whether the ticket waits because a match, or a table that one of its players has left, holds that player's inventory. */
 	get inventoryWait() {
 		return awaitsInventory(this.core.state);
 	}

@@ -171,7 +171,7 @@ export declare class GameClient<View = unknown, Move = unknown> {
     get queueStage(): QueueStage | undefined;
     /** Set while the ticket of a queue, room or rematch waits because the servers are full. `queueStage` is then "waiting". */
     get capacityWait(): CapacityWait | undefined;
-    /** Whether the ticket waits because one of its players has left a table that may still change that player's inventory. */
+    /** Whether the ticket waits because a match, or a table that one of its players has left, holds that player's inventory. */
     get inventoryWait(): boolean;
     /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
     get autoPlay(): boolean;

@@ -742,8 +742,8 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
      */
     place: number;
     /**
-     * A player of the ticket has left a table that may still change that player's inventory in this game. The ticket is not paired until
-     * those changes are stored, and the fields from 5 to 10 are not set.
+     * A correspondence match, or a table that a player of the ticket has left, holds that player's inventory in this game. The ticket is
+     * not paired until its changes are stored, and the fields from 5 to 10 are not set.
      *
      * @generated from field: bool unsettled = 11;
      */

@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-3dBCGrq_.js";
