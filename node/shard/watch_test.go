@@ -177,6 +177,37 @@ func TestTooManyShows(t *testing.T) {
 	})
 }
 
+// A node that leads again may have missed a takedown meanwhile, so it has none of its earlier messages.
+func TestChatEndsWithTheLeadership(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, 2, func(cfg *Config) {
+			cfg.Line = func(_ game.PlayerID, text string, _ wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
+				return &wirepb.ChatLine{Text: text}, nil
+			}
+			cfg.Name = func(_ game.PlayerID, then func(string)) { then("Ann") }
+		})
+		defer c.close()
+		c.lead(0)
+		c.create(createTable(1, "bench", slowly, 2, 7, 0, 0, 0), false)
+		c.want(c.call("table.cheer", tableID(1), 9, 1, &wirepb.TalkRequest{Text: "rude"}), wirepb.Code_OK)
+		c.want(c.call("table.talk", tableID(1), 7, 1, &wirepb.TalkRequest{Text: "rude"}), wirepb.Code_OK)
+		for _, want := range []int{1, 0} {
+			var watch linkpb.WatchAnswer
+			var talk wirepb.TalkReply
+			watchErr := proto.Unmarshal(c.call(link.MethodWatch, tableID(1), 0, 0, &linkpb.Watch{}).GetPayload(), &watch)
+			talkErr := proto.Unmarshal(c.call("table.talk", tableID(1), 7, 1, &wirepb.TalkRequest{}).GetPayload(), &talk)
+			if watchErr != nil || talkErr != nil || watch.Chat == nil {
+				t.Fatal(&watch, watchErr, talkErr)
+			}
+			if len(watch.Watched.Said) != want || len(watch.Chat.Numbers) != want || len(talk.Lines) != want {
+				t.Errorf("spectators get %v of %v, and the player %v; want %d each", watch.Watched.Said, watch.Chat.Numbers, talk.Lines, want)
+			}
+			c.lead(1)
+			c.lead(0)
+		}
+	})
+}
+
 // Spectator chat is delivered in the replies to gateways' long polls. Seated players can neither read it nor post to it.
 func TestCheer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -184,6 +184,46 @@ func TestMissedTakedownIsCaughtUp(t *testing.T) {
 	})
 }
 
+// Without the database, a node serves the lobby and the news from its memory, which must not have what a missed takedown has removed.
+func TestMissedTakedownStaysAwayInAnOutage(t *testing.T) {
+	simulate(t, 1, 1, 1, nil, func(w *world) {
+		ctx := w.t.Context()
+		all, leave := w.readers(2)
+		defer leave()
+		rude, polite := all[0], all[1]
+		say := func(r *reader, key uint64, text string) uint64 {
+			said := new(wirepb.SayReply)
+			w.must(r.Call(ctx, wirepb.MethodChatSay, 0, &wirepb.SayRequest{Text: text, Key: key}, said))
+			return said.Line.Number
+		}
+		say(rude, 1, "rude")
+		slip := say(polite, 1, "slip")
+		say(polite, 2, "polite")
+		typo, err := w.operator.Announce(ctx, &linkpb.Announcement{En: "typo"})
+		w.must(err)
+		news := new(wirepb.NewsReply)
+		w.must(polite.Call(ctx, wirepb.MethodNewsList, 0, new(wirepb.NewsRequest), news))
+
+		db, err := gormstore.Open(ctx, gormstore.Config{DSN: w.database()})
+		w.must(err)
+		defer db.Close()
+		w.must(db.Chat.WithdrawMessages(ctx, rude.Player()))
+		w.must(db.Chat.RemoveMessage(ctx, slip))
+		w.must(db.People.RemoveAnnouncement(ctx, typo))
+		time.Sleep(time.Millisecond)
+		say(rude, 2, "sorry")
+		time.Sleep(2100 * time.Millisecond) // the node's next read
+		w.kill(databaseHost)
+		w.must(polite.Call(ctx, wirepb.MethodNewsList, 0, new(wirepb.NewsRequest), news))
+		if len(news.News) != 0 {
+			w.t.Errorf("the news is %v", news.News)
+		}
+		lobby := new(wirepb.EnterChatReply)
+		w.must(polite.Call(ctx, wirepb.MethodChatEnter, 0, new(wirepb.EnterChatRequest), lobby))
+		w.wantTexts("the lobby", texts(lobby.Lines), "polite", "sorry")
+	})
+}
+
 // A node that is cut off from all others during a takedown does not show the message when it leads the table again.
 func TestTakedownOutlastsACut(t *testing.T) {
 	slow(t)
