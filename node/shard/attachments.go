@@ -10,6 +10,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -232,9 +233,12 @@ func (l *leadership) detach(list []watched, breaks uint64, extensions int) {
 			l.timers.Add(a.CreditEndMS, func() { l.detach([]watched{w}, breaks, 0) })
 			continue
 		}
-		l.seats.of(w.table, w.seat).detached = w.number
+		note := l.seats.of(w.table, w.seat)
+		note.detached = w.number
+		_, lost := note.lost(w.number)
+		failure := lost && note.left != w.number && l.s.cfg.allows(versions.TrueResults)
 		l.command(&tablepb.Command{Table: uint64(w.table), Body: &tablepb.Command_Detach{
-			Detach: &tablepb.Detach{Seat: uint32(w.seat), Attachment: w.number},
+			Detach: &tablepb.Detach{Seat: uint32(w.seat), Attachment: w.number, ServerFailure: failure},
 		}}, nil)
 	}
 }

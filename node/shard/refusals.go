@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"bytes"
 	"errors"
 	"maps"
 	"slices"
@@ -21,7 +22,7 @@ const (
 	// maxHangs is how many moves of a player may hang a Go game before the leader tries none of that player's at the table. Each hang
 	// uses a core until the node restarts.
 	maxHangs = 4
-	// examineEvery is the pause between two examinations of a table. A Go game's position is examined only once.
+	// examineEvery is the pause between two examinations of a table. A Go game's position is not examined again after a hang.
 	examineEvery = time.Second
 	// confirmAfter is the pause before a script that seems broken is examined again, in case its failure passes.
 	confirmAfter = 500 * time.Millisecond
@@ -34,6 +35,7 @@ const (
 // trouble is what the leader remembers of a table at which the game has failed on a player's move.
 type trouble struct {
 	costly map[uint64][]costlyMove // by player; at most maxHangs each
+	failed map[uint64][]byte       // each player's latest move that has failed without being costly
 
 	wanted uint64 // the position of a failure that has yet to be examined; 0 = none
 	busy   bool   // a goroutine takes care of wanted
@@ -42,7 +44,9 @@ type trouble struct {
 	base     uint64
 	began    time.Time
 	running  bool
+	hung     bool
 	found    finding
+	stuck    *tablepb.Move    // the prompt that it has found the game to fail on
 	sanction *tablepb.Command // voids or pauses the table, unless found is playable
 }
 
@@ -69,7 +73,7 @@ func (sc *scripts) troubleLocked(id game.TableID) *trouble {
 	if sc.troubles == nil {
 		sc.troubles = make(map[game.TableID]*trouble)
 	}
-	sc.troubles[id] = &trouble{costly: make(map[uint64][]costlyMove)}
+	sc.troubles[id] = &trouble{costly: make(map[uint64][]costlyMove), failed: make(map[uint64][]byte)}
 	return sc.troubles[id]
 }
 
@@ -131,7 +135,11 @@ func (sc *scripts) noteFailure(m scriptedMove, w work, err error) {
 	if script.Costly(err) && len(tr.costly[move.GetPlayer()]) < maxHangs {
 		tr.costly[move.GetPlayer()] = append(tr.costly[move.GetPlayer()], costlyMove{w.base, string(move.GetMove())})
 	}
-	examined := tr.base == w.base && w.task == nil
+	repeated := bytes.Equal(tr.failed[move.GetPlayer()], move.GetMove())
+	if !script.Costly(err) {
+		tr.failed[move.GetPlayer()] = move.GetMove()
+	}
+	examined := tr.base == w.base && w.task == nil && (tr.hung || repeated || script.Costly(err))
 	if examined || w.paused || sc.lanes == nil {
 		return
 	}
@@ -163,7 +171,7 @@ func (sc *scripts) nextInquiry(tr *trouble) (base uint64) {
 // inquire examines a table's position, and voids or pauses the table if its game is broken.
 func (sc *scripts) inquire(id game.TableID, tr *trouble, base uint64) {
 	e, found := sc.examine(id, base)
-	if found == broken && e.trial.Scripted {
+	if e.stops(found) && e.trial.Scripted {
 		pause := confirmAfter
 		if script.Costly(e.cause) {
 			pause = confirmCostlyAfter
@@ -173,18 +181,18 @@ func (sc *scripts) inquire(id game.TableID, tr *trouble, base uint64) {
 	}
 	current := sc.position(id) == base && sc.ctx.Err() == nil
 	var sanction *tablepb.Command
-	if found != playable && current {
+	if found == stuck || found != playable && current {
 		sanction = sc.sanction(id, e, found)
 	}
 	finish := func() {
 		sc.mu.Lock()
 		defer sc.mu.Unlock()
-		tr.running = false
+		tr.running, tr.hung = false, e != nil && e.costly
 		if sanction != nil {
-			tr.found, tr.sanction = found, sanction
+			tr.found, tr.stuck, tr.sanction = found, e.stuck, sanction
 		}
 	}
-	if found != broken || !current {
+	if !e.stops(found) || !current {
 		finish()
 		return
 	}
@@ -199,7 +207,10 @@ func (sc *scripts) examine(id game.TableID, base uint64) (*examination, finding)
 		return nil, playable
 	}
 	_, proven := sc.proven.Load(w.game)
-	e := &examination{trial: w.trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS, proven: proven}
+	sc.mu.Lock()
+	failed := maps.Clone(sc.troubleLocked(id).failed)
+	sc.mu.Unlock()
+	e := &examination{trial: w.trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS, proven: proven, failed: failed}
 	return e, e.run()
 }
 
@@ -214,8 +225,8 @@ func (sc *scripts) position(id game.TableID) uint64 {
 
 // sanction returns the command that stops a table whose game is broken. A match in which nothing is played yet has nothing to keep.
 func (sc *scripts) sanction(id game.TableID, e *examination, found finding) *tablepb.Command {
-	if e.trial.Match && found == broken {
-		return pausing(id, &tablepb.Pause{Failed: &tablepb.Move{Player: e.stuck.GetPlayer(), Prompt: e.stuck.GetPrompt()}})
+	if e.trial.Match && found != unproven {
+		return pausing(id, &tablepb.Pause{Failed: &tablepb.Move{Player: e.stuck.GetPlayer(), Prompt: e.stuck.GetPrompt(), Move: e.stuck.GetMove()}})
 	}
 	end := &tablepb.End{Reason: brokenReason}
 	if limit := table.Exceeded(e.cause); limit != "" {
@@ -227,11 +238,15 @@ func (sc *scripts) sanction(id game.TableID, e *examination, found finding) *tab
 	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_End{End: end}}
 }
 
-// insteadOf returns the command for a table's due deadline. It voids the table instead if its game is still unproven.
+// insteadOf returns the command for a table's due deadline. It stops the table instead if a player is still stuck, or if its game is
+// still unproven.
 func (sc *scripts) insteadOf(deadline *tablepb.Command, t *table.Table) *tablepb.Command {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
 	tr := sc.troubles[t.ID()]
+	if tr != nil && tr.found == stuck && t.Awaits(tr.stuck) {
+		return tr.sanction
+	}
 	if tr == nil || tr.found != unproven || tr.base != t.Position() {
 		return deadline
 	}
@@ -258,10 +273,10 @@ func (sc *scripts) stillBroken(id game.TableID, scripted bool) bool {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
 	tr.found, tr.base = playable, 0
-	if found == broken {
+	if e.stops(found) {
 		tr.found, tr.base = broken, e.trial.Base
 	}
-	return found == broken
+	return e.stops(found)
 }
 
 // GameFailure is a failure of a game at a table.

@@ -427,8 +427,8 @@ func TestGameWithoutAWorkingMoveBlamesNoPlayer(t *testing.T) {
 	})
 }
 
-// With free input, only a game that has never accepted a move can be told from a player who sends nothing but bad ones.
-func TestGameThatNeverWorkedIsVoidedAtTheDeadline(t *testing.T) {
+// Without a declared shape, only a script that has never accepted a move can be told from a player who sends nothing but bad ones.
+func TestGameThatFailsOnAllFreeInputIsVoidedAtTheDeadline(t *testing.T) {
 	for _, proven := range []bool{false, true} {
 		eachBrittle(t, nil, func(t *testing.T, b brittleTable) {
 			if proven {
@@ -438,12 +438,16 @@ func TestGameThatNeverWorkedIsVoidedAtTheDeadline(t *testing.T) {
 			b.failing.Store("move")
 			b.say(1, "pass", wirepb.Code_INTERNAL)
 			time.Sleep(30 * time.Second)
-			b.wantPaused(0)
+			if !proven {
+				b.wantPaused(0)
+			}
 			time.Sleep(30 * time.Second)
-			b.failing.Store("")
-			if proven {
+			switch {
+			case proven && b.kind == "script":
 				b.wantLoser(0)
-			} else {
+			case proven && b.match:
+				b.wantPaused(1)
+			default:
 				b.wantVoid()
 			}
 		})

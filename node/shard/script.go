@@ -311,6 +311,8 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, w work) (*tablepb.Outcome, e
 			sc.s.cfg.Logger.Warn("a scripted table's call failed", "table", id.String(), "error", err)
 		}
 		switch {
+		case r.Forfeits:
+			return &tablepb.Outcome{Base: w.base, Forfeits: true}, nil
 		case err == nil:
 			if bot := c.GetBot(); bot != nil {
 				bot.Move = r.Move

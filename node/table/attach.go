@@ -34,7 +34,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	sameEpoch := a.GetEpoch() <= s.epoch || a.GetReattaches()
 	reattaches := s.Attached && sameEpoch // a gateway attaches the same session again, as after a failover
 	t.cmd.out.reattached = reattaches
-	s.Attached, s.left = true, false
+	s.Attached, s.left, s.part.stranded = true, false, false
 	s.attachment++
 	if r := t.roster; r != nil {
 		r.state.Attachments++
@@ -91,6 +91,7 @@ func (t *Table) detach(d *tablepb.Detach) {
 		return
 	}
 	s.Attached, s.gateway, s.session = false, "", 0
+	s.part.stranded = t.policy.TrueResults && (d.GetServerFailure() || s.Displaced())
 	times := t.clock.endCredit(i, s)
 	if i == noSeat {
 		return

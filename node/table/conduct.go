@@ -8,35 +8,47 @@ import (
 	"teahouse/pkg/game/ending"
 )
 
-// With policy.OwnPlay, a player that does not play its round to the end is a quitter, whatever the scores say: they cannot show what
-// the missing moves would have cost. A missed move is forgiven if the player moves again. After a bot's move, which the player could
-// have made itself, it has the whole round for that. The rules may answer with what no move allows, so it then has only that hand.
+// With policy.OwnPlay, a quitter is a player who resigns, forfeits a hand, or leaves the round for good. A quitter is rated as last,
+// whatever the scores say. A missed move costs only what the rules make of it, and a server's failure makes no player a quitter.
 
-// conduct is what a seat's rating depends on besides the scores. It mirrors tablepb.Conduct, which describes the fields.
+// conduct is how a player has behaved besides moving. It mirrors tablepb.Conduct, which describes the fields.
 type conduct struct {
-	surplus          int32
-	missed           tablepb.Conduct_Missed
-	movedIn          uint32
-	lapsed, unplaced bool
-	place            uint32
+	movedIn                    uint32
+	silent, overdue, stranded  bool
+	lapsed, conceded, unplaced bool
+	place                      uint32
+	misses
 }
 
 func loadConduct(m *tablepb.Conduct) conduct {
-	return conduct{m.GetSurplus(), m.GetMissed(), m.GetMovedIn(), m.GetLapsed(), m.GetUnplaced(), m.GetPlace()}
+	return conduct{
+		movedIn: m.GetMovedIn(), silent: m.GetSilent(), overdue: m.GetOverdue(), stranded: m.GetStranded(), lapsed: m.GetLapsed(),
+		conceded: m.GetConceded(), unplaced: m.GetUnplaced(), place: m.GetPlace(), misses: misses{m.GetSurplus(), m.GetMissed()},
+	}
 }
 
 func (c conduct) message() *tablepb.Conduct {
 	if c == (conduct{}) {
 		return nil
 	}
-	return &tablepb.Conduct{Surplus: c.surplus, Missed: c.missed, MovedIn: c.movedIn, Lapsed: c.lapsed, Unplaced: c.unplaced, Place: c.place}
+	return &tablepb.Conduct{
+		MovedIn: c.movedIn, Silent: c.silent, Overdue: c.overdue, Stranded: c.stranded, Lapsed: c.lapsed,
+		Conceded: c.conceded, Unplaced: c.unplaced, Place: c.place, Surplus: c.surplus, Missed: c.missed,
+	}
 }
 
 // quitter reports whether the seat is rated as the worst last place.
 func (s *seat) quitter() bool { return s.Resigned != 0 || s.quitsOnTime() }
 
-// quitsOnTime reports whether missed moves have made the player a quitter.
+// quitsOnTime reports whether the player has quit without resigning.
 func (s *seat) quitsOnTime() bool { return s.part.forfeited || s.part.lapsed }
+
+func (s *seat) conceded() bool { return s.part.conceded }
+
+// cutOff reports whether a server's failure keeps the player from the table.
+func (rs *results) cutOff(s *seat) bool {
+	return rs.policy.TrueResults && (s.Displaced() || s.part.stranded)
+}
 
 // noteOwnMove is called for each move that a player makes in person, before the clock learns of it. phase is the serial of the game's phase.
 func (rs *results) noteOwnMove(s *seat, phase uint32) {
@@ -47,71 +59,50 @@ func (rs *results) noteOwnMove(s *seat, phase uint32) {
 	if rs.countsPrompt(s) {
 		s.part.moves.Own++
 	}
-	if rs.policy.OwnPlay {
-		s.part.surplus++
-		s.part.missed, s.part.movedIn = tablepb.Conduct_NOTHING, phase
+	if rs.policy.TrueResults {
+		s.part.silent, s.part.movedIn = false, phase
 	}
+	rs.countOwnMove(s, phase)
 }
 
-// noteTimeout is called after a timeout or auto-play has answered a seat's prompt.
-func (rs *results) noteTimeout(s *seat, h game.Hand) {
+// judgeConduct finds the quitters of a hand that has just ended with result. Call it before the hand is added to the totals.
+func (rs *results) judgeConduct(o *ending.Outcome, result game.Result) {
 	if !rs.policy.OwnPlay {
 		return
 	}
-	result, over := h.Result()
-	opaque := !rs.policy.WholeViews && !s.Auto // the Timeout of a game with its own payload format may be anything
-	switch {
-	case opaque && s.Prompt.Secret && !result.TimedOut: // the player has let a chance pass, such as a claim
-	case rs.policy.TimeoutDecides, result.TimedOut, opaque && over && !rs.policy.LegalTimeouts:
-		s.miss(tablepb.Conduct_BY_RULES)
-	default:
-		s.miss(tablepb.Conduct_BY_BOT)
-	}
-}
-
-// noteExpiry is called for each seat whose required prompt a phase ends. A seat that has moved in the phase has missed nothing,
-// because the rules may keep it active until the end.
-func (rs *results) noteExpiry(s *seat, phase uint32) {
-	if rs.policy.OwnPlay && s.part.movedIn != phase {
-		s.miss(tablepb.Conduct_BY_RULES)
-	}
-}
-
-func (s *seat) miss(answer tablepb.Conduct_Missed) {
-	if !s.Bot {
-		s.part.surplus--
-		s.part.missed = max(s.part.missed, answer)
-	}
-}
-
-// judgeConduct finds the quitters of a hand that has just ended. Call it before the hand is added to the totals.
-func (rs *results) judgeConduct(o *ending.Outcome, h game.Hand) {
-	if !rs.policy.OwnPlay {
-		return
-	}
-	result, _ := h.Result()
 	last := rs.hand >= rs.finalHand()
-	interrupted := o.Reason == game.ByResignation || o.Reason == game.ByDraw
 	var resigners []int // those whose resignation has ended the hand or the round
 	if last {
 		resigners = rs.enders(o, nil)
 	} else if o.Reason == game.ByResignation {
 		resigners = o.Seats
 	}
+	if rs.countsMisses() {
+		rs.judgeMisses(o, result, resigners)
+		return
+	}
+	unnamed := result.TimedOut && len(result.Out)+len(result.Forfeited) == 0 // noteLate has marked the seats
 	for i, s := range rs.seats {
 		c := &s.part.conduct
-		excused := interrupted && !s.Auto && !s.Gone() // the player had no chance to move again
-		if excused && c.missed != tablepb.Conduct_NOTHING {
-			c.missed, c.surplus = tablepb.Conduct_NOTHING, c.surplus+1
+		late := slices.Contains(result.Out, i) || slices.Contains(result.Forfeited, i) || unnamed && s.lostOnTime
+		forfeits := late && !s.Bot && !rs.cutOff(s)
+		absent := !s.Attached && !rs.policy.Sleeps && !rs.cutOff(s)
+		hasLeft := last && absent && c.silent && s.Finished == 0
+		if forfeits || slices.Contains(resigners, i) {
+			c.conceded, c.unplaced = true, c.unplaced || !rs.trails(i)
 		}
-		unfinished := c.missed == tablepb.Conduct_BY_RULES || slices.Contains(result.Out, i) && !s.Bot
-		absent := last && (c.missed != tablepb.Conduct_NOTHING || c.surplus < 0)
-		if unfinished || slices.Contains(resigners, i) {
-			c.unplaced = c.unplaced || !rs.trails(i)
+		if s.Resigned == 0 && (forfeits || hasLeft) {
+			c.lapsed = true
 		}
-		c.lapsed = c.lapsed || s.Resigned == 0 && (unfinished || absent)
-		c.movedIn = 0
 	}
+}
+
+// ratedLast reports whether a seat is rated as last, because its player has quit, or because a teammate's quitting has decided a hand.
+func (rs *results) ratedLast(i int) bool {
+	if rs.countsMisses() {
+		return rs.seats.sideHas(i, (*seat).quitter)
+	}
+	return rs.seats[i].quitter() || rs.seats.sideHas(i, (*seat).conceded)
 }
 
 // placesByTotals returns the places that the totals give if no resignation counts.
@@ -167,13 +158,16 @@ func (l seatList) sideHas(i int, is func(*seat) bool) bool {
 
 // placeForRatings sets the places by which the sides without a quitter are rated. Call it after judgeQuitters. A quitter's penalty must
 // lift no other seat, which may be its hidden partner or its owner's other account.
-func (rs *results) placeForRatings(o *ending.Outcome, h game.Hand) {
+func (rs *results) placeForRatings(o *ending.Outcome, result game.Result) {
 	if !rs.policy.OwnPlay || !slices.ContainsFunc(rs.seats, (*seat).quitter) {
 		return
 	}
 	places := rs.placesByTotals()
 	if o.Ranked {
-		places = rs.seats.sidePlaces(o.Places)
+		places = slices.Clone(o.Places)
+	}
+	if o.Ranked && (rs.countsMisses() || slices.ContainsFunc(rs.seats, (*seat).conceded)) {
+		places = rs.seats.sidePlaces(places)
 	}
 	var stayers []int
 	best, worst := len(places), 0
@@ -183,7 +177,6 @@ func (rs *results) placeForRatings(o *ending.Outcome, h game.Hand) {
 			best, worst = min(best, place), max(worst, place)
 		}
 	}
-	result, _ := h.Result()
 	unscored := len(result.Unscored) > 0 || o.Cut && o.Reason != game.ByDraw
 	wonTogether := best == worst && !unscored // if they are ahead of a quitter, the rules have made them its opponents
 	wins := rs.seats.countSides(stayers) == 1 && rs.seats.outlasts(stayers, len(rs.enders(o, result.Unscored)) > 0)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"teahouse/node/table/policy"
@@ -13,6 +14,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/rating"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/store"
 )
@@ -53,18 +55,18 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 		timers  *linkpb.Timers
 		hands   uint32
 		steps   string
-		want    string // the rating changes, and the seats that have quit by missing moves
+		want    string // the rating changes, and the seats that have quit without resigning; after a bar, those of level 17
 	}{
 		{"an early forfeit", fixture{scores: two, active: first}, chessClock, 2, "wait wait 0:end", lost},
 		{"a forfeit that the rules score", fixture{scores: three, active: first, fine: 6}, chessClock, 2, "0:end", "[-110 62 -110] [0]"},
 		{"a forfeit that the rules place", fixture{scores: two, active: first, afterHand: firstWins}, chessClock, 2, "0:end", lost},
-		{"a timeout function ends a hand", fixture{scores: two, active: first, timeout: true}, nil, 2, "wait wait 0:end", lost},
-		{"the same in a match", fixture{scores: two, active: first, timeout: true}, matchTimers, 2, "wait wait 0:end", lost},
-		{"a phase ends a hand", fixture{scores: two, active: first, hurry: true}, nil, 2, "wait wait 0:end", lost},
+		{"a timeout function ends a hand", fixture{scores: two, active: first, timeout: true}, nil, 2, "wait wait 0:end", won + "|" + lost},
+		{"the same in a match", fixture{scores: two, active: first, timeout: true}, matchTimers, 2, "wait wait 0:end", won + "|" + lost},
+		{"a phase ends a hand", fixture{scores: two, active: first, hurry: true}, nil, 2, "wait wait 0:end", won + "|" + lost},
 		{"the bot plays the last hand", fixture{scores: three, active: first}, nil, 2, "0:end 0:leave", "[-110 62 -110] [0]"},
-		{"the bot plays most hands", fixture{scores: two, active: first}, nil, 3, "wait wait wait wait 0:end", lost},
+		{"the bot plays most hands", fixture{scores: two, active: first}, nil, 3, "wait wait wait wait 0:end", won + "|" + lost},
 		{"nobody moves", fixture{scores: two}, chessClock, 1, "", "[-73 -73] [0 1]"},
-		{"a timeout makes the round unrated", fixture{scores: two, active: first, timeout: true, unrated: true}, nil, 1, "", lost},
+		{"a timeout makes the round unrated", fixture{scores: two, active: first, timeout: true, unrated: true}, nil, 1, "", "[0 0] []|" + lost},
 
 		{"a move makes the round unrated", fixture{scores: two, active: first, unrated: true}, nil, 1, "0:end", "[0 0] []"},
 		{"the bot makes one move", fixture{scores: two, active: first}, nil, 2, "wait wait 0:end", won},
@@ -72,6 +74,15 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 		{"a timeout function skips one move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 0:end", won},
 		{"the opponent resigns after a missed move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 1:resign", won},
 		{"a phase ends after a move", fixture{scores: two, active: first, hurry: true}, nil, 1, "0:pass", won},
+
+		{"no player answers", fixture{scores: three, hurry: true}, nil, 1, "", "[130 62 -110] []|[-110 -110 -110] [0 1 2]"},
+		{"a player leaves a phase", fixture{scores: two, active: first, hurry: true}, nil, 2, "0:leave", lost},
+		{"a player leaves after its last move", fixture{scores: two, active: first, pause: true}, nil, 2, "wait wait wait 0:end 0:leave", won},
+		{"a player leaves a finished seat", fixture{scores: three, active: firstTwo}, nil, 1, "0:finish 0:leave", "[130 62 -110] []|[-110 62 -110] [0]"},
+		{"a player is away from a match", fixture{scores: two, active: first, timeout: true}, matchTimers, 1, "0:leave", won + "|" + lost},
+		{"a gateway fails", fixture{scores: two, active: first}, nil, 2, "0:lose", won + "|" + lost},
+		{"a gateway's failure makes a seat forfeit", fixture{scores: two, active: first}, chessClock, 2, "0:end 0:lose", won + "|" + lost},
+		{"a player leaves after a gateway's failure", fixture{scores: two, active: first}, nil, 2, "0:lose 0:return 0:leave", lost},
 
 		{"the wolf wins", fixture{scores: wolf}, nil, 1, "0:end", "[-19 -19 -19 120] []"},
 		{"a villager resigns", fixture{scores: wolf, concedes: true}, nil, 1, "0:resign", "[-132 -19 -19 120] []"},
@@ -86,24 +97,29 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 
 		{"a team's early forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "wait wait 0:end", "[-132 -73 -73 -73] [0]"},
 		{"a team's last forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "0:end", "[-132 138 -73 138] [0]"},
-		{"auto-play beats the other team", fixture{scores: team, teams: pairs, active: firstTwo}, nil, 1, "0:resign 1:end", "[-132 -73 -73 -73] []"},
+		{"auto-play beats the other team", fixture{scores: team, teams: pairs, active: firstTwo}, nil, 1, "0:resign 1:end", "[-132 -73 138 -73] []|[-132 -73 -73 -73] []"},
+		{"a teammate leaves", fixture{scores: team, teams: pairs, active: first}, nil, 1, "0:leave", "[-132 -73 138 -73] [0]|[-132 -73 -73 -73] [0]"},
+		{"the bot plays a team's last move", fixture{scores: team, teams: pairs, active: first}, nil, 1, "", "[138 -73 138 -73] []|[-132 -73 -73 -73] [0]"},
 		{"auto-play loses to the other team", fixture{scores: team, teams: pairs, active: firstTwo}, nil, 1, "1:resign 0:end", "[138 -132 138 -73] []"},
 	} {
-		c.fixture.inBothForms(t, c.name, func(t *testing.T, f fixture) {
-			table++
-			r := f.open(t, versions.OwnPlay.Level(), newcomers(table, f, c.hands, c.timers))
-			r.play(c.steps)
-			hands, ended := r.finish()
-			forfeited := hands[len(hands)-1].Forfeited
-			if got := fmt.Sprint(l.changes(table, hands), forfeited); got != c.want {
-				t.Errorf("got %s, want %s", got, c.want)
-			}
-			for seat, result := range ended.SeatResults {
-				if result.Forfeited != slices.Contains(forfeited, seat) {
-					t.Errorf("the players are sent %v", ended.SeatResults)
+		wants := strings.Split(c.want, "|")
+		for level, want := range map[versions.Feature]string{versions.TrueResults: wants[0], versions.OwnPlay: wants[len(wants)-1]} {
+			c.fixture.inBothForms(t, fmt.Sprint(c.name, " at level ", level), func(t *testing.T, f fixture) {
+				table++
+				r := f.open(t, level.Level(), newcomers(table, f, c.hands, c.timers))
+				r.play(c.steps)
+				hands, ended := r.finish()
+				forfeited := hands[len(hands)-1].Forfeited
+				if got := fmt.Sprint(l.changes(table, hands), forfeited); got != want {
+					t.Errorf("got %s, want %s", got, want)
 				}
-			}
-		})
+				for seat, result := range ended.SeatResults {
+					if result.Forfeited != slices.Contains(forfeited, seat) {
+						t.Errorf("the players are sent %v", ended.SeatResults)
+					}
+				}
+			})
+		}
 	}
 }
 
@@ -158,11 +174,31 @@ func (d dropout) play(t *testing.T, table uint64, way string, hand uint32) rated
 	return ratedRound{fixture: d.fixture, hands: hands, last: hands[len(hands)-1], ended: ended}
 }
 
+// byStandings returns how far each rating is from a newcomer's if the places that the players were sent decide.
+func byStandings(before []rating.Rating, r ratedRound) (changes []int64) {
+	merits := slices.Clone(r.ended.Totals)
+	for seat, place := range r.ended.Places {
+		merits[seat] = -int64(place)
+	}
+	after := rating.TeamRound(before, merits, r.last.Teams)
+	if r.ended.UnratedReason == "idle" {
+		after = before
+	}
+	for _, own := range after {
+		changes = append(changes, own.Shown()-1000)
+	}
+	return changes
+}
+
 // Each generated game is played to its end, and then again for each way in which one seat can stop playing in each hand.
-func TestNotPlayingNeverPays(t *testing.T) {
+func TestQuittingNeverPaysAndStayingNeverCosts(t *testing.T) {
 	t.Parallel()
 	l, table, checked := newLedger(t), uint64(0), make(map[string]bool)
+	seeds := []uint64{172, 183, 197} // the rules give teammates different places
 	for seed := range uint64(25) {
+		seeds = append(seeds, seed)
+	}
+	for _, seed := range seeds {
 		d := randomDropout(rand.New(rand.NewPCG(seed, 17)))
 		table += 2
 		r := d.play(t, table, "", 0)
@@ -180,26 +216,38 @@ func TestNotPlayingNeverPays(t *testing.T) {
 					t.Errorf("%s: seed %d, %s in hand %d of %+v: seat %d gets %d, want at most %d", property, seed, way, hand, d, seat, got[seat], most)
 				}
 			}
-			botMoves := d.timers == nil && !d.noBot && !d.timeout && !d.hurry
-			if way == "stall" && botMoves && hand < d.length {
-				checked["a player who plays on is forgiven"] = true
-				if !slices.Equal(got, played) {
-					t.Errorf("seed %d: a missed move in hand %d changes the ratings from %v to %v", seed, hand, played, got)
+			autoPlays := way == "leave" && d.timers == chessClock
+			botMoves := !d.noBot && (d.timers == nil || autoPlays)
+			answered := botMoves || d.timeout || d.hurry // the rules have an answer to a missed move
+			connected := way == "stall" || way == "leave" && d.timers == matchTimers
+			standings := byStandings(before, r)
+			if connected && answered {
+				checked["a player who stays is rated by the standings"] = true
+				if !slices.Equal(got, standings) {
+					t.Errorf("seed %d, %s in hand %d of %+v: the ratings change by %v, and by the standings %v", seed, way, hand, d, got, standings)
 				}
 				continue
 			}
 			check("a quitter is no better than the last of all", d.seat, worstLastPlace(before, d.seat, nil)-1000)
 			for seat := range d.scores {
 				switch {
+				case seat == d.seat:
+				case way == "leave" && answered:
+					checked["the others are rated by the standings if no hand is given up"] = true
+					if got[seat] < standings[seat] {
+						t.Errorf("seed %d, hand %d of %+v: seat %d gets %d, and by the standings %d", seed, hand, d, seat, got[seat], standings[seat])
+					}
+				case r.sideOf(seat) == r.sideOf(d.seat) && way != "resign":
+					check("a forfeit loses for the side", seat, min(played[seat], worstLastPlace(before, seat, r.last.Teams)-1000))
 				case r.sideOf(seat) == r.sideOf(d.seat):
-					check("its side has lost", seat, min(played[seat], worstLastPlace(before, seat, r.last.Teams)-1000))
+					check("a teammate gains no more than by play or the standings", seat, max(played[seat], standings[seat]))
 				case d.concedes:
 					check("its hidden partners and their opponents gain nothing", seat, played[seat])
 				}
 			}
 		}
 	}
-	if len(checked) != 4 {
+	if len(checked) != 6 {
 		t.Errorf("the rounds miss a property: %v", checked)
 	}
 }
@@ -231,7 +279,7 @@ type tinyWith struct {
 
 func (g tinyWith) Traits() game.Traits { return g.traits }
 
-// A late discard can be the last of a hand of mahjong. The player who then plays on has not quit.
+// A late discard can be the last of a hand of mahjong. At a table of level 17, the player who then plays on has not quit.
 func TestLegalTimeoutThatEndsAHand(t *testing.T) {
 	mahjong, err := tablegame.New(tablegame.Config{})
 	if err != nil {

@@ -88,6 +88,7 @@ func (t *Table) playOn() bool {
 			clock.Shuffle(seats, t.record.seed, t.cmd.now+uint64(t.seats[seats[0]].Prompt.Serial))
 		}
 		t.clock.switchTo(seats[0], true, wirepb.AutoPlayChanged_AWAY) // the seat may not be on auto-play yet: a player can move without being attached
+		t.noteOverdue(seats[0])
 		t.answerByClock(seats[0])
 	case t.play.Hold() > 0:
 		t.clock.timerDue = 0

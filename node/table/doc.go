@@ -22,7 +22,8 @@
 //
 //   - It ends when it has a result, which is then scored and settled (written to the database). Every hand that ends passes
 //     through endHand in handend.go.
-//   - It is cut short if the table ends it before the rules do: after a resignation, a departure, an agreed draw or an abort.
+//   - It is cut short if the table ends it before the rules do: after a resignation, a departure, an agreed draw or an abort, or
+//     when the game fails at a seat's deadline (failure.go).
 //   - It is forfeited if it is cut short against the resigned seats, because at most one seat or team is left.
 //
 // A round (conclusion.go reports its conclusion and applies the End command):
@@ -38,7 +39,7 @@
 // A player:
 //
 //   - A player resigns to give up the round, which counts against the seat. Missed deadlines can also resign a player.
-//   - A player quits by resigning, or by forfeiting the last hand on time (quitters.go).
+//   - A player quits by resigning, by forfeiting a hand, or by leaving the round for good (conduct.go).
 //   - A seat is finished when the rules have no further part for it in the round.
 //   - A player departs from a finished seat or an open table. That is no resignation: the seat keeps its scores.
 //   - A player is expelled by the coordinator's Forfeit command, which causes a resignation, a departure or an abort.

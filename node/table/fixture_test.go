@@ -264,7 +264,7 @@ func (r fixtureRound) apply(c *tablepb.Command) bool {
 	return true
 }
 
-// act lets a seat's player resign, leave, return, offer a draw or make a move, and reports whether the table has accepted that.
+// act lets a seat's player resign, leave, lose its gateway, return, offer a draw or make a move, and reports whether the table has accepted that.
 func (r fixtureRound) act(seat int, what string) bool {
 	s := r.table.Message().Seats[seat]
 	switch what {
@@ -272,6 +272,8 @@ func (r fixtureRound) act(seat int, what string) bool {
 		return r.apply(from(s, &tablepb.Move{Resign: true}))
 	case "leave":
 		return r.apply(detachCommand(uint32(seat), s.Attachment))
+	case "lose":
+		return r.apply(&tablepb.Command{Body: &tablepb.Command_Detach{Detach: &tablepb.Detach{Seat: uint32(seat), Attachment: s.Attachment, ServerFailure: true}}})
 	case "return":
 		return r.apply(attachCommand(s.Player, 1, 0))
 	case "draw":

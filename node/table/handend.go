@@ -62,7 +62,7 @@ func (t *Table) endHand() {
 	if g, risky := t.game.(game.Risky); risky && t.cause.Seats != nil {
 		round.Penalty = int64(g.Risk(t.rules))
 	}
-	o, err := t.conclusion(round)
+	o, result, err := t.conclusion(round)
 	if errors.Is(err, script.ErrPending) {
 		t.clock.Stop()
 		return
@@ -86,7 +86,7 @@ func (t *Table) endHand() {
 	t.meter.limit("the summary", len(o.Result.Summary), budget.View)
 	t.clock.Stop()
 	t.resume()
-	t.noteEnding(&o)
+	t.noteEnding(&o, result)
 	t.offers.reset()
 	t.settleHand(&o)
 	t.next, t.clock.timerDue = o.Result.NextDealer, 0
@@ -95,13 +95,13 @@ func (t *Table) endHand() {
 		t.clock.arm(t.timing.GetIntermissionMs())
 		return
 	}
-	t.results.judgeQuitters(&o, t.ownHand())
-	t.results.placeForRatings(&o, t.ownHand())
+	t.results.judgeQuitters(&o, result)
+	t.results.placeForRatings(&o, result)
 	t.phase = tablepb.Phase_SETTLING
 }
 
 // noteEnding records what an ended hand contributes to the next hand, or to the round's conclusion.
-func (t *Table) noteEnding(o *ending.Outcome) {
+func (t *Table) noteEnding(o *ending.Outcome, result game.Result) {
 	if o.Conceded {
 		t.lastHand = t.hand
 	}
@@ -121,7 +121,10 @@ func (t *Table) noteEnding(o *ending.Outcome) {
 	if t.remember(o.Result) {
 		t.lastHand = t.hand
 	}
-	t.results.judgeConduct(o, t.ownHand())
+	t.results.judgeConduct(o, result)
+	for _, s := range t.seats {
+		s.part.movedIn, s.part.overdue = 0, false
+	}
 	t.results.unrated = t.results.unrated || o.Result.Unrated && !t.results.staysRated()
 	if t.hand >= t.finalHand() {
 		t.results.keepFinalView(t.play)

@@ -115,6 +115,9 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 		t.clock.broadcastAuto(i, false, wirepb.AutoPlayChanged_ANSWERED)
 	}
 	t.updatePrompts()
+	if t.policy.TrueResults && s.Prompt.Number == 0 { // another prompt in this phase needs another move
+		s.part.movedIn = 0
+	}
 	return nil
 }
 
@@ -143,6 +146,7 @@ func (t *Table) credit(i int, step game.Step) {
 		t.clock.Credit(i)
 	}
 	t.noteMoved(i)
+	t.noteOverdue()
 }
 
 // maxSwitches bounds a player's requests to switch auto-play or sitting out in one hand.

@@ -62,11 +62,13 @@ func (t *Table) resumeAfterMove(seat int) {
 // Retries reports whether a paused match waits for more than a running worker: it is Stuck, or has a Probe.
 func (t *Table) Retries() bool { return t.Stuck() || t.Probe() != nil }
 
-// Stuck reports whether a match was paused because no player could move, and still waits for the same prompt.
-func (t *Table) Stuck() bool {
-	failed := t.match.state.GetPause().GetFailed()
-	_, s, err := t.seatOf(failed.GetPlayer())
-	return err == nil && t.Position() != 0 && !t.Waiting() && !s.Gone() && s.Prompt.Number != 0 && s.Prompt.Number == failed.GetPrompt()
+// Stuck reports whether a match was paused because a player could not move, and still waits for the same prompt.
+func (t *Table) Stuck() bool { return t.Awaits(t.match.state.GetPause().GetFailed()) }
+
+// Awaits reports whether the table waits for the player and the prompt of a move, which may be nil.
+func (t *Table) Awaits(m *tablepb.Move) bool {
+	_, s, err := t.seatOf(m.GetPlayer())
+	return err == nil && t.Position() != 0 && !t.Waiting() && !s.Gone() && s.Prompt.Number != 0 && s.Prompt.Number == m.GetPrompt()
 }
 
 // Probe returns the task of the pending action or bot on which a paused match's script has failed, or nil.

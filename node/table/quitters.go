@@ -34,14 +34,13 @@ func (rs *results) unanswered(o *ending.Outcome) (seats []int) {
 
 // judgeQuitters is called after the round's last hand. It marks the players that have quit by a forfeit, and the sides that have
 // lost through a member's quitting. Both fall behind in the places, unless the rules have given those.
-func (rs *results) judgeQuitters(o *ending.Outcome, h game.Hand) {
+func (rs *results) judgeQuitters(o *ending.Outcome, result game.Result) {
 	if !rs.policy.JudgesQuitters || rs.roster != nil {
 		return
 	}
-	result, _ := h.Result()
 	round, places := rs.standing(), o.Places
 	for _, i := range result.Unscored {
-		if s := rs.seats[i]; !o.Ranked && !s.Bot && !s.Gone() {
+		if s := rs.seats[i]; !o.Ranked && !s.Bot && !s.Gone() && !rs.cutOff(s) {
 			s.part.forfeited = true
 			round.Seats[i].Resigned = rs.seats.resignations() + 1
 		}

@@ -124,8 +124,9 @@ func (t *Table) reportExitToHand(i int) {
 	if t.handOver() || !ok {
 		return
 	}
+	t.noteOverdue(i)
 	step, err := t.attempt(func() (game.Step, error) { return h.Resign(i) })
-	if err != nil && t.forgives() {
+	if err != nil && t.survives() { // the hand goes on as in a game without that function
 		return
 	}
 	t.meter.must(err, "resignation of seat %d", i)

@@ -257,7 +257,7 @@ func (rs *results) addQuitters(r *store.HandResult) {
 		}
 		defeated := s.part.defeated
 		if rs.policy.OwnPlay {
-			defeated, r.SidePlaces[i] = rs.seats.sideHas(i, (*seat).quitter), int(s.part.place)
+			defeated, r.SidePlaces[i] = rs.ratedLast(i), int(s.part.place)
 		} else if defeated {
 			r.SidePlaces[i] = len(rs.seats) + 1
 		}

@@ -87,7 +87,14 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 	}
 	task = h.Task(t.MatchID().String(), a, c.GetMove().GetMove())
 	task.OldLimits, task.KeepCutShort, task.Forgiving = !t.Budgeted(), t.policy.JudgesQuitters, true
+	task.Level17, task.MayForfeit = !t.policy.TrueResults, t.mayForfeit(a)
 	return task, t.revision(h)
+}
+
+// mayForfeit reports whether a seat forfeits if the script fails on an action.
+func (t *Table) mayForfeit(a script.Action) bool {
+	followsDeadline := a.Op == script.Timeout || a.Op == script.Expire || a.Op == script.Conclude
+	return followsDeadline && t.blames()
 }
 
 // playMove passes a seat's move to the hand.
@@ -117,6 +124,16 @@ func (t *Table) step() error {
 	}
 	h := t.scriptedHand()
 	a, _ := h.Pending()
+	if o := t.cmd.outcome; o.GetForfeits() {
+		if o.GetBase() != t.revision(h) || !t.mayForfeit(a) {
+			return errStale
+		}
+		t.cmd.out.changed, t.cmd.unconcluded = true, a.Op == script.Conclude
+		if !t.cmd.unconcluded {
+			t.forfeit()
+		}
+		return nil
+	}
 	late := h.Late(a)
 	step, err := t.install(h, a, 0)
 	if err != nil {
@@ -193,7 +210,7 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 func withoutState(c *tablepb.Command, scripted bool) *tablepb.Command {
 	out := &tablepb.Command{Table: c.GetTable(), Body: c.GetBody()}
 	if o := c.GetOutcome(); o != nil && scripted {
-		out.Outcome = &tablepb.Outcome{Base: o.GetBase(), Delta: o.GetDelta()}
+		out.Outcome = &tablepb.Outcome{Base: o.GetBase(), Delta: o.GetDelta(), Forfeits: o.GetForfeits()}
 	}
 	return out
 }

@@ -62,6 +62,8 @@ type command struct {
 	compact  []byte        // the move to record, if it is shorter than the one in the command
 	prompts  []game.Prompt // each seat's prompt after the game's last step
 	out      Output
+
+	unconcluded bool // the script has failed to conclude the hand, which ends without that
 }
 
 // Entry is a command with its place in the log.
@@ -84,7 +86,7 @@ type Output struct {
 	Answer Answer // set if a player has answered a required prompt at a live table
 	Void   string // if not empty, the command has voided the table: the reason, for the operator
 	Ended  string // set instead of Void if the table was voided for a reason other than a fault of the game
-	// Forgiven says how a Go game has failed in a call that the table has done without; see forgive.go.
+	// Forgiven says how a Go game has failed in a call that the table has done without; see failure.go.
 	Forgiven string
 
 	changed    bool // the command belongs in the record of the hand
@@ -336,7 +338,7 @@ func (t *Table) perform(e Entry, do func()) {
 // output returns the current command's output and resets the scratch state.
 func (cmd *command) output() Output {
 	out := cmd.out
-	cmd.out, cmd.noOutput, cmd.outcome, cmd.compact = Output{}, false, nil, nil
+	cmd.out, cmd.noOutput, cmd.outcome, cmd.compact, cmd.unconcluded = Output{}, false, nil, nil, false
 	return out
 }
 

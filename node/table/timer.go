@@ -75,6 +75,9 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 					return // the hand may be over
 				}
 				t.expire()
+				if t.policy.TrueResults && t.stopped() {
+					return
+				}
 			} else if !early && t.abortUnplayed(seats...) {
 				return
 			} else if !early && t.resignLate(seats, t.resignsLate) {
@@ -94,7 +97,10 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 func (t *Table) fireTimer() {
 	switch t.phase {
 	case tablepb.Phase_PLAYING:
-		step, err := t.play.Release()
+		step, err := t.proceed(t.play.Release)
+		if t.forfeitsAfter(err) {
+			return
+		}
 		t.meter.must(err, "release")
 		t.emitStep(step)
 		t.updatePrompts()
@@ -113,16 +119,20 @@ func (m *meter) must(err error, format string, args ...any) {
 
 // expire ends the game's phase. That counts as a move for each seat that still had to answer.
 func (t *Table) expire() {
+	t.notePhaseEnd()
 	for i, s := range t.seats {
 		if s.Prompt.Required() {
 			t.noteMoved(i)
-			t.results.noteExpiry(s, t.clock.Phase.Serial)
+			t.results.countExpiry(s, t.clock.Phase.Serial)
 		}
 	}
 	t.offers.outdate()
 	ended := t.clock.Phase.Serial
 	t.clock.Phase.Due = 0
-	step, err := t.play.(game.Phased).Expire()
+	step, err := t.proceed(t.play.(game.Phased).Expire)
+	if t.forfeitsAfter(err) {
+		return
+	}
 	t.meter.must(err, "end of a phase")
 	t.emitStep(step)
 	t.updatePrompts()
@@ -136,6 +146,7 @@ func (t *Table) timeOut(seats []int, early bool) {
 	if seats = slices.DeleteFunc(seats, t.leaveUnanswered); len(seats) == 0 {
 		return
 	}
+	t.noteOverdue(seats...)
 	clock.Shuffle(seats, t.record.seed, t.cmd.now)
 	if !early {
 		for _, i := range seats {
@@ -144,6 +155,9 @@ func (t *Table) timeOut(seats []int, early bool) {
 	}
 	if h, ok := t.play.(game.Forfeiter); ok && !early {
 		step, err := t.attempt(func() (game.Step, error) { return h.Timeouts(seats) })
+		if t.forfeitsAfter(err) {
+			return
+		}
 		forgiven := err != nil && t.forgives()
 		if !forgiven && !errors.Is(err, errors.ErrUnsupported) {
 			t.meter.must(err, "time-out of seats %v", seats)
@@ -176,6 +190,9 @@ func (t *Table) answerByClock(i int) {
 		answer = t.play.Auto
 	}
 	step, err := t.attempt(func() (game.Step, error) { return answer(i) })
+	if t.forfeitsAfter(err) {
+		return
+	}
 	if err != nil && t.forgives() {
 		if t.dismiss(i) {
 			return
@@ -195,7 +212,8 @@ func (t *Table) missed(i int, secret bool) {
 	}
 	t.meter.shares.payer = 0
 	t.results.countAutoMove(t.seats[i], t.play)
-	t.results.noteTimeout(t.seats[i], t.play)
+	t.results.countTimeout(t.seats[i], t.play)
+	t.seats[i].part.silent = t.policy.TrueResults && !t.seats[i].Bot
 	t.results.noteLate(t.play, i)
 	t.noteMoved(i)
 	if !secret {

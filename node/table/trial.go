@@ -235,8 +235,14 @@ type Awaited struct {
 	Listed []json.RawMessage
 	// Known has the hand's last accepted move, and the seat's own.
 	Known [][]byte
+	// Failed is the move for which a match has been paused, or nil.
+	Failed []byte
 
 	player, epoch, number, prompt uint64
+}
+
+func (s *seat) awaited(i int) Awaited {
+	return Awaited{Seat: i, player: uint64(s.player), epoch: s.epoch, number: s.number, prompt: s.Prompt.Number}
 }
 
 // Command returns the command with which the player would make a move.
@@ -256,8 +262,13 @@ func (tr *Trial) Awaited() (awaited []Awaited, full bool) {
 			if s.Bot || s.Gone() || !s.Prompt.Required() {
 				continue
 			}
-			listed, _ := listedMoves(t.opened, t.play.Prompt(i).Payload)
-			awaited = append(awaited, Awaited{i, listed, tr.lastMoves(i), uint64(s.player), s.epoch, s.number, s.Prompt.Number})
+			a := s.awaited(i)
+			a.Listed, _ = listedMoves(t.opened, t.play.Prompt(i).Payload)
+			a.Known = tr.lastMoves(i)
+			if failed := t.match.state.GetPause().GetFailed(); failed.GetPlayer() == a.player {
+				a.Failed = failed.GetMove()
+			}
+			awaited = append(awaited, a)
 		}
 		full = t.nearlyFull()
 	})
@@ -315,6 +326,58 @@ func (tr *Trial) Suggest(w Caller, s Awaited) (move []byte) {
 		})
 	}
 	return move
+}
+
+// repeatSteps is the most steps that Repeat plays.
+const repeatSteps = 64
+
+// Repeat deals the hand again on a copy, and lets the seats take turns at making one move, until the game rejects it or the hand ends.
+// It reports whether the game has accepted the move, and how it has failed.
+func (tr *Trial) Repeat(w Caller, move []byte, nowMS uint64) (accepted bool, err error) {
+	t, err := tr.copy()
+	if err != nil {
+		return false, err
+	}
+	t.clock.Stop()
+	t.hand, t.next = t.hand-1, t.dealer
+	if !t.guard(func() { t.deal([32]byte{}) }) {
+		return false, ErrNotCopied
+	}
+	for step := 0; step < repeatSteps && err == nil; step++ {
+		c := t.nextRepetition(step, move)
+		if c == nil {
+			break
+		}
+		if task, base := t.Task(c); task != nil {
+			task.AsTrial()
+			r, err := w.Run(task)
+			if err != nil {
+				return accepted, err
+			}
+			c.Outcome = &tablepb.Outcome{Base: base, Delta: r.Delta, State: r.State}
+		}
+		_, err = t.rehearse(c, nowMS)
+		accepted = accepted || err == nil && c.GetMove() != nil
+	}
+	return accepted, err
+}
+
+// nextRepetition returns the next command of Repeat, or nil.
+func (t *Table) nextRepetition(step int, move []byte) *tablepb.Command {
+	if t.Waiting() {
+		return &tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}}
+	}
+	for n := range t.seats {
+		i := (step + n) % len(t.seats)
+		switch s := t.seats[i]; {
+		case s.Prompt.Number == 0 || s.Gone():
+		case s.Bot:
+			return &tablepb.Command{Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(i), Prompt: s.Prompt.Number, Move: move}}}
+		default:
+			return s.awaited(i).Command(move)
+		}
+	}
+	return nil
 }
 
 // Recompute has the game compute the position again, which involves no player's input. replaced reports whether another release has

@@ -32,7 +32,8 @@ type Traits struct {
 	// NoTimeout means that Hand.Timeout is not a rule of the game: it only makes a bot's move or forfeits. A seat that misses its
 	// deadline in a correspondence match then resigns. On a chess clock it also resigns, or in a JSON game gets LateForfeit.
 	NoTimeout bool
-	// LegalTimeout means that Hand.Timeout only makes a move that the player could have made, so ratings treat it as a bot's move.
+	// LegalTimeout means that Hand.Timeout only makes a move that the player could have made, so a table of cluster level 17 rates it as a bot's move.
+	// Later tables ignore it.
 	LegalTimeout bool
 	// Reserve is each seat's time bank per hand, unless the queue sets one; nil = the node's default.
 	Reserve *time.Duration

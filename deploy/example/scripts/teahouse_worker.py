@@ -93,6 +93,8 @@ PUBLIC = cast(int, _Spectator(-1))
 
 S = TypeVar("S")
 M = TypeVar("M")
+Shape = type | Sequence[Any] | Mapping[str, Any]
+"""A type, a list with the shape of its items, or a dict with the shapes of its members."""
 
 _REQUESTS, _REPLIES = 3, 4  # file descriptors
 _MAX_DEPTH = 200
@@ -262,6 +264,9 @@ class Game(ABC, Generic[S, M]):
     options: Sequence[Option] = ()
     inventory: Inventory | None = None
     partial_moves: bool = False  # free input: moves may be incomplete, so move must validate
+    # The form of free input, such as {"bid": int, "cards": [str], "note?": str}. Its types are int,
+    # float, str, bool and object. The node refuses a move that neither has it nor is listed.
+    move_shape: Shape | None = None
 
     @abstractmethod
     def setup(self, table: Table) -> S:
@@ -512,10 +517,30 @@ def _description(game: Game[S, M], found: set[str]) -> str:
             **({"inventory": _declaration(inventory)} if inventory else {}),
             "check": True,
             **_present(settings),
+            **({} if game.move_shape is None else {"move_shape": _named(game.move_shape)}),
             **{key: True for key, value in of_round.items() if value is True},
             **{k: k in found for k in ("moves", "bot", "timeout", "resign", "validate")},
             "options": [_present(asdict(option)) for option in game.options],
         }
+    )
+
+
+_TYPE_NAMES = {int: "integer", float: "number", str: "string", bool: "boolean", object: "any"}
+
+
+def _named(shape: object) -> object:
+    """Return a shape with the worker protocol's names in place of types. The node checks the rest."""
+    if isinstance(shape, Mapping):
+        return {key: _named(member) for key, member in shape.items()}
+    if isinstance(shape, (list, tuple)):
+        return [_named(item) for item in shape]
+    if isinstance(shape, type) and shape in _TYPE_NAMES:
+        return _TYPE_NAMES[shape]
+    if isinstance(shape, str):
+        return shape
+    raise TypeError(
+        f'"move_shape" needs int, float, str, bool or object, not {shape!r};'
+        ' write a list as [int] and a dict as {"bid": int}'
     )
 
 

@@ -162,6 +162,12 @@ export interface Table<O extends Options = Options, I = Untyped> {
   noIncrement(): void;
 }
 
+/**
+ * The form of free input: the name of a type, an array with the shape of its items, or an object with the shapes of its members.
+ * A key that ends in a question mark may be absent, and other keys are refused. An example is `{ bid: "integer", "note?": "string" }`.
+ */
+export type Shape = "integer" | "number" | "string" | "boolean" | "any" | readonly [Shape] | { readonly [key: string]: Shape };
+
 /** The properties of a game that are not functions. */
 export interface Settings<O extends Options = Options, I = Untyped> {
   /** 1 to 32 letters, digits, hyphens and underscores. It also names the default queue. */
@@ -229,6 +235,8 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   moves?(state: S, seat: number): Awaitable<readonly M[]>;
   /** Declares free input: moves may be incomplete or empty, so move must validate what it gets. */
   partialMoves?: boolean;
+  /** Declares the form of free input. The node refuses a move that neither has it nor is listed, so move need not check types. */
+  moveShape?: Shape;
   /** Chooses a move from what its seat may know. Default: one of moves at random. */
   bot?(view: V, moves: M[], random: Random): Awaitable<M>;
   /** Acts for a seat that ran out of time or is on auto-play. Default: the bot's move; without a bot, or on a chess clock, the seat forfeits. */
@@ -298,7 +306,7 @@ const REQUIRED = ["setup", "active", "move", "view", "result"] as const;
 const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation", "openReplays"] as const;
 const SETTINGS = [
   "name", "title", "help", "minSeats", "maxSeats", "version", "scoring", "limitMs", "reserveMs", "incrementMs", "hands", "teams", "absence",
-  "untimedRooms", "hiddenClocks", "noSpectators", "botStrength",
+  "untimedRooms", "hiddenClocks", "noSpectators", "botStrength", "moveShape",
 ] as const;
 
 const isText = (value: unknown): boolean => typeof value === "string";
@@ -309,6 +317,7 @@ const SHAPES: Record<string, [string, (value: unknown) => boolean]> = {
   title: ["a string", isText], help: ["a string", isText], hands: ["a whole number", Number.isInteger],
   teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
   botStrength: ['"weak", "middle" or "strong"', (value) => value === "weak" || value === "middle" || value === "strong"],
+  moveShape: ['names of types, such as { bid: "integer" }', (value) => !notJSON(value)],
   openSeats: FLAG, drawOffers: FLAG, perfectInformation: FLAG, openReplays: FLAG,
 };
 const OPTION_KEYS = ["default", "label", "min", "max", "choices"];

@@ -6,7 +6,7 @@ import { refuse, unknownKeys } from "./mistakes";
 import { answer, description, type Game, type Options, type Untyped } from "./rules";
 
 export { PUBLIC, Reject } from "./rules";
-export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionValues, Outcome, Phase, Player, Prompt, Random, Settings, Table } from "./rules";
+export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionValues, Outcome, Phase, Player, Prompt, Random, Settings, Shape, Table } from "./rules";
 
 const [REQUESTS, REPLIES] = [3, 4]; // file descriptors
 

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"teahouse/node/shard/scriptpool"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/gamecase"
@@ -29,6 +30,7 @@ type player struct {
 	second      script.Worker // another process of the script
 	checked     int           // positions checked so far, in the way that a node checks a stored match
 	viewFinding error         // the first error from such a check
+	junkFinding string        // the warning of sendJunk
 }
 
 func newPlayer(g direct, second script.Worker, cfg Config) *player {
@@ -120,6 +122,9 @@ func (p *player) warn(print func(string)) bool {
 	warnings := p.Warnings()
 	if p.viewFinding != nil {
 		warnings = append(warnings, fmt.Sprintf("%v; views and turns must follow from the state alone, or nodes cannot check a correspondence match and may pause it", p.viewFinding))
+	}
+	if p.junkFinding != "" {
+		warnings = append(warnings, scriptpool.Printable(p.junkFinding))
 	}
 	for _, text := range warnings {
 		print(p.Game.Name() + ": warning: " + text)

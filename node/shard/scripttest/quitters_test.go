@@ -14,7 +14,7 @@ func TestEarlyForfeitIsRatedAsQuitting(t *testing.T) {
 	for language, start := range cardsGames {
 		t.Run(language, func(t *testing.T) {
 			g := start(t, "afterHand", func(game.Ending) {})
-			r := &round{T: t, g: g, shape: shape{mode: "pot", teams: true}, level: versions.OwnPlay.Level()}
+			r := &round{T: t, g: g, shape: shape{mode: "pot", teams: true}, level: versions.TrueResults.Level()}
 			r.create()
 			missed := false
 			for !r.table.Over() {

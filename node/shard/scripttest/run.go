@@ -95,6 +95,11 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		return fmt.Errorf("a second process of the script: %w", err)
 	}
 	defer second.Close()
+	quiet := &traced{Worker: second}
+	silent, err := script.New(quiet)
+	if err != nil {
+		return err
+	}
 	p := newPlayer(direct{g, ctx}, second, cfg)
 	p.inventories, err = inventories(g, cfg, print)
 	if err != nil {
@@ -112,6 +117,14 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		if err = p.playTable(s, report); err != nil {
 			p.warn(print)
 			return fmt.Errorf("%w\n%s", err, w.last())
+		}
+		if played > 1 {
+			continue
+		}
+		p.junkFinding, err = sendJunk(direct{silent, ctx}, s, cfg)
+		if err != nil {
+			p.warn(print)
+			return fmt.Errorf("%w\n%s", err, quiet.last())
 		}
 	}
 	if !g.Checks() {

@@ -131,9 +131,11 @@ type Behaviour struct {
 	JudgesQuitters bool
 	// WatchesQuitters means that a resignation has ended the round if play has not continued after it.
 	WatchesQuitters bool
-	// OwnPlay means that missed moves make a player a quitter unless it plays on, that a quitter's side is rated as last, and that no
-	// other seat gains from a quitter's penalty. Only a rated table has it.
+	// OwnPlay means that a player who forfeits any hand or leaves for good is a quitter, and that no other seat gains from a quitter's
+	// penalty. Only a rated table has it.
 	OwnPlay bool
+	// TrueResults means that missed moves make no player a quitter, and that a seat forfeits if the game fails at its deadline.
+	TrueResults bool
 	// BindingChanges means that hands change inventories, and that no player can void a hand once it has a move. A live table also
 	// reports that a player who leaves early is unsettled.
 	BindingChanges bool
@@ -180,6 +182,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.LegalTimeouts = r.OwnPlay && (traits.NoTimeout || traits.LegalTimeout)
 		b.WatchesQuitters, b.RecordsReattach = r.Leavers, r.Leavers
 		b.OwnPlay = r.OwnPlay && !b.Unrated && r.Open == nil
+		b.TrueResults = r.TrueResults
 		b.Shares, b.StrictMoves = r.Shares, r.Shares // both begin at level 17
 		b.BindingChanges = r.Leavers && r.Inventories.GetChanges()
 		b.SkipsUnread = r.Leavers && r.Inventories != nil && r.Open != nil

@@ -53,6 +53,7 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 	r.Endings, r.TracksPresence, r.FairResults, r.JudgesQuitters, r.Leavers = true, true, true, true, true // tables of earlier releases lack these
 	r.TellsUnwatched = versions.PrivateTables.At(level)
 	r.OwnPlay = versions.OwnPlay.At(level)
+	r.TrueResults = versions.TrueResults.At(level)
 	r.PrivateReplays = versions.PrivateReplays.At(level) && !declared.OpenReplays
 	r.Shares = versions.Shares.At(level)
 	if r.Inventories != nil {

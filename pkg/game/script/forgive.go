@@ -5,16 +5,16 @@ import (
 	"encoding/json"
 	"errors"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/internal/turns"
 )
 
-// A player can cause a timeout, a resignation or a bot's reply at will, so at a table a failure of those calls must not void the
-// round. A Forgiving task goes on without them, as long as the script can still compute the position.
+// At a table, a task replaces a failed bot by a listed move and skips a failed reaction to a resignation, because neither needs to cost
+// a seat the hand. It reports any other failure for which a seat is to blame as Result.Forfeits. All that holds only as long as the
+// script can still compute the position.
 
 const (
-	// maxStandIns is how many listed moves a task tries in place of a failed timeout or bot.
+	// maxStandIns is how many listed moves a task tries in place of a failed bot.
 	maxStandIns = 64
 	// maxLostWorkers is how many of those may cost a worker.
 	maxLostWorkers = 3
@@ -73,12 +73,7 @@ func (r *run) forgives(err error) bool {
 	return err == nil
 }
 
-// forgivesEnding is forgives for the conclusion of a hand, which must have been ended by a player who has given up.
-func (r *run) forgivesEnding(e game.Ending, err error) bool {
-	return (e.Reason == game.ByResignation || e.Reason == game.ByDeparture) && r.forgives(err)
-}
-
-// standIn makes a listed move in place of a timeout or a bot that has failed with cause. It returns cause if no listed move works,
+// standIn makes a listed move in place of a call that has failed with cause. It returns cause if no listed move works,
 // and turns.ErrForfeit if there is no list.
 func (r *run) standIn(cause error) (turns.Frame, []byte, error) {
 	_, large := errors.AsType[*budget.Exceeded](cause)
@@ -102,17 +97,6 @@ func (r *run) standIn(cause error) (turns.Frame, []byte, error) {
 		}
 	}
 	return turns.Frame{}, nil, cause
-}
-
-// withStandIn returns a timeout that calls standIn after a failure.
-func (r *run) withStandIn(timeout turns.Call) turns.Call {
-	return func(at *turns.Frame, seat int) (turns.Frame, error) {
-		f, err := timeout(at, seat)
-		if r.forgives(err) {
-			f, _, err = r.standIn(err)
-		}
-		return f, err
-	}
 }
 
 // resign returns the frame after the script's reaction to a resignation, which is at if the reaction fails and is forgiven.

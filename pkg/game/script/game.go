@@ -69,7 +69,10 @@ func build(d Description) (g *Game, err error) {
 	case d.IncrementMS < 0 || d.IncrementMS > day:
 		return nil, fmt.Errorf("script: increment_ms is %d, want 0 to %d", d.IncrementMS, day)
 	}
-	d.Warnings, d.Checks = nil, false
+	if err := validateMoveShape(d.MoveShape); err != nil {
+		return nil, fmt.Errorf("script: move_shape: %w", err)
+	}
+	d.Warnings, d.Checks, d.MoveShape = nil, false, nil
 	d.Protocol = min(d.Protocol, inventoryProtocol) // a replica of release 0.8.0 must be able to decode the description
 	type none = struct{}
 	def := typed.Game[none, none, none]{

@@ -77,6 +77,9 @@ type Description struct {
 	BotStrength string `json:"bot_strength,omitempty"`
 	// OpenReplays is as in game.Policy. A table stores it like BotStrength, because release 0.9.0 would drop the key.
 	OpenReplays bool `json:"open_replays,omitempty"`
+	// MoveShape is the form of free input; nil = any JSON. A table does not store it: like the type of a Go game's move, the shape of the
+	// running release applies.
+	MoveShape Shape `json:"move_shape,omitempty"`
 
 	Declaration
 	// Warnings are likely mistakes in the script, for its author. A table does not keep them.

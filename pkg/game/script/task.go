@@ -37,6 +37,10 @@ type Task struct {
 	KeepCutShort bool
 	// Forgiving is set by a table, and not by the tools that are to find a script's bugs. See forgive.go.
 	Forgiving bool
+	// MayForfeit means that a seat is to blame if the script fails. It needs Forgiving.
+	MayForfeit bool
+	// Level17 marks a table that was created below cluster level 18. See level17.go.
+	Level17 bool
 
 	description *Description
 	referee     turns.Referee
@@ -61,6 +65,7 @@ type Result struct {
 
 	Load      int  // the position's budget.Load; 0 once the hand is over
 	Concludes bool // the hand is over, and its conclusion needs another task
+	Forfeits  bool // the script has failed with Task.MayForfeit set; the other fields are empty
 }
 
 // Task returns the work for an action. move is the player's move if a.Op is Move. If it is Bot, the task chooses a move and makes it.
@@ -106,6 +111,14 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	result, err := r.compute()
+	if t.MayForfeit && r.forgives(err) {
+		return Result{Forfeits: true}, nil
+	}
+	return result, err
+}
+
+func (r *run) compute() (Result, error) {
 	if r.request.Op == Conclude {
 		return r.answerEnding()
 	}
@@ -114,24 +127,24 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 		return Result{}, err
 	}
 	f.NoIncrement = f.NoIncrement && move != nil
-	if !t.KeepRelease {
+	if !r.KeepRelease {
 		f.Release = 0
 	}
 	if err := r.conclude(&f); err != nil {
 		return Result{}, err
 	}
-	f.CutShort = f.CutShort && t.KeepCutShort
-	if t.OldLimits {
+	f.CutShort = f.CutShort && r.KeepCutShort
+	if r.OldLimits {
 		err = fits(r.request.State, &f, typed.MaxView)
 	}
-	if err == nil && (t.OldLimits || t.referee.Lineup.Players == nil) {
+	if err == nil && (r.OldLimits || r.referee.Lineup.Players == nil) {
 		err = downgrade(&f)
 	}
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w below cluster level 11", ErrFailed, err)
 	}
-	result := Result{Delta: diff(t.raw, encodeFrame(&f, len(t.raw))), State: withCarry(r.request.State, f.Carry), Move: move}
-	result.Concludes = f.Scores != nil && t.description.AfterHand
+	result := Result{Delta: diff(r.raw, encodeFrame(&f, len(r.raw))), State: withCarry(r.request.State, f.Carry), Move: move}
+	result.Concludes = f.Scores != nil && r.description.AfterHand
 	if f.Scores == nil {
 		result.Load = f.Load(len(r.request.State))
 	}
@@ -334,13 +347,16 @@ func (r *run) choose() ([]byte, error) {
 	return r.legal(reply.Move)
 }
 
-// legal checks a move against the seat's list, and returns it on one line. Spacing and the order of keys do not matter.
+// legal checks a move against the seat's list or the game's shape, and returns it on one line. Spacing and the order of keys do not matter.
 func (r *run) legal(move []byte) ([]byte, error) {
 	move, err := game.CompactMove(move)
 	if err != nil {
 		return nil, err
 	}
 	if r.d.PartialMoves || len(r.moves()) == 0 {
+		if err := checkMoveShape(r.w.Describe().MoveShape, move); err != nil && listedIn(r.moves(), move) == nil {
+			return nil, game.Errorf(wirepb.Code_MOVE_MALFORMED, "%v", err)
+		}
 		return move, nil
 	}
 	if move = listedIn(r.moves(), move); move == nil {

@@ -49,8 +49,10 @@ export function quitResult({ places, seat, seats, results }: Round, explained = 
   if (seat < 0) return t("theyQuit", { names });
   const allied = (a: number, b: number): boolean => a === b || (!!seats[a]?.team && seats[a].team === seats[b]?.team);
   const sideQuit = (i: number): boolean => quitters.some((q) => allied(i, q));
-  if (sideQuit(seat)) return t("teamQuit", { names });
-  const onlySide = all.every((i) => allied(i, seat) || sideQuit(i));
+  const { ratingBefore, ratingAfter = 0 } = results[seat] ?? {};
+  const gained = ratingBefore !== undefined && ratingAfter > ratingBefore; // auto-play has finished the round for the teammate
+  if (sideQuit(seat) && !gained) return t("teamQuit", { names });
+  const onlySide = !sideQuit(seat) && all.every((i) => allied(i, seat) || sideQuit(i));
   return `${onlySide ? t("won") : standing(places, seat, seats)} · ${t("theyQuit", { names })}`;
 }
 

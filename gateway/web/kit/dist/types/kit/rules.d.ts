@@ -156,6 +156,13 @@ export interface Table<O extends Options = Options, I = Untyped> {
     /** In Game.move, makes the move earn no time, as suits an offer. Elsewhere it has no effect. */
     noIncrement(): void;
 }
+/**
+ * The form of free input: the name of a type, an array with the shape of its items, or an object with the shapes of its members.
+ * A key that ends in a question mark may be absent, and other keys are refused. An example is `{ bid: "integer", "note?": "string" }`.
+ */
+export type Shape = "integer" | "number" | "string" | "boolean" | "any" | readonly [Shape] | {
+    readonly [key: string]: Shape;
+};
 /** The properties of a game that are not functions. */
 export interface Settings<O extends Options = Options, I = Untyped> {
     /** 1 to 32 letters, digits, hyphens and underscores. It also names the default queue. */
@@ -220,6 +227,8 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     moves?(state: S, seat: number): Awaitable<readonly M[]>;
     /** Declares free input: moves may be incomplete or empty, so move must validate what it gets. */
     partialMoves?: boolean;
+    /** Declares the form of free input. The node refuses a move that neither has it nor is listed, so move need not check types. */
+    moveShape?: Shape;
     /** Chooses a move from what its seat may know. Default: one of moves at random. */
     bot?(view: V, moves: M[], random: Random): Awaitable<M>;
     /** Acts for a seat that ran out of time or is on auto-play. Default: the bot's move; without a bot, or on a chess clock, the seat forfeits. */

@@ -1,6 +1,6 @@
 import { type Game, type Options, type Untyped } from "./rules.js";
 export { PUBLIC, Reject } from "./rules.js";
-export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionValues, Outcome, Phase, Player, Prompt, Random, Settings, Table } from "./rules.js";
+export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionValues, Outcome, Phase, Player, Prompt, Random, Settings, Shape, Table } from "./rules.js";
 /**
  * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
  * Each documented name of the game means its function, whatever api says.

@@ -232,7 +232,8 @@ var SETTINGS = [
 	"untimedRooms",
 	"hiddenClocks",
 	"noSpectators",
-	"botStrength"
+	"botStrength",
+	"moveShape"
 ];
 var isText = (value) => typeof value === "string";
 var isTeam = (value) => Array.isArray(value) && value.every(Number.isInteger);
@@ -244,6 +245,7 @@ var SHAPES = {
 	hands: ["a whole number", Number.isInteger],
 	teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
 	botStrength: ["\"weak\", \"middle\" or \"strong\"", (value) => value === "weak" || value === "middle" || value === "strong"],
+	moveShape: ["names of types, such as { bid: \"integer\" }", (value) => !notJSON(value)],
 	openSeats: FLAG,
 	drawOffers: FLAG,
 	perfectInformation: FLAG,
