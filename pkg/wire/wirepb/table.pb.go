@@ -4072,7 +4072,7 @@ func (x *RoundEnded) GetSeatResults() []*SeatResult {
 type SeatResult struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Resigned  bool                   `protobuf:"varint,1,opt,name=resigned,proto3" json:"resigned,omitempty"`   // also by missing a deadline
-	Forfeited bool                   `protobuf:"varint,2,opt,name=forfeited,proto3" json:"forfeited,omitempty"` // the player has quit by missing moves, and is rated as after a resignation
+	Forfeited bool                   `protobuf:"varint,2,opt,name=forfeited,proto3" json:"forfeited,omitempty"` // the player has forfeited or left for good, and is rated as after a resignation
 	// The prompts that the player has answered, and those that auto-play or a timeout has answered for the player. Secret prompts do
 	// not count.
 	Moves         uint32        `protobuf:"varint,3,opt,name=moves,proto3" json:"moves,omitempty"`

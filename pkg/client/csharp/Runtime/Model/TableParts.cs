@@ -136,7 +136,7 @@ namespace Teahouse
         /// <summary>The player has resigned, also by missing a deadline.</summary>
         public bool HasResigned { get; }
 
-        /// <summary>The player has quit by missing moves, and is rated as after a resignation.</summary>
+        /// <summary>The player has forfeited or left for good, and is rated as after a resignation.</summary>
         public bool HasForfeited { get; }
 
         /// <summary>The prompts that the player has answered, without secret ones.</summary>

@@ -70,7 +70,7 @@ export interface TableState {
 export interface SeatResult {
     /** Also by missing a deadline. */
     resigned?: boolean;
-    /** The player has quit by missing moves, and is rated as after a resignation. */
+    /** The player has forfeited or left for good, and is rated as after a resignation. */
     forfeited?: boolean;
     /** The prompts that the player has answered, without secret ones. */
     moves?: number;

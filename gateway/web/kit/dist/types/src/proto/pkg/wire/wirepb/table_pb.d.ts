@@ -1849,7 +1849,7 @@ export type SeatResult = Message<"teahouse.v1.SeatResult"> & {
      */
     resigned: boolean;
     /**
-     * the player has quit by missing moves, and is rated as after a resignation
+     * the player has forfeited or left for good, and is rated as after a resignation
      *
      * @generated from field: bool forfeited = 2;
      */

@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-B5QU72uN.js";
