@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/process/daemon"
 )
 
-// savedKeysFolder is the subdirectory of a backup with the keys that a local cluster cannot make again: saved logins depend on them.
+// savedKeysFolder is the subdirectory in which release 0.10.0 saved a local cluster's keys, because its database lacks the public ones.
 const savedKeysFolder = "keys"
 
 // copyKeys copies the keys that a backup holds. The CA goes last, because it marks a directory that has keys.
@@ -51,7 +51,7 @@ func nodeFolders(data string) ([]string, error) {
 	return folders, err
 }
 
-// Backup adds a backup of the running cluster, with its keys, to a directory; see backup.Take.
+// Backup adds a backup of the running cluster to a directory; see backup.Take.
 func (s State) Backup(ctx context.Context, dir string, days int, out io.Writer) error {
 	authority, err := peer.LoadAuthority(s.Data)
 	if err != nil {
@@ -67,12 +67,11 @@ func (s State) Backup(ctx context.Context, dir string, days int, out io.Writer) 
 	}
 	return backup.Take(ctx, backup.Config{
 		Dir: dir, Database: s.Database, Cluster: authority.Cluster(), Archive: archive, Data: folders, Days: days, Out: out,
-		Also: func() error { return copyKeys(s.Data, filepath.Join(dir, savedKeysFolder)) },
 	})
 }
 
 // Restore puts a backup into the data directory of a cluster that does not run. It reads Data, Database, Archive and Nodes of cfg, and
-// Replace, AcceptMissing and Out of target.
+// Replace, AcceptMissing, UndoAll and Out of target.
 func Restore(ctx context.Context, b *backup.Backup, cfg Config, target backup.Target) error {
 	if cfg.Nodes > MaxNodes {
 		return fmt.Errorf("%d nodes: want at most %d", cfg.Nodes, MaxNodes)
@@ -177,14 +176,18 @@ func (s *Supervisor) checkRestoredDatabase() error {
 	return fmt.Errorf("data directory %s was restored into another database; start with the restore's --db", s.data)
 }
 
-// restoreKeys gives a data directory the backup's keys, or else a new CA for the backup's cluster.
+// restoreKeys gives a data directory a new CA for the backup's cluster, or the saved keys if the backup's logins need those.
 func restoreKeys(b *backup.Backup, data string, out io.Writer) error {
 	saved := filepath.Join(filepath.Dir(b.File), savedKeysFolder)
-	if _, err := os.Stat(saved); !errors.Is(err, os.ErrNotExist) {
+	_, err := os.Stat(saved)
+	switch {
+	case b.HasTokenKeys:
+	case !errors.Is(err, os.ErrNotExist):
 		return copyKeys(saved, data)
+	default:
+		fmt.Fprintf(out, "the backup may have no token keys; unless you copy the cluster's %s and %s into %s, players may have to log in again and guests lose their progress\n",
+			token.SecretFile, token.PublicFile, data)
 	}
-	fmt.Fprintf(out, "the backup has no keys; unless you copy the cluster's %s and %s into %s, players must log in again and guests lose their progress\n",
-		token.SecretFile, token.PublicFile, data)
 	authority, err := peer.NewAuthority(b.Cluster)
 	if err != nil {
 		return err

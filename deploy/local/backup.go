@@ -15,9 +15,9 @@ import (
 func backupCommand(state *string) *cobra.Command {
 	var days int
 	cmd := &cobra.Command{
-		Use: "backup DIRECTORY", Short: "Back up the running cluster's database, objects and keys", Args: cobra.ExactArgs(1),
-		Long: `Adds a backup to a private directory: the whole database, the cluster's keys, and the replays, clips and files of buckets that the
-directory does not have yet. Then it deletes expired backups.`,
+		Use: "backup DIRECTORY", Short: "Back up the running cluster's database and objects", Args: cobra.ExactArgs(1),
+		Long: `Adds a backup to a private directory: the whole database, and the replays, clips and files of buckets that the directory does not
+have yet. Then it deletes expired backups. Of the cluster's keys, it includes only the public ones of session tokens.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			now, err := running(cmd.Context(), *state)
 			if err != nil {
@@ -37,8 +37,10 @@ func restoreCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "restore BACKUP --data DIRECTORY", Short: "Restore a backup into the data directory of a stopped or new cluster", Args: cobra.ExactArgs(1),
 		Long: `Restores a cluster from a directory of backups, which stands for its newest, or from one database file. It first checks the database
-and every object. It deletes nothing: what it replaces goes into directories named before-restore-TIME. Then start the cluster with
-the same --data, --db and --archive.`,
+and every object. It deletes nothing: what it replaces goes into directories named before-restore-TIME. If the replaced database
+can be read, its deletions, bans, password changes and revocations stay in force.
+
+Then start the cluster with the same --data, --db and --archive.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cfg.Data == "" {
 				return errors.New("--data is required: name the cluster's data directory, which may be new")
@@ -60,6 +62,7 @@ the same --data, --db and --archive.`,
 	f.StringVar(&objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
 	f.BoolVar(&target.Replace, "replace", false, "confirm that the cluster may have data, which is set aside")
 	f.BoolVar(&target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
+	f.BoolVar(&target.UndoAll, "undo-all", false, "also undo the deletions, bans, password changes and revocations since the backup")
 	return process.Repeatable(cmd)
 }
 

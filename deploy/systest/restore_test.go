@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -71,6 +72,12 @@ func TestABackupRestoresTheCluster(t *testing.T) {
 	r.must(r.Stop(r.ctx))
 	r.must(os.RemoveAll(data))
 	data = filepath.Join(t.TempDir(), "new")
+	r.must(filepath.WalkDir(backups, func(path string, _ fs.DirEntry, err error) error {
+		if content, _ := os.ReadFile(path); strings.Contains(string(content), "PRIVATE KEY") {
+			t.Errorf("%s has a secret key", path)
+		}
+		return err
+	}))
 	b, err := backup.Open(r.ctx, backups, "")
 	r.must(err)
 	r.must(cluster.Restore(r.ctx, b, cluster.Config{Data: data, Nodes: 1}, backup.Target{Out: t.Output()}))

@@ -42,6 +42,8 @@ type View struct {
 	others map[string]*other
 	nodes  map[string]answer
 	leader answer // the last answer of the coordinator's leader
+
+	inherited [][]byte // the token keys that a restore has brought back, from the last leader that knew them
 }
 
 // other is what is known about another gateway.
@@ -117,6 +119,9 @@ func (v *View) Answered(node string, leads bool, reply *linkpb.LoadReply) {
 	v.nodes[node] = answer{reply, now}
 	if leads {
 		v.leader = v.nodes[node]
+	}
+	if leads && !reply.InheritedUnknown {
+		v.inherited = reply.InheritedKeys
 	}
 	for _, g := range reply.Others {
 		o := v.otherLocked(g.Gateway)

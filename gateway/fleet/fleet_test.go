@@ -234,3 +234,42 @@ func TestCutOffGatewayForgetsTheLeadersOmission(t *testing.T) {
 		}
 	})
 }
+
+func TestInheritedKeys(t *testing.T) {
+	signer := func(seed byte) *token.Signer {
+		s, err := token.NewSigner(ed25519.NewKeyFromSeed(bytes.Repeat([]byte{seed}, ed25519.SeedSize)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s.For("cluster")
+	}
+	synctest.Test(t, func(t *testing.T) {
+		lost, now := signer(1), time.Now()
+		text, err := lost.Sign(token.Claims{Player: 7, Guest: true}, now)
+		if err != nil {
+			t.Fatal(err)
+		}
+		v := Verifier{Own: signer(2).Verifier(), Cluster: "cluster", Others: new(View)}
+		inherited := append([][]byte{[]byte("no key")}, lost.Verifier().PublicKeys()...)
+		for _, step := range []struct {
+			what  string
+			leads bool
+			reply *linkpb.LoadReply
+			at    time.Time
+			want  error
+		}{
+			{"the leader has yet to read the keys", true, &linkpb.LoadReply{InheritedUnknown: true}, now, availability.ErrOtherGateway},
+			{"it has read them", true, &linkpb.LoadReply{InheritedKeys: inherited}, now, nil},
+			{"another node answers", false, new(linkpb.LoadReply), now, nil},
+			{"a new leader lacks the database", true, &linkpb.LoadReply{InheritedUnknown: true}, now, nil},
+			{"the token has expired", true, &linkpb.LoadReply{InheritedKeys: inherited}, now.Add(token.Lifetime), token.ErrExpired},
+			{"the key is withdrawn", true, new(linkpb.LoadReply), now, token.ErrInvalid},
+		} {
+			v.Others.Answered("a", step.leads, step.reply)
+			claims, err := v.Verify(text, step.at)
+			if !errors.Is(err, step.want) || (claims.Player == 7) != (step.want == nil) {
+				t.Errorf("%s: player %d, %v; want %v", step.what, claims.Player, err, step.want)
+			}
+		}
+	})
+}

@@ -71,11 +71,18 @@ func (v *View) foreignKeys(own [][]byte) (keys [][]byte, known bool) {
 		}
 	}
 	mayHaveMissedOne := lacksKey && v.leader.GetPartial()
-	return keys, v.leader.recent() && !mayHaveMissedOne
+	return keys, v.leader.recent() && !mayHaveMissedOne && !v.leader.GetInheritedUnknown()
 }
 
-// Verifier verifies tokens with this gateway's keys. It returns availability.ErrOtherGateway instead of token.ErrInvalid, which would
-// end the player's session, unless it knows that no other gateway accepts the token either.
+func (v *View) inheritedKeys() [][]byte {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.inherited
+}
+
+// Verifier verifies tokens with this gateway's keys, and with those that the cluster has inherited in a restore. It returns
+// availability.ErrOtherGateway instead of token.ErrInvalid, which would end the player's session, unless it knows that no other gateway
+// accepts the token either.
 type Verifier struct {
 	Own     *token.Verifier
 	Cluster string
@@ -102,13 +109,22 @@ func (v Verifier) verify(how func(*token.Verifier, string, time.Time) (token.Cla
 	if !errors.Is(err, token.ErrInvalid) || !strings.HasPrefix(text, tokenPrefix) {
 		return claims, err
 	}
-	keys, known := v.Others.foreignKeys(v.Own.PublicKeys())
-	signed := func(key []byte) bool {
+	keys, known := v.Others.foreignKeys(v.Own.PublicKeys()) // first, because known also says that the inherited keys have arrived
+	with := func(key []byte) (token.Claims, error) {
 		other, err := token.NewVerifier(key)
 		if err != nil {
-			return false
+			return token.Claims{}, token.ErrInvalid
 		}
-		_, err = how(other.For(v.Cluster), text, now)
+		return how(other.For(v.Cluster), text, now)
+	}
+	for _, key := range v.Others.inheritedKeys() {
+		claims, err := with(key)
+		if !errors.Is(err, token.ErrInvalid) {
+			return claims, err
+		}
+	}
+	signed := func(key []byte) bool {
+		_, err := with(key)
 		return !errors.Is(err, token.ErrInvalid)
 	}
 	if !known || slices.ContainsFunc(keys, signed) {

@@ -35,6 +35,7 @@ import (
 	"teahouse/node/services/topic"
 	"teahouse/node/services/wordlist"
 	"teahouse/node/storage/buckets"
+	"teahouse/node/storage/carryover"
 	"teahouse/node/storage/dbmonitor"
 	"teahouse/node/storage/objects"
 	"teahouse/node/storage/packs"
@@ -138,6 +139,7 @@ type node struct {
 
 	monitor    *health.Monitor
 	jobs       duty.Ledger
+	tokenKeys  *carryover.Keys
 	firstState coordinator.Birth // the members and settings with which the cluster is bootstrapped; set by loadCarryover
 }
 

@@ -1,15 +1,45 @@
 package host
 
 import (
+	"context"
+	"hash/crc32"
 	"log/slog"
 	"slices"
 
+	"teahouse/node/runtime/duty"
+	"teahouse/node/storage/carryover"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
 )
 
 // signingKey returns the public half of the key with which this node signs session tokens now.
 func (n *node) signingKey() []byte { return n.signer.Verifier().PublicKeys()[0] }
+
+// newTokenKeys prepares the saving of the public token keys, for restores.
+func (n *node) newTokenKeys() *carryover.Keys {
+	return &carryover.Keys{
+		Store: n.store.Marks, Generation: n.birth.Log, Logger: n.log,
+		Authority: func() int64 { return int64(crc32.ChecksumIEEE(n.creds.AuthorityID())) },
+		InUse: func() (keys [][]byte, complete bool) {
+			for _, g := range n.traffic.Reports() {
+				if !g.Load.GetWrongKey() {
+					keys = append(keys, g.Load.GetTokenKeys()...)
+				}
+			}
+			return append(keys, n.signingKey()), len(keys) > 0
+		},
+	}
+}
+
+// saveTokenKeys has the coordinator's leader save them. It returns when ctx ends.
+func (n *node) saveTokenKeys(ctx context.Context) error {
+	return duty.Poll{
+		Every: storeEvery, Leads: n.member.ServesCoordinator, Step: n.tokenKeys.Step, Idle: n.tokenKeys.Forget,
+		Failed: func(err error) {
+			n.log.Warn("cannot save the public token keys to the database; retrying", "error", err)
+		},
+	}.Run(ctx)
+}
 
 // rotation decides when a node begins to sign with a new key. Keys are named by their ids.
 type rotation struct {

@@ -39,12 +39,13 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
 	}
 	n.admin = admin.New(operators)
+	n.tokenKeys = n.newTokenKeys()
 	n.traffic = traffic.New(traffic.Config{
 		Leads: n.member.ServesCoordinator, Propose: n.coord.DrainGateway,
 		Members: func() *linkpb.Members { return n.coord.View().Members },
 		Linked:  func() []string { return n.in.Gateways() }, // the ingress is made later
 
-		SigningKey: n.signingKey, Logger: n.log,
+		SigningKey: n.signingKey, InheritedKeys: n.tokenKeys.Inherited, Logger: n.log,
 		Fault: n.homeFault,
 	})
 	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // kept without chat: blocks also stop friend requests
@@ -116,6 +117,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 			Methods: restore.Directory{Restorer: n.restorer, History: n.store.History, MatchTable: n.coord.MatchTable, Successor: n.coord.Successor, Notify: n.matches.Notify, Pool: n.lookup}.Methods(),
 		},
 		{Name: "carryover", Run: n.saveCarryover},
+		{Name: "token keys", Run: n.saveTokenKeys},
 		{
 			Name: "database monitor", Run: n.db.Run, Methods: service.Methods{link.MethodBeacon: service.Typed(n.db.Handle)},
 			Status: func(s *Status) { s.DatabaseBehind = n.db.Behind() },

@@ -3,8 +3,13 @@ package program
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
+	"crypto/x509"
+	"encoding/pem"
 	"errors"
 	"fmt"
+	"io"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,6 +19,7 @@ import (
 
 	"teahouse/node/host"
 	"teahouse/node/storage/backup"
+	"teahouse/node/storage/carryover"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
 	"teahouse/pkg/store/blobstore"
@@ -29,7 +35,8 @@ func backupCommand(p *process.Process, node *host.Config) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "backup DIRECTORY", Short: "Back up the database and all objects while the cluster runs", Args: cobra.ExactArgs(1),
 		Long: `Adds a backup to a private directory: the whole database, and the replays, clips and files of buckets that the directory does not
-have yet. It verifies those that it has. Then it deletes expired backups. The cluster's keys are not included.
+have yet. It verifies those that it has. Then it deletes expired backups. Of the cluster's keys, it includes
+only the public ones of session tokens.
 
 Run it with a node's settings, as that node's user. It fetches the objects of other machines from their nodes, which needs
 --backup-certs. If it cannot get every object, it keeps the backup as TIME-SUM.incomplete.db, and fails.`,
@@ -114,6 +121,52 @@ func clusterCommand(with func(*cobra.Command, bool, func(context.Context, *gorms
 	}
 }
 
+// tokenKeysCommand shows or withdraws the public token keys in the database that the parent command's --db names.
+func tokenKeysCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
+	var withdraw bool
+	cmd := &cobra.Command{
+		Use: "token-keys", Short: "Print the saved public keys of session tokens, or withdraw the inherited ones", Args: process.NoArgs,
+		Long: `The database has the public keys of the cluster's session tokens. A cluster that is restored with a new CA inherits them, so that
+saved logins continue. This prints each key's state, and the key as session.pub takes it.
+
+If an inherited key was stolen, use --withdraw, before or after the restored nodes start. Within seconds, the gateways then accept
+only the keys in their own files. Other tokens must log in again, which a guest cannot.`,
+		Example: "  node database token-keys --db file:service.dsn --withdraw",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
+				if !withdraw {
+					return printTokenKeys(ctx, store, cmd.OutOrStdout())
+				}
+				if err := carryover.WithdrawKeys(ctx, store.Marks); err != nil {
+					return err
+				}
+				_, err := fmt.Fprintln(cmd.OutOrStdout(), "gateways now accept only the token keys in their own files")
+				return err
+			})
+		},
+	}
+	cmd.Flags().BoolVar(&withdraw, "withdraw", false, "stop accepting the keys that no gateway has in its file")
+	return cmd
+}
+
+func printTokenKeys(ctx context.Context, store *gormstore.Store, out io.Writer) error {
+	states := map[int64]string{gormstore.TokenKeyInUse: "in use", gormstore.TokenKeyInherited: "inherited", gormstore.TokenKeyWithdrawn: "withdrawn"}
+	for _, state := range slices.Sorted(maps.Keys(states)) {
+		keys, err := carryover.SavedKeys(ctx, store.Marks, state)
+		if err != nil {
+			return err
+		}
+		for _, key := range keys {
+			der, err := x509.MarshalPKIXPublicKey(ed25519.PublicKey(key))
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(out, "%s:\n%s", states[state], pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: der}))
+		}
+	}
+	return nil
+}
+
 // The parts of a restore.
 const (
 	partDatabase = "database"
@@ -135,7 +188,8 @@ func restoreCommand(p *process.Process, node *host.Config) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "restore [BACKUP]", Short: "Restore the database and all objects, for new nodes to start on", Args: cobra.MaximumNArgs(1),
 		Long: `Restores a cluster from a directory of backups, which stands for its newest, or from one database file. It first checks the
-database and every object. It deletes nothing: what it replaces goes into directories before-restore-*.
+database and every object. It deletes nothing: what it replaces goes into directories before-restore-*. If the replaced database
+can be read, its deletions, bans, password changes and revocations stay in force.
 
 Stop all nodes, and run it with one node's settings, as that node's user. For MySQL, --db needs the migration account. On every other
 node that still has data, run it with --only data. Then start the nodes as for a new cluster. Gateways may keep running.
@@ -164,6 +218,7 @@ which sets the node's Raft data aside and needs no BACKUP.`,
 	f.StringVar(&r.objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
 	f.BoolVar(&r.target.Replace, "replace", false, "confirm that the database or the data directory may have data, which is set aside; this ends all live rounds")
 	f.BoolVar(&r.target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
+	f.BoolVar(&r.target.UndoAll, "undo-all", false, "also undo the deletions, bans, password changes and revocations since the backup")
 	f.BoolVar(&r.dryRun, "dry-run", false, "only check the backup, and with --replace also the target; nodes may keep running")
 	return process.Repeatable(cmd)
 }
@@ -232,7 +287,7 @@ func (r *restoreFlags) plan(ctx context.Context, p *process.Process, node *host.
 		}
 		if b != nil && b.Cluster != cluster {
 			return nil, fmt.Errorf("the backup is of cluster %s, but the certificate of %s; install that cluster's keys, or if they are lost, "+
-				"make new ones, which ends all logins: teahouse-local keygen --cluster %[1]s", b.Cluster, cluster)
+				"make new ones: teahouse-local keygen --cluster %[1]s", b.Cluster, cluster)
 		}
 		if r.target.Database == "" && r.target.Data == nil { // otherwise no node runs
 			nodes = r.id.nodes(ctx, p, node)

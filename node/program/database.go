@@ -90,7 +90,7 @@ The command is safe to repeat; an account whose file is missing gets a new passw
 	accounts.Flags().StringVar(&host, "host", "%", "MySQL `HOST` pattern from which the accounts may connect")
 	accounts.Flags().StringVar(&folder, "dir", "", "`DIRECTORY` for the DSN files")
 	accounts.Flags().StringVar(&name, "print", "", "print the statements for the database `NAME` instead of running them")
-	cmd.AddCommand(migrate, accounts, renewCommand(with), acceptCommand(with), copyCommand(&dsn), clusterCommand(with))
+	cmd.AddCommand(migrate, accounts, renewCommand(with), acceptCommand(with), copyCommand(&dsn), clusterCommand(with), tokenKeysCommand(with))
 	return cmd
 }
 

@@ -43,6 +43,8 @@ type Config struct {
 	SigningKey func() []byte    // the public half of the key with which this node signs session tokens
 	Fault      func() time.Time // when this node last lacked what a player's home needs, apart from its key; zero = it is healthy
 	Logger     *slog.Logger
+
+	InheritedKeys func() (keys [][]byte, known bool) // the public token keys that a restore has brought back
 }
 
 // Service is safe for concurrent use.
@@ -147,6 +149,8 @@ func (s *Service) report(c service.Call[linkpb.Load]) {
 	}
 	keyMayReturn := !token.HasKey(load.TokenKeys, key) && s.lostWithKey(key)
 	advice.Partial = listened < startWithin || keyMayReturn
+	inherited, known := s.cfg.InheritedKeys()
+	advice.InheritedKeys, advice.InheritedUnknown = inherited, !known
 	advice.NowUnixMs = time.Now().UnixMilli()
 	if load.WantsOthers {
 		advice.Others = all.reporting(c.From)

@@ -29,6 +29,8 @@ func newRig() *rig {
 	r := &rig{members: &linkpb.Members{}, linked: []string{"a", "b", "c"}}
 	r.Service = New(Config{
 		Leads: func() bool { return true }, Members: func() *linkpb.Members { return r.members }, Linked: func() []string { return r.linked },
+		InheritedKeys: func() ([][]byte, bool) { return nil, true },
+
 		SigningKey: func() []byte { return []byte("own") }, Fault: func() time.Time { return time.Time{} }, Logger: slog.New(slog.DiscardHandler),
 		Propose: func(m *coordpb.GatewayDrain, reply service.Reply) {
 			r.pending = append(r.pending, func() {

@@ -56,5 +56,5 @@ func (s *Service) explainWrong(ctx context.Context, err error) error {
 	if unknown != nil || accepted.After(r.At) { // the database has since gone back to another time, which nobody knows
 		return err
 	}
-	return game.Errorf(wirepb.Code_LOGIN_WRONG, "Wrong name or password. %v Later accounts and passwords are lost.", r)
+	return game.Errorf(wirepb.Code_LOGIN_WRONG, "Wrong name or password. %v Later accounts are lost, and later passwords may be.", r)
 }

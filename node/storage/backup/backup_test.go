@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"maps"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -21,6 +22,7 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/store"
 	"teahouse/pkg/store/blobstore"
@@ -201,6 +203,7 @@ func TestExpired(t *testing.T) {
 	for all, want := range map[string]string{ // the day of each backup, newest first; ! marks an incomplete one
 		"9 9 8 8 3 2":         "8 2",
 		"9! 8! 7! 6! 5 4 3 2": "6! 2",
+		"9! 9! 8":             "9!",
 		"9 8! 7":              "8!",
 	} {
 		var list []entry
@@ -376,7 +379,31 @@ func TestS3(t *testing.T) {
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
 	m, backend := founded(t, "c", time.Now(), "a"), s3mem.New()
 	m.must(backend.CreateBucket("hands"))
-	server := httptest.NewServer(gofakes3.New(backend).Server())
+	defer func(pause retry.Backoff) { retryPause = pause }(retryPause)
+	retryPause = retry.Backoff{Min: time.Microsecond, Max: time.Microsecond}
+	var refusals, status, asked atomic.Int64 // the next requests with the method refused get the status; 0 cuts the response off
+	var refused atomic.Value
+	service := gofakes3.New(backend).Server()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		asked.Add(1)
+		switch {
+		case r.Method != refused.Load() || refusals.Add(-1) < 0:
+			service.ServeHTTP(w, r)
+		case status.Load() != 0:
+			w.WriteHeader(int(status.Load()))
+		case r.Method == http.MethodGet:
+			w.Header().Set("Content-Length", "1")
+			w.Header().Set("Last-Modified", time.Now().UTC().Format(http.TimeFormat))
+		default:
+			panic(http.ErrAbortHandler)
+		}
+	}))
+	refuse := func(method string, code, times int64) {
+		refused.Store(method)
+		status.Store(code)
+		refusals.Store(times)
+		asked.Store(0)
+	}
 	defer server.Close()
 	m.wantTaken("1 objects")
 
@@ -384,8 +411,26 @@ func TestS3(t *testing.T) {
 	var err error
 	next.archive, err = Locate("s3://hands?region=r&endpoint="+server.URL, "c", []string{next.data}, nil)
 	next.must(err)
+	refuse(http.MethodPut, http.StatusServiceUnavailable, mostTries-1)
 	next.must(next.restore(m.backups, "", Target{}))
-	next.wantTaken("1 objects, 1 of them new")
+	for _, method := range []string{http.MethodHead, http.MethodGet} {
+		for _, code := range []int64{0, http.StatusRequestTimeout, http.StatusTooManyRequests, http.StatusInternalServerError, http.StatusServiceUnavailable} {
+			next.backups = filepath.Join(t.TempDir(), "backups")
+			refuse(method, code, mostTries-1)
+			next.wantTaken("1 objects, 1 of them new")
+		}
+	}
+
+	const objects = 40
+	for code, most := range map[int64]int64{http.StatusForbidden: objects, http.StatusServiceUnavailable: objects + 2*atOnce*mostTries} {
+		refuse(http.MethodHead, code, 1<<30)
+		o, err := next.archive.each(t.Context(), make([][32]byte, objects), func(ctx context.Context, from Archive, id blobstore.ID) (bool, error) {
+			return false, from.first(func(s blobstore.Store) error { return verify(ctx, s, id) })
+		})
+		if next.must(err); o.why == nil || asked.Load() > most {
+			t.Errorf("a service that always answers %d got %d requests: %v", code, asked.Load(), o.why)
+		}
+	}
 }
 
 // The nightly job of release 0.9.0 saved WEEKDAY.db, and the operator copied the objects, which a single server has below the cluster's ID.

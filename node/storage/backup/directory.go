@@ -72,6 +72,7 @@ func entries(dir string) (all []entry, err error) {
 
 // expired returns the backups that are no longer needed, of all that entries lists. It keeps those of the latest day, and the last one of
 // each earlier day that has one, up to days in all. Incomplete backups displace no whole one, and last until there is a newer whole one.
+// A failed run is repeated, so only the last incomplete one of a day stays.
 func expired(all []entry, days int) (old []entry) {
 	seen := make(map[bool][]string) // the days so far, of whole and of incomplete backups
 	for _, e := range all {
@@ -80,7 +81,7 @@ func expired(all []entry, days int) (old []entry) {
 		switch {
 		case !e.whole && len(seen[true]) > 0:
 			old = append(old, e)
-		case len(before) > 0 && before[0] == day:
+		case e.whole && len(before) > 0 && before[0] == day:
 		case slices.Contains(before, day) || len(before) >= days:
 			old = append(old, e)
 		default:

@@ -8,11 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/node/storage/objects"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/store/blobstore"
 	"teahouse/pkg/store/blobstore/folder"
 	"teahouse/pkg/store/blobstore/s3"
@@ -24,7 +26,13 @@ const (
 	within = 5 * time.Minute
 	// mostFailures is the number of objects that may fail for other reasons than their absence or damage, before Remote is given up.
 	mostFailures = 100
+	// mostTries limits the attempts for an object that S3 fails to serve for the moment. Once atOnce objects have used them up, the
+	// service is down, and each further object gets one.
+	mostTries = 10
 )
+
+// retryPause spaces those attempts, over one to two minutes in all.
+var retryPause = retry.Backoff{Min: 500 * time.Millisecond, Max: 30 * time.Second}
 
 // Archive is where a cluster keeps its objects.
 type Archive struct {
@@ -123,11 +131,13 @@ type outcome struct {
 	why    error // names one of the failed objects: one that is not merely absent, if there is any
 }
 
-// each calls f for the objects, several at a time. It passes the archive on, with a Remote that fails at once after mostFailures.
+// each calls f for the objects, several at a time, and again after a temporary failure of S3. It passes the archive on, with a Remote
+// that fails at once after mostFailures.
 func (a Archive) each(ctx context.Context, ids [][32]byte, f func(context.Context, Archive, blobstore.ID) (copied bool, err error)) (outcome, error) {
 	o := outcome{failed: make(map[blobstore.ID]bool)}
 	var mu sync.Mutex
 	failures := 0
+	var exhausted atomic.Int64 // the objects that have used up their attempts
 	var running errgroup.Group
 	running.SetLimit(atOnce)
 	for _, id := range ids {
@@ -144,6 +154,13 @@ func (a Archive) each(ctx context.Context, ids [][32]byte, f func(context.Contex
 			ctx, cancel := context.WithTimeout(ctx, within)
 			defer cancel()
 			copied, err := f(ctx, from, id)
+			for tries := 1; s3.Temporary(err) && exhausted.Load() < atOnce; tries++ {
+				if tries == mostTries || !retry.Sleep(ctx, retryPause.Jittered(tries)) {
+					exhausted.Add(1)
+					break
+				}
+				copied, err = f(ctx, from, id)
+			}
 			mu.Lock()
 			defer mu.Unlock()
 			if copied {

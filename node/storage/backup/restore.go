@@ -37,6 +37,7 @@ type Target struct {
 
 	Replace       bool // the operator has confirmed that there may be data
 	AcceptMissing bool // objects may be missing or damaged
+	UndoAll       bool // also undo the deletions, bans, password changes and revocations since the backup
 	Out           io.Writer
 }
 
@@ -72,6 +73,7 @@ func NewPlan(ctx context.Context, b *Backup, t Target) (p *Plan, err error) {
 		if err != nil {
 			return nil, err
 		}
+		p.database.UndoAll = t.UndoAll
 		if p.database.Used {
 			occupied = append(occupied, "the database")
 		}

@@ -35,8 +35,6 @@ type Config struct {
 	Days     int       // for how many days with a backup one is kept
 	MinFree  uint64    // bytes that objects leave free on Dir's file system
 	Out      io.Writer // gets the report
-	// Also adds other files to Dir, once that is known to be this cluster's and before the backup gets its name. May be nil.
-	Also func() error
 }
 
 // Take adds a backup to a directory, and then deletes the expired ones. If it cannot get every object, it keeps what it has as an
@@ -77,11 +75,6 @@ func Take(ctx context.Context, cfg Config) error {
 		failedTwice := slices.ContainsFunc(t.saved.Objects, func(id [32]byte) bool { return before[id] && lacking.failed[id] })
 		if len(lacking.failed) == 0 || failedTwice {
 			break
-		}
-	}
-	if cfg.Also != nil {
-		if err := cfg.Also(); err != nil {
-			return err
 		}
 	}
 	made, err := t.publish(ctx, len(lacking.failed) == 0)

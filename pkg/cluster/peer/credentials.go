@@ -92,6 +92,9 @@ func (c *Credentials) Until() time.Time { return c.current().cert.Leaf.NotAfter 
 // Serial returns the certificate's serial number, in the form that Transport.Revoke expects.
 func (c *Credentials) Serial() string { return c.current().cert.Leaf.SerialNumber.Text(16) }
 
+// AuthorityID identifies the key of the CA that has issued the certificate.
+func (c *Credentials) AuthorityID() []byte { return c.current().cert.Leaf.AuthorityKeyId }
+
 // current returns the credentials in use. It first reloads changed files, at most once per lookEvery.
 func (c *Credentials) current() *material {
 	c.mu.Lock()

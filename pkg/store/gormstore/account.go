@@ -222,20 +222,25 @@ func (s *AccountStore) Delete(ctx context.Context, id game.PlayerID, anonymous s
 		if err := s.lockAccount(tx, id, &a); err != nil {
 			return err
 		}
-		return errors.Join(
-			tx.Delete(&a).Error,
-			tx.Where("player = ?", a.Player).Delete(&name{}).Error,
-			tx.Where("player = ?", a.Player).Delete(&externalLogin{}).Error,
-			tx.Where("player = ?", a.Player).Delete(&replacedName{}).Error,
-			tx.Where("player = ?", a.Player).Delete(&inventory{}).Error,
-			s.erase(tx, a.Player, anonymous),
-			renamePlayer(tx, a.Player, anonymous),
-			forget(tx, a.Player),
-			dropGuest(tx, a.Player), // an earlier release may have left the guest's row behind when it registered the account
-			endClips(tx, id),
-		)
+		return s.remove(tx, a.Player, anonymous)
 	})
 	return accountError("delete", id, err)
+}
+
+// remove deletes what there is of a player, and leaves a tombstone.
+func (s *AccountStore) remove(tx *gorm.DB, player int64, anonymous string) error {
+	return errors.Join(
+		tx.Where("player = ?", player).Delete(&account{}).Error,
+		tx.Where("player = ?", player).Delete(&name{}).Error,
+		tx.Where("player = ?", player).Delete(&externalLogin{}).Error,
+		tx.Where("player = ?", player).Delete(&replacedName{}).Error,
+		tx.Where("player = ?", player).Delete(&inventory{}).Error,
+		s.erase(tx, player, anonymous),
+		renamePlayer(tx, player, anonymous),
+		forget(tx, player),
+		dropGuest(tx, player), // an earlier release may have left the guest's row behind when it registered the account
+		endClips(tx, game.PlayerID(player)),
+	)
 }
 
 func accountError(what string, player game.PlayerID, err error) error {

@@ -34,13 +34,16 @@ func (s *AccountStore) Ban(ctx context.Context, b store.Ban) error {
 	if !b.Until.IsZero() {
 		row.UntilMs = b.Until.UnixMilli()
 	}
-	return s.changeBan(ctx, row.Player, -1, func(tx *gorm.DB) error { return upsert(tx, []ban{row}) })
+	return s.changeBan(ctx, row.Player, banMark, func(tx *gorm.DB) error { return upsert(tx, []ban{row}) })
 }
 
 // Unban reverses Ban. For an account, clear store.Account.Banned first.
 func (s *AccountStore) Unban(ctx context.Context, player game.PlayerID) error {
-	return s.changeBan(ctx, int64(player), -2, func(tx *gorm.DB) error { return tx.Where("player = ?", int64(player)).Delete(&ban{}).Error })
+	return s.changeBan(ctx, int64(player), unbanMark, func(tx *gorm.DB) error { return tx.Where("player = ?", int64(player)).Delete(&ban{}).Error })
 }
+
+// The marks of changeBan.
+const banMark, unbanMark = -1, -2
 
 // changeBan runs change, and queues the player and the player's bots for a leaderboard update. mark is stored in place of a
 // settlement's ID. It differs between Ban and Unban, so that a running update for one does not dequeue the other.
@@ -49,22 +52,26 @@ func (s *AccountStore) changeBan(ctx context.Context, player, mark int64, change
 		if err := change(tx); err != nil {
 			return err
 		}
-		var ids []int64
-		if err := tx.Model(&account{}).Where("owner = ?", player).Pluck("player", &ids).Error; err != nil {
-			return err
-		}
-		ids = append(ids, player)
-		slices.Sort(ids)
-		marks := make(map[int64]int64)
-		for _, id := range ids {
-			marks[id] = mark
-		}
-		return markChanged(tx, ids, marks)
+		return markWithBots(tx, player, mark)
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: ban of player %d: %w", player, err)
 	}
 	return nil
+}
+
+func markWithBots(tx *gorm.DB, player, mark int64) error {
+	var ids []int64
+	if err := tx.Model(&account{}).Where("owner = ?", player).Pluck("player", &ids).Error; err != nil {
+		return err
+	}
+	ids = append(ids, player)
+	slices.Sort(ids)
+	marks := make(map[int64]int64)
+	for _, id := range ids {
+		marks[id] = mark
+	}
+	return markChanged(tx, ids, marks)
 }
 
 // BanOf returns what Ban has recorded, or the zero value.

@@ -26,6 +26,16 @@ const (
 	certificateMark = "cluster:revoked:"         // followed by the serial number
 )
 
+// TokenKeyMarks begins the names of the marks that hold the public keys of session tokens, in base64url.
+const TokenKeyMarks = "token_key:"
+
+// The values of those marks. If a backup and the database that it replaces differ, the higher one counts.
+const (
+	TokenKeyInUse     = 1 + iota // a gateway or a node has it in its file
+	TokenKeyInherited            // its files were lost, and gateways get it from the nodes
+	TokenKeyWithdrawn
+)
+
 // revisionMark names the mark that every change of the table carryover sets to a random number.
 const revisionMark = "carryover_revision"
 

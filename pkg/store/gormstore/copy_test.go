@@ -107,6 +107,7 @@ func TestCopy(t *testing.T) {
 	t.Run("Whole", func(t *testing.T) { testCopy(t, server.DSN("whole"), accounts(t, server.DSN("whole"))) })
 	t.Run("Faults", func(t *testing.T) { testCopyFaults(t, server.DSN("faults"), server.DSN("other")) })
 	t.Run("Restores", func(t *testing.T) { testRestores(t, server) })
+	t.Run("Lasting", func(t *testing.T) { testLastingInMySQL(t, server) })
 	t.Run("KilledBeforeTheFirstMigration", func(t *testing.T) {
 		for name, repeat := range map[string]func(dsn string) error{
 			"copied":   func(dsn string) error { return gormstore.Copy(t.Context(), furnishedSQLite(t), dsn, io.Discard) },

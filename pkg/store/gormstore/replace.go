@@ -15,15 +15,23 @@ import (
 	"teahouse/pkg/base/durable"
 )
 
-// Replacement puts a saved database in the place of another, and renews it.
+// unfinishedNote is the file that names the replaced database until a restore has finished. It is beside the directories with replaced
+// data, and its name begins like theirs, so that it stays when a node's data is set aside.
+const unfinishedNote = "before-restore-unfinished"
+
+// Replacement puts a saved database in the place of another, carries the other's lasting changes over, and renews the result.
 type Replacement struct {
 	// Used reports that the target has data. A MySQL database that is renewed, or half restored, does not count.
 	Used bool
+	// UndoAll makes Run carry nothing over.
+	UndoAll bool
 
 	saved *Saved
 	dsn   string
 	file  string // the target, if it is SQLite
 	holds bool   // a MySQL target has a cluster
+
+	unfinished bool // a MySQL target has a part of a copy or restore
 }
 
 // NewReplacement checks that the saved database can replace the one at dsn. It changes nothing.
@@ -83,8 +91,11 @@ func (r *Replacement) inspectMySQL(ctx context.Context, s *Store) error {
 	switch {
 	case errors.Is(err, sql.ErrNoRows), serverSaid(err, mysqlNoSuchTable):
 		return (&copier{target: s}).checkEmpty(ctx)
-	case err != nil, cluster == unfinishedCopy:
+	case err != nil:
 		return err
+	case cluster == unfinishedCopy:
+		r.unfinished = true
+		return nil
 	}
 	r.holds, r.Used = true, voters != nobody
 	if _, err := schemaVersion(ctx, s.sql); err != nil {
@@ -127,56 +138,142 @@ func (r *Replacement) CheckUnused(ctx context.Context, wait time.Duration) error
 }
 
 // Run replaces the target, after it has put the target's data into the directory aside. For a SQLite target, that must be on the target's
-// file system. Nodes refuse the target until Run has finished, and it can be repeated after an interruption.
+// file system. Nodes refuse the target until Run has finished. After an interruption it can be repeated, with a directory beside that one.
 func (r *Replacement) Run(ctx context.Context, aside string, progress io.Writer) error {
 	if err := os.MkdirAll(aside, 0o700); err != nil {
 		return err
 	}
 	defer os.Remove(aside) // if it is empty
-	scratch := filepath.Join(filepath.Dir(aside), ".restoring")
+	home := filepath.Dir(aside)
+	scratch := filepath.Join(home, ".restoring")
 	if err := errors.Join(os.RemoveAll(scratch), os.Mkdir(scratch, 0o700)); err != nil {
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	staged := filepath.Join(scratch, "restored.db")
-	if !r.saved.SQL {
-		if err := r.stage(ctx, staged); err != nil {
+	replaced, err := r.secureReplaced(ctx, aside, scratch, progress)
+	if err != nil {
+		return err
+	}
+	report := "the restore replaces no database, so it has undone any deletions, bans, password changes and revocations since the backup\n"
+	if r.UndoAll {
+		report = "as requested, the restore has also undone the deletions, bans, password changes and revocations since the backup\n"
+	}
+	carry := func(s *Store) error {
+		if replaced == "" || r.UndoAll {
+			return nil
+		}
+		if err := s.Schema.Migrate(ctx); err != nil {
 			return err
 		}
+		report, err = s.carryLasting(ctx, replaced, r.saved.Cluster)
+		return err
+	}
+	if r.saved.SQL {
+		err = r.with(ctx, r.dsn, func(s *Store) error { return r.loadDump(ctx, s, carry) })
+	} else {
+		err = r.loadFile(ctx, filepath.Join(scratch, "restored.db"), aside, carry, progress)
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprint(progress, report)
+	return os.Remove(filepath.Join(home, unfinishedNote))
+}
+
+// secureReplaced returns the SQLite file with the data that the restore replaces, or "" if there is none. It sees to it that a
+// repetition finds that data too, however much of the target is overwritten by then.
+func (r *Replacement) secureReplaced(ctx context.Context, aside, scratch string, progress io.Writer) (file string, err error) {
+	home := filepath.Dir(aside)
+	note := filepath.Join(home, unfinishedNote)
+	noted, err := os.ReadFile(note)
+	isRepeated := err == nil
+	if ignore(err, fs.ErrNotExist) != nil {
+		return "", err
+	}
+	holds := r.holds
+	if r.file != "" {
+		holds = holdsCluster(ctx, r.dsn)
+	}
+	var kept string // relative to home
+	switch {
+	case !holds && len(noted) > 0:
+		return filepath.Join(home, string(noted)), ctx.Err()
+	case r.unfinished && !isRepeated && !r.UndoAll:
+		return "", fmt.Errorf("nothing was changed in the database: it holds an unfinished copy or restore that did not begin in %s. Repeat the restore "+
+			"where it began, or add --undo-all to go without the deletions, bans, password changes and revocations since the backup", home)
+	case r.file != "" && r.Used:
+		file, kept = r.file, filepath.Join(filepath.Base(aside), filepath.Base(r.file))
+	case r.holds:
+		kept = filepath.Join(filepath.Base(aside), "teahouse.db")
+		file = filepath.Join(home, kept)
+		if err := r.export(ctx, filepath.Join(scratch, "previous.db"), file); err != nil {
+			return "", err
+		}
+		fmt.Fprintf(progress, "the previous database is in %s\n", file)
+	}
+	return file, durable.Replace(note, []byte(kept), 0o600)
+}
+
+// holdsCluster reports whether a SQLite file has a bootstrap record. It also moves the file's log into it.
+func holdsCluster(ctx context.Context, dsn string) bool {
+	store, err := openExclusive(ctx, dsn)
+	if err != nil {
+		return false
+	}
+	defer store.Close()
+	holds, err := hasRows(ctx, store.sql, "births")
+	return err == nil && holds
+}
+
+// export copies a MySQL target to the file kept, by way of another.
+func (r *Replacement) export(ctx context.Context, unfinished, kept string) error {
+	err := r.with(ctx, r.dsn, func(s *Store) error { return s.Schema.Snapshot(ctx, unfinished, io.Discard) })
+	if err != nil {
+		return fmt.Errorf("nothing was changed in the database, because it cannot be saved first; if it is damaged, restore into a new one: %w", err)
+	}
+	return errors.Join(os.Rename(unfinished, kept), durable.SyncFile(filepath.Dir(kept)))
+}
+
+// loadDump replaces a MySQL target with a dump in SQL.
+func (r *Replacement) loadDump(ctx context.Context, s *Store, carry func(*Store) error) error {
+	if err := s.Schema.loadDump(ctx, r.saved.File); err != nil {
+		return fmt.Errorf("%s: %w", r.saved.File, err)
+	}
+	if err := s.Schema.Migrate(ctx); err != nil { // which also empties the tables that the dump lacks
+		return err
+	}
+	if err := carry(s); err != nil {
+		return err
+	}
+	if err := s.Schema.finishDump(ctx, r.saved.Cluster); err != nil {
+		return err
+	}
+	_, err := s.History.Renew(ctx, time.Now())
+	return err
+}
+
+// loadFile replaces the target with a saved SQLite file, which it prepares as the file staged.
+func (r *Replacement) loadFile(ctx context.Context, staged, aside string, carry func(*Store) error, progress io.Writer) error {
+	if err := r.stage(ctx, staged, carry); err != nil {
+		return err
 	}
 	if r.file != "" {
 		return r.swap(staged, aside, progress)
 	}
-	return r.with(ctx, r.dsn, func(s *Store) error {
-		if r.holds {
-			previous, kept := filepath.Join(scratch, "previous.db"), filepath.Join(aside, "teahouse.db")
-			if err := s.Schema.Snapshot(ctx, previous, io.Discard); err != nil {
-				return fmt.Errorf("nothing was changed in the database, because it cannot be saved first; if it is damaged, restore into a new one: %w", err)
-			}
-			if err := errors.Join(os.Rename(previous, kept), durable.SyncFile(aside), durable.SyncFile(filepath.Dir(aside))); err != nil {
-				return err
-			}
-			fmt.Fprintf(progress, "the previous database is in %s\n", kept)
-			// Copy overwrites a target that has this mark.
-			if _, err := s.sql.ExecContext(ctx, "UPDATE births SET cluster = ?, voters = 'restore'", unfinishedCopy); err != nil {
-				return err
-			}
-		}
-		if !r.saved.SQL {
-			return Copy(ctx, "sqlite:"+staged, r.dsn, io.Discard)
-		}
-		if err := s.Schema.loadDump(ctx, r.saved.File); err != nil {
-			return fmt.Errorf("%s: %w", r.saved.File, err)
-		}
-		if _, err := s.History.Renew(ctx, time.Now()); err != nil {
+	if r.holds {
+		err := r.with(ctx, r.dsn, func(s *Store) error { // Copy overwrites a target that has this mark
+			_, err := s.sql.ExecContext(ctx, "UPDATE births SET cluster = ?, voters = 'restore'", unfinishedCopy)
+			return err
+		})
+		if err != nil {
 			return err
 		}
-		return s.Schema.Migrate(ctx) // which also empties the tables that the dump lacks
-	})
+	}
+	return Copy(ctx, "sqlite:"+staged, r.dsn, io.Discard)
 }
 
 // stage makes a renewed copy of the saved SQLite file.
-func (r *Replacement) stage(ctx context.Context, staged string) error {
+func (r *Replacement) stage(ctx context.Context, staged string, carry func(*Store) error) error {
 	in, err := os.Open(r.saved.File)
 	if err != nil {
 		return err
@@ -190,6 +287,9 @@ func (r *Replacement) stage(ctx context.Context, staged string) error {
 		return err
 	}
 	return r.with(ctx, "sqlite:"+staged, func(s *Store) error {
+		if err := carry(s); err != nil {
+			return err
+		}
 		_, err := s.History.Renew(ctx, time.Now())
 		return err
 	})

@@ -27,6 +27,7 @@ func restoreFile(t *testing.T, file, dsn string) (aside string, err error) {
 	if err != nil {
 		return "", err
 	}
+	r.UndoAll = true // each call has a new directory, as if on another machine
 	aside = filepath.Join(t.TempDir(), "aside")
 	return aside, r.Run(t.Context(), aside, io.Discard)
 }

@@ -19,6 +19,8 @@ type Saved struct {
 	FoundedMs int64
 	// SQL is set for SQL text, whose Objects are unknown.
 	SQL bool
+	// HasTokenKeys reports that the file has the public keys of session tokens. It is unknown for SQL text.
+	HasTokenKeys bool
 	// Objects are the IDs of the objects that the rows need: packs of replays, and the pieces of clips and buckets.
 	Objects [][32]byte
 }
@@ -98,7 +100,12 @@ func (s *Saved) read(ctx context.Context, db *sql.DB) error {
 	if err != nil {
 		return fmt.Errorf("it is damaged, or not a database of Teahouse: %w", err)
 	}
-	if _, err := schemaVersion(ctx, db); err != nil {
+	version, err := schemaVersion(ctx, db)
+	if err == nil && version >= rollCallSchema {
+		const query = "SELECT EXISTS (SELECT 1 FROM marks WHERE name > ? AND name < ?)"
+		err = db.QueryRowContext(ctx, query, TokenKeyMarks, pastPrefix(TokenKeyMarks)).Scan(&s.HasTokenKeys)
+	}
+	if err != nil {
 		return err
 	}
 	ids, err := column(ctx, db, neededObjects)

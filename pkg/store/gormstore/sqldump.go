@@ -76,7 +76,7 @@ func checkDump(dump io.Reader) (cluster string, err error) {
 	return cluster, err
 }
 
-// loadDump runs the statements of a dump. The database counts as an unfinished copy until the last of them, the bootstrap record.
+// loadDump runs the statements of a dump. The database counts as an unfinished copy until finishDump.
 func (s *SchemaStore) loadDump(ctx context.Context, file string) error {
 	dump, err := os.Open(file)
 	if err != nil {
@@ -116,10 +116,17 @@ func (s *SchemaStore) loadDump(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	for _, statement := range []string{"SET NAMES utf8mb4", "BEGIN", "DELETE FROM births", birth, "COMMIT"} {
+	markAgain := "UPDATE births SET cluster = '" + unfinishedCopy + "', voters = CONCAT('-', voters)" // the mark needs voters that are not empty
+	for _, statement := range []string{"SET NAMES utf8mb4", "BEGIN", "DELETE FROM births", birth, markAgain, "COMMIT"} {
 		if err := exec(statement); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// finishDump gives the database the bootstrap record of the dump that loadDump has loaded.
+func (s *SchemaStore) finishDump(ctx context.Context, cluster string) error {
+	_, err := s.sql.ExecContext(ctx, "UPDATE births SET cluster = ?, voters = SUBSTRING(voters, 2)", cluster)
+	return err
 }

@@ -200,19 +200,22 @@ func (x *Load) GetRebalance() *RebalanceProgress {
 // LoadReply tells a gateway about the other gateways and about the node. Release 0.7.0 sends only the first three fields, and only to a
 // drained gateway.
 type LoadReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Drained       bool                   `protobuf:"varint,1,opt,name=drained,proto3" json:"drained,omitempty"`                            // the node's member list marks the calling gateway as drained
-	Room          uint32                 `protobuf:"varint,2,opt,name=room,proto3" json:"room,omitempty"`                                  // the caller's share of the free connections at the gateways in service; 0 = none takes new clients
-	Waiting       uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"`                            // calls that wait for admission at the gateways in service
-	Others        []*GatewayLoad         `protobuf:"bytes,4,rep,name=others,proto3" json:"others,omitempty"`                               // the other gateways with a recent report
-	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                            // others may lack a gateway that accepts signing_key: one has crashed, or may still be starting
-	SigningKey    []byte                 `protobuf:"bytes,6,opt,name=signing_key,json=signingKey,proto3" json:"signing_key,omitempty"`     // the public half of the key with which the node signs session tokens
-	Impaired      bool                   `protobuf:"varint,7,opt,name=impaired,proto3" json:"impaired,omitempty"`                          // another node should serve the players whose home this one is
-	NowUnixMs     int64                  `protobuf:"varint,8,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`     // the node's clock
-	RecoveredMs   uint64                 `protobuf:"varint,9,opt,name=recovered_ms,json=recoveredMs,proto3" json:"recovered_ms,omitempty"` // with impaired: for how long the node has worked again, so that it is only suspect; 0 = it has failed
-	Rebalance     *RebalanceOrder        `protobuf:"bytes,10,opt,name=rebalance,proto3" json:"rebalance,omitempty"`                        // from the coordinator's leader, while a round of rebalancing runs
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Drained     bool                   `protobuf:"varint,1,opt,name=drained,proto3" json:"drained,omitempty"`                            // the node's member list marks the calling gateway as drained
+	Room        uint32                 `protobuf:"varint,2,opt,name=room,proto3" json:"room,omitempty"`                                  // the caller's share of the free connections at the gateways in service; 0 = none takes new clients
+	Waiting     uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"`                            // calls that wait for admission at the gateways in service
+	Others      []*GatewayLoad         `protobuf:"bytes,4,rep,name=others,proto3" json:"others,omitempty"`                               // the other gateways with a recent report
+	Partial     bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                            // others may lack a gateway that accepts signing_key: one has crashed, or may still be starting
+	SigningKey  []byte                 `protobuf:"bytes,6,opt,name=signing_key,json=signingKey,proto3" json:"signing_key,omitempty"`     // the public half of the key with which the node signs session tokens
+	Impaired    bool                   `protobuf:"varint,7,opt,name=impaired,proto3" json:"impaired,omitempty"`                          // another node should serve the players whose home this one is
+	NowUnixMs   int64                  `protobuf:"varint,8,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`     // the node's clock
+	RecoveredMs uint64                 `protobuf:"varint,9,opt,name=recovered_ms,json=recoveredMs,proto3" json:"recovered_ms,omitempty"` // with impaired: for how long the node has worked again, so that it is only suspect; 0 = it has failed
+	Rebalance   *RebalanceOrder        `protobuf:"bytes,10,opt,name=rebalance,proto3" json:"rebalance,omitempty"`                        // from the coordinator's leader, while a round of rebalancing runs
+	// From the coordinator's leader:
+	InheritedKeys    [][]byte `protobuf:"bytes,11,rep,name=inherited_keys,json=inheritedKeys,proto3" json:"inherited_keys,omitempty"`           // the public token keys that a restore has brought back, and that gateways accept besides their own
+	InheritedUnknown bool     `protobuf:"varint,12,opt,name=inherited_unknown,json=inheritedUnknown,proto3" json:"inherited_unknown,omitempty"` // the node has yet to read inherited_keys from the database
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *LoadReply) Reset() {
@@ -313,6 +316,20 @@ func (x *LoadReply) GetRebalance() *RebalanceOrder {
 		return x.Rebalance
 	}
 	return nil
+}
+
+func (x *LoadReply) GetInheritedKeys() [][]byte {
+	if x != nil {
+		return x.InheritedKeys
+	}
+	return nil
+}
+
+func (x *LoadReply) GetInheritedUnknown() bool {
+	if x != nil {
+		return x.InheritedUnknown
+	}
+	return false
 }
 
 // NodeCalls counts a gateway's recent calls to one node.
@@ -1109,7 +1126,7 @@ const file_pkg_cluster_link_linkpb_load_proto_rawDesc = "" +
 	"\n" +
 	"EntryEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xe4\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xb8\x03\n" +
 	"\tLoadReply\x12\x18\n" +
 	"\adrained\x18\x01 \x01(\bR\adrained\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\rR\x04room\x12\x18\n" +
@@ -1122,7 +1139,9 @@ const file_pkg_cluster_link_linkpb_load_proto_rawDesc = "" +
 	"\vnow_unix_ms\x18\b \x01(\x03R\tnowUnixMs\x12!\n" +
 	"\frecovered_ms\x18\t \x01(\x04R\vrecoveredMs\x12>\n" +
 	"\trebalance\x18\n" +
-	" \x01(\v2 .teahouse.link.v1.RebalanceOrderR\trebalance\"\x85\x01\n" +
+	" \x01(\v2 .teahouse.link.v1.RebalanceOrderR\trebalance\x12%\n" +
+	"\x0einherited_keys\x18\v \x03(\fR\rinheritedKeys\x12+\n" +
+	"\x11inherited_unknown\x18\f \x01(\bR\x10inheritedUnknown\"\x85\x01\n" +
 	"\tNodeCalls\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12\x18\n" +
 	"\abuckets\x18\x02 \x03(\x04R\abuckets\x12\x15\n" +

@@ -130,6 +130,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 		}
 		return nil, s.failed(err)
 	}
+	body = download{body}
 	if offset > 0 || length > 0 {
 		return body, nil
 	}
@@ -176,6 +177,34 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 	return list, ctx.Err()
 }
 
+// Temporary reports whether an error of a Store, or of reading an object, may go away by itself: the service is overloaded or failing,
+// or the connection to it.
+func Temporary(err error) bool {
+	if reply, is := errors.AsType[minio.ErrorResponse](err); is {
+		throttled := reply.StatusCode == http.StatusTooManyRequests
+		timedOut := reply.StatusCode == http.StatusRequestTimeout || reply.Code == "RequestTimeout"
+		return throttled || timedOut || reply.StatusCode >= http.StatusInternalServerError
+	}
+	_, temporary := errors.AsType[connectionError](err)
+	return temporary
+}
+
+// connectionError is a failure to reach the service, or to receive its whole response.
+type connectionError struct{ error }
+
+func (e connectionError) Unwrap() error { return e.error }
+
+// download is the body of a response.
+type download struct{ io.ReadCloser }
+
+func (d download) Read(p []byte) (int, error) {
+	n, err := d.ReadCloser.Read(p)
+	if err != nil && err != io.EOF {
+		err = connectionError{err}
+	}
+	return n, err
+}
+
 // failed maps an S3 error to the errors of package blobstore.
 func (s *Store) failed(err error) error {
 	if err == nil {
@@ -183,6 +212,9 @@ func (s *Store) failed(err error) error {
 	}
 	if minio.ToErrorResponse(err).Code == minio.NoSuchKey {
 		return blobstore.ErrNotFound
+	}
+	if _, is := errors.AsType[*url.Error](err); is {
+		err = connectionError{err}
 	}
 	status := minio.ToErrorResponse(err).StatusCode
 	if why := s.keys.unsigned.Load(); why != nil && (status == http.StatusForbidden || status == http.StatusUnauthorized) {
