@@ -11,10 +11,11 @@
 
     - name: Refuse the variables of restore.yml
       ansible.builtin.fail:
-        msg: Only restore.yml takes teahouse_dump, teahouse_objects, teahouse_accept_missing and teahouse_replace. Pass them to it with -e.
+        msg: Only restore.yml takes teahouse_dump, teahouse_objects, teahouse_accept_missing, teahouse_undo_all and teahouse_replace. Pass them to it with -e.
       when:
         - restoring is not defined
         - teahouse_dump is defined or teahouse_objects is defined or teahouse_accept_missing is defined or teahouse_replace is defined
+          or teahouse_undo_all is defined
 
     - name: Read the files and units
       teahouse_state:

@@ -1,6 +1,6 @@
-"""The steps of restore.yml on the operator's computer: load_backup.py pack|load PLAN.
+"""The steps of restore.yml on the operator's computer: load_backup.py pack|carry|load PLAN.
 
-PLAN is the result of planner/restore.py, as JSON. Either step can be repeated after an interruption.
+PLAN is the result of planner/restore.py, as JSON. Each step can be repeated after an interruption.
 """
 
 import json
@@ -30,6 +30,8 @@ def pack(plan: Plan) -> None:
     target.parent.mkdir(exist_ok=True)
     for leftover in target.parent.glob(f"{SCRATCH_PREFIX}*"):  # from a run that was killed
         shutil.rmtree(leftover)
+    shutil.rmtree(plan["fetched"], ignore_errors=True)
+    Path(plan["fetched"]).mkdir()
     with tarfile.open(target, "w", dereference=True) as archive:
         if plan["restore"]:
             with tempfile.TemporaryDirectory(prefix=SCRATCH_PREFIX, dir=target.parent) as scratch:
@@ -42,6 +44,27 @@ def pack(plan: Plan) -> None:
                 archive.add(scratch, ".", filter=private)
         elif plan["objects"]:
             archive.add(plan["objects"], "objects", filter=private)
+
+
+def carry(plan: Plan) -> None:
+    """Restore over a copy of the server's SQLite database, and print what that has carried over.
+
+    The result stays until the playbook ends. It stands in for the server's database if an
+    interrupted run has left the server without one. With neither, this prints nothing.
+    """
+    fetched, replacing = Path(plan["fetched"]), Path(plan["replacing"])
+    if (fetched / "teahouse.db").exists():
+        shutil.rmtree(replacing, ignore_errors=True)
+        for file in fetched.iterdir():
+            file.chmod(0o600)
+        fetched.rename(replacing)
+    if not replacing.exists():
+        return
+    target = f"--db=sqlite:{replacing}/teahouse.db"
+    report = database.run(*plan["restore"], "--only=database", "--replace", target)
+    for line in report.splitlines():
+        if not line.startswith("the previous database"):  # the server keeps the original
+            print(line)
 
 
 def location(dsn: Path) -> dict[str, str]:
@@ -80,6 +103,6 @@ def load(plan: Plan) -> None:
 if __name__ == "__main__":
     os.umask(0o077)
     try:
-        {"pack": pack, "load": load}[sys.argv[1]](json.loads(sys.argv[2]))
+        {"pack": pack, "carry": carry, "load": load}[sys.argv[1]](json.loads(sys.argv[2]))
     except (database.Error, OSError) as error:
         sys.exit(str(error))

@@ -77,6 +77,34 @@
       changed_when: true
       when: is_first and restore.database | length > 0
 
+    - name: Keep the deletions, bans, password changes and revocations in a SQLite database
+      when: is_first and restore.database | length == 0 and not ansible_check_mode
+      block:
+        - name: Fetch the database
+          ansible.builtin.fetch:
+            src: "/var/lib/teahouse-node/{{ item }}"
+            dest: "{{ restore.fetched }}/"
+            flat: true
+            fail_on_missing: false
+          loop: [teahouse.db, teahouse.db-wal]
+
+        - name: Carry them over into the backup
+          ansible.builtin.command:
+            argv: "{{ [ansible_playbook_python, playbook_dir ~ '/load_backup.py', 'carry', restore | to_json] }}"
+          delegate_to: localhost
+          vars:
+            ansible_become: false
+          register: carried
+          changed_when: carried.stdout | length > 0
+
+        - name: Upload the result
+          ansible.builtin.copy:
+            src: "{{ restore.replacing }}/teahouse.db"
+            dest: "{{ next_data }}/teahouse.db"
+            mode: "0600"
+          diff: false
+          when: carried.stdout | length > 0
+
     # Objects never change, so the current ones stay in service, as hard links. The directories may be mount points.
     - name: Set the current data aside, and put the backup in its place
       ansible.builtin.shell: |
@@ -102,14 +130,14 @@
       ansible.builtin.debug:
         msg: "{{ kept }}"
       vars:
-        kept: "{{ loaded.stdout_lines | default([]) + replaced.stdout_lines | default([]) }}"
+        kept: "{{ loaded.stdout_lines | default([]) + carried.stdout_lines | default([]) + replaced.stdout_lines | default([]) }}"
       when: kept | length > 0
 
     - name: Clean up this computer
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
-      loop: ["{{ restore.unfinished }}", "{{ restore.archive }}"]
+      loop: ["{{ restore.unfinished }}", "{{ restore.archive }}", "{{ restore.fetched }}", "{{ restore.replacing }}"]
       delegate_to: localhost
       vars:
         ansible_become: false
@@ -165,4 +193,4 @@
 
         - name: Say what is left to do
           ansible.builtin.debug:
-            msg: The service is restored. Repeat the deletions and bans since the backup; see deploy/docs/en/operating/backup.md.
+            msg: The service is restored. For what you may have to repeat, see deploy/docs/en/operating/backup.md.

@@ -84,7 +84,26 @@ class RestoreServer(Restore):
         self.shared["replace"] = "false"
         self.refused("there is data on node-1")
         self.shared["replace"] = "true"
-        self.assertEqual(self.plan()["stop"], {"node-1": [files.NODE, files.TIMER]})
+        self.assertEqual(self.plan()["stop"], {"node-1": [files.NODE, files.TIMER, files.BACKUP]})
+
+    def test_later_changes_are_carried_over_unless_undone(self):
+        work = self.plan()
+        self.assertNotIn("--undo-all", work["restore"])
+        load_backup.pack(work)
+        self.steps.clear()
+        load_backup.carry(work)
+        self.assertEqual(self.steps, [], "a blank server has nothing to carry over")
+        for content in (b"first", b"second", None):  # at last, the server's file has been set aside
+            load_backup.pack(work)
+            if content:
+                self.write("build/fetched/teahouse.db", content)
+            self.steps.clear()
+            load_backup.carry(work)
+            self.assertEqual(self.steps, ["restore"])
+            kept = Path(work["replacing"], "teahouse.db").read_bytes()
+            self.assertEqual(kept, content or b"second")
+        self.shared["undo_all"] = "true"
+        self.assertIn("--undo-all", self.plan()["restore"])
 
     def test_unused_restore_is_not_data(self):
         directory, stamp = self.home / "objects", self.home / "stamp"

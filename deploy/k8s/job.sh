@@ -3,13 +3,13 @@
 #
 #   bash deploy/k8s/job.sh CLAIM ARGUMENT...
 #
-# The job continues if this script is interrupted, and no other starts until it is deleted.
+# The job runs once. It continues if this script is interrupted, and no other starts until it is deleted.
 set -euo pipefail
 claim=${1:?usage: job.sh CLAIM ARGUMENT...}
 shift
 kubectl get pvc "$claim" >/dev/null
 arguments=$(printf '"%s",' "$@")
-patch='{"spec": {"template": {"spec": {
+patch='{"spec": {"backoffLimit": 0, "template": {"spec": {
   "containers": [{"name": "backup", "args": ['${arguments%,}']}],
   "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "'$claim'"}}]}}}}'
 kubectl create job teahouse-job --from=cronjob/teahouse-backup --dry-run=client -o yaml |

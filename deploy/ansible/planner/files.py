@@ -13,6 +13,7 @@ UNITS = "/etc/systemd/system"
 NODE, GATEWAY = "teahouse-node.service", "teahouse-gateway.service"
 REGISTRY, CONSUL = "teahouse-registry.service", "consul.service"
 SOCKET, TIMER = "teahouse-gateway.socket", "teahouse-backup.timer"
+BACKUP = "teahouse-backup.service"
 RELOAD = "reload"  # stands for the gateway's hot restart in a list of units to restart
 PROGRAMS = {"node": NODE, "gateway": RELOAD, "local": REGISTRY, "bench": ""}
 ROOT_TOKEN = "/etc/teahouse/admin.token"  # for the admin commands that an operator types

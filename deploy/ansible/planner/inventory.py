@@ -25,6 +25,7 @@ ARGUMENTS: Types = {  # of one run, given with -e
     "dump": (str, bool),
     "objects": (str, bool),
     "accept_missing": (bool,),
+    "undo_all": (bool,),
     "replace": (bool,),
 }
 SHARED: Types = ARGUMENTS | {

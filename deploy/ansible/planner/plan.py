@@ -89,7 +89,7 @@ def setup(cluster: Cluster, machine: Machine) -> Plan:
     if makes_backups:
         commands += ["rsync"]  # with which the operator copies the backups
         if not is_growing(cluster, machine):  # the installed release takes its last backup
-            wanted += [files.unit("teahouse-backup.service"), files.unit(TIMER)]
+            wanted += [files.unit(files.BACKUP), files.unit(TIMER)]
     starts_consul = cluster.own_consul and not machine.runs(CONSUL)
     users = ["teahouse", "consul"] if cluster.own_consul else ["teahouse"]
     changed = outdated(machine, wanted)

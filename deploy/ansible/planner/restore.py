@@ -7,7 +7,7 @@ from typing import Any
 
 from . import checks, credentials, database, takeover
 from .checks import Problems
-from .files import CONSUL, NODE, TIMER, UNITS
+from .files import BACKUP, CONSUL, NODE, TIMER, UNITS
 from .inventory import PREFIX, Cluster
 
 # This file exists beside the inventory while the database and the nodes' data may not match.
@@ -74,6 +74,8 @@ def restore_command(cluster: Cluster) -> list[str]:
         command.append(f"--objects={objects}")
     if cluster.shared("accept_missing") or cluster.shared("objects") is False:
         command.append("--accept-missing")
+    if cluster.shared("undo_all"):
+        command.append("--undo-all")
     return command
 
 
@@ -139,7 +141,7 @@ def plan(cluster: Cluster) -> dict[str, Any]:
         return {"problems": found}
     name = f"before-restore-{datetime.now(timezone.utc):%Y%m%dT%H%M%SZ}"
     # Consul servers that have lost their quorum would keep new ones from electing a leader.
-    units = [NODE, TIMER, CONSUL] if cluster.own_consul else [NODE, TIMER]
+    units = [NODE, TIMER, BACKUP] + ([CONSUL] if cluster.own_consul else [])
     return {
         "problems": [],
         **{part: str(given(cluster, part) or "") for part in ("objects", "database")},
@@ -148,6 +150,8 @@ def plan(cluster: Cluster) -> dict[str, Any]:
         "node": str(cluster.tools / "teahouse-node"),
         "accounts": str(cluster.home / "accounts"),
         "archive": str(cluster.home / "build/restore.tar"),
+        "fetched": str(cluster.home / "build/fetched"),
+        "replacing": str(cluster.home / "build/replacing"),
         "unfinished": str(cluster.home / UNFINISHED_FILE),
         "kept_here": str(cluster.home / name),
         "kept_there": f"/var/lib/teahouse-{name}",

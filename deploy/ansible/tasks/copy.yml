@@ -13,7 +13,7 @@
     - name: Back up
       ansible.builtin.systemd:
         name: teahouse-backup
-        state: started
+        state: restarted # a start would wait for the repetition of a failed run
       when: "'teahouse-node.service' in inspection.state.active"
 
     - name: Stop the server

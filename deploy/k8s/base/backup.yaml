@@ -7,7 +7,7 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
-      backoffLimit: 0
+      backoffLimit: 9 # repeats a failed run for about half an hour
       activeDeadlineSeconds: 82800 # one that hangs, or has no volume, must fail before the next is due
       template:
         metadata: {labels: {app: teahouse-backup}}

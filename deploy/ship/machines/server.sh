@@ -104,7 +104,9 @@ cd /var/lib/teahouse-node
 rm teahouse.db*
 if systemctl start teahouse-backup || [ -e teahouse.db ]; then exit 1; fi
 install -o teahouse /dev/null teahouse.db
-if systemctl start teahouse-backup; then exit 1; fi
+if systemctl restart teahouse-backup; then exit 1; fi
+[ "$(systemctl show -P SubState teahouse-backup)" = auto-restart ]
+systemctl stop teahouse-backup
 for saved in ../teahouse-backup/*.db; do [ "$(sqlite3 "$saved" 'SELECT count(*) FROM births')" = 1 ]; done
 END
 }

@@ -11,7 +11,7 @@ spec:
   {{- end }}
   jobTemplate:
     spec:
-      backoffLimit: 0
+      backoffLimit: 9 # repeats a failed run for about half an hour
       activeDeadlineSeconds: 82800 # one that hangs, or has no volume, must fail before the next is due
       template:
         {{- include "teahouse.pod" (list . (pick .Values.nodes "podLabels" "podAnnotations" "nodeSelector" "tolerations") "teahouse-backup" nil) | nindent 8 }}
