@@ -220,6 +220,48 @@ func TestResultsInEachLanguage(t *testing.T) {
 	}
 }
 
+// In this game each bid passes the turn, within one phase of 5 s. The first seat leads.
+func TestTurnPassedBeforeAPhaseEnds(t *testing.T) {
+	type state struct {
+		Turn int
+		Over bool
+	}
+	for _, c := range []struct {
+		name            string
+		fails, optional bool
+		afterMS         uint64 // when the second seat passes the turn back
+		want            string
+	}{
+		{"at the last moment", false, false, 4990, "[1 2] []"},
+		{"at the last moment, and expire fails", true, false, 3751, "void"},
+		{"in time, and expire fails", true, false, 3750, "[2 1] [0]"},
+		{"as an optional prompt, and expire fails", true, true, 1000, "[2 1] [0]"},
+	} {
+		g := typed.New(typed.Game[state, lotsMove, struct{}]{
+			Name: "lots", MinSeats: 2,
+			Setup:  func(typed.Table) state { return state{} },
+			Active: func(s *state, seat int) bool { return s.Turn%2 == seat },
+			Prompt: func(*state, int) typed.Prompt { return typed.Prompt{Optional: c.optional} },
+			Phase:  func(*state) typed.Phase { return typed.Phase{Key: "play", Limit: 5 * time.Second} },
+			Move:   func(_ typed.Table, s *state, _ int, _ lotsMove) error { s.Turn++; return nil },
+			Expire: func(_ typed.Table, s *state) {
+				if c.fails {
+					panic("the turn is open")
+				}
+				s.Over = true
+			},
+			View:   func(*state, int) struct{} { return struct{}{} },
+			Result: func(s *state) ([]int64, bool) { return []int64{10, 0}, s.Over },
+		})
+		a := newAuction(t, g, "", false)
+		a.bid(0, "1")
+		a.now += c.afterMS
+		if got := a.play("1:1"); got != c.want {
+			t.Errorf("%s: the places and quitters are %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
 func TestRunSendsJunk(t *testing.T) {
 	for interpreter, file := range map[string]string{"node": "./testdata/lots.js", "python3": "testdata/lots.py"} {
 		for argument, want := range map[string]string{"shaped": "lots: ok\n", "shapeless": `accepts the junk {"bid":`} {
