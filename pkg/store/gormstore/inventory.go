@@ -296,7 +296,8 @@ func (s *InventoryStore) afterHand(row inventory, r *store.HandResult, seat int)
 	if r.InventoriesRead == nil {
 		return declared.Apply(s.completed(row), change)
 	}
-	return declared.Merge(s.completed(row), r.InventoriesRead[seat], change)
+	// Both sides get the keys of a later version of the game, or their initial values would count as another write.
+	return declared.Merge(s.completed(row), declared.Complete(r.InventoriesRead[seat]), change)
 }
 
 // lockInventory returns the zero value if there is no row.

@@ -150,6 +150,10 @@ func testInventories(t *testing.T, dsn string) {
 		s.want(6, `{"coins":0,"lamps":4}`)
 		must(t, s.Results.Settle(ctx, changing(6, 8, `{"add":{"coins":-10,"gems":null},"set":{"last":"lost"}}`)))
 		s.want(8, strings.TrimSuffix(full, "}")+`,"coins":-10,"lamps":5,"last":"lost"}`)
+		older := changing(111, 111, `{"set":{"lamps":4}}`) // a worker has given the rules the five lamps that its table's copy lacks
+		older.InventoriesRead = [][]byte{old.seat(111)[111], nil, nil, nil}
+		must(t, s.Results.Settle(ctx, older))
+		s.want(111, `{"coins":0,"lamps":4}`)
 		if got := old.seat(7)[7]; string(got) != `{"coins":505}` {
 			t.Errorf("without a declaration, a table reads %s", got)
 		}
