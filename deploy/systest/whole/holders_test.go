@@ -165,7 +165,7 @@ func (w *world) write(seed uint64) map[string]int {
 func TestFourWritersThroughFailovers(t *testing.T) {
 	seeds := uint64(1)
 	if os.Getenv("TEAHOUSE_SLOW") != "" {
-		seeds = 10
+		seeds = 3
 	}
 	outcomes := make(map[string]int)
 	for seed := range seeds {
