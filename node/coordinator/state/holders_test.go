@@ -34,6 +34,7 @@ func TestMatchHoldsOnceItsGameSpends(t *testing.T) {
 	w.wantHeld("while hands only add", a, false)
 	w.spend("mahjong")
 	w.wantHeld("in two matches", a, true)
+	w.wantHeld("of a player that the coordinator has forgotten", Result{Player: b.Player + 1}, false)
 	w.expect(matchOrder("3", a.Player, 0, 0, 0), wirepb.Code_AT_TABLE)
 	w.expect(order("4", a.Player, 0, 0, 0), wirepb.Code_AT_TABLE)
 	w.expect(ended(second, a.Player), wirepb.Code_OK)
