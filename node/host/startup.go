@@ -286,7 +286,6 @@ func (s *startup) openRaft(context.Context) error {
 		Timings:         raftTimings(s.transport),
 		Slack:           s.transport.Slack,
 		Rewound:         s.member.Rewound,
-		LargeEntries:    true, // one scripted move can replace the state and every view
 		TrailingEntries: cfg.KeepLog, CommitInterval: cfg.Commit.interval(), Levels: cfg.levels(), Logger: cfg.Logger,
 	})
 	if err != nil {
@@ -318,7 +317,7 @@ func (n *node) listen(ctx context.Context) (links listener, err error) {
 // raftTimings applies --timeout-multiplier.
 func raftTimings(own *peer.Transport) raftgroup.Timings {
 	t := raftgroup.DefaultTimings()
-	for _, timeout := range []*time.Duration{&t.Heartbeat, &t.Election, &t.Lease, &t.Stall, &t.Survey, &t.Stagger} {
+	for _, timeout := range []*time.Duration{&t.Heartbeat, &t.Election, &t.Lease, &t.Backstop, &t.Stall, &t.Survey, &t.Stagger} {
 		*timeout = own.Multiplier().Times(*timeout)
 	}
 	return t

@@ -165,8 +165,5 @@ func (n *Node) mayBeMember(server string) bool {
 
 // AdmitPeer implements peer.Config.Admit: it refuses a node that runs on an outdated or duplicated data directory.
 func (n *Node) AdmitPeer(p peer.Peer) error {
-	if err := n.admitRaft(p); err != nil {
-		return err
-	}
 	return n.boots.admit(p)
 }

@@ -6,16 +6,14 @@ import (
 	"time"
 
 	"teahouse/pkg/base/retry"
-	"teahouse/pkg/cluster/peer"
-	"teahouse/pkg/cluster/raftgroup/transport"
 	"teahouse/pkg/cluster/versions"
 )
 
 // This build serves only from versions.BaseLevel on. Below it, the coordinator's leader raises the level before it takes requests.
-// That cannot be undone, so it must not happen to a cluster that earlier releases still run. Until a node knows that the cluster has
+// That cannot be undone, so it must not happen to a cluster that earlier releases still run. Those that serve below that level share no
+// version of the Raft protocol with this build, so they are not in the quorum that raises it. Until a node knows that the cluster has
 // reached that level, it follows these rules:
 //
-//   - It has no Raft connection to an earlier release (admitRaft). So a quorum that raises the level consists of this build alone.
 //   - It starts and deletes no shard, stores no view, and sends no member list over its links.
 //   - It stops if it receives a member list below that level, which only an earlier release sends (refuseEarlierCluster).
 
@@ -24,14 +22,6 @@ const levelWithin = 2 * time.Second
 
 // belowBase reports whether the cluster may still be below versions.BaseLevel.
 func (n *Node) belowBase() bool { return n.roster.Level() < versions.BaseLevel }
-
-// admitRaft refuses a Raft connection with release 0.9.0 or earlier while the cluster may be below versions.BaseLevel.
-func (n *Node) admitRaft(p peer.Peer) error {
-	if transport.Speaks(p.Protocol) && p.Version < versions.RaisingRaft && n.belowBase() {
-		return fmt.Errorf("%w: %s replicates with an earlier release only at cluster level %d or above", peer.ErrRefused, n.name, versions.BaseLevel)
-	}
-	return nil
-}
 
 // refuseEarlierCluster returns an error once it is clear that earlier releases run the cluster below versions.BaseLevel.
 func (n *Node) refuseEarlierCluster(ctx context.Context) error {

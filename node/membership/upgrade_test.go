@@ -1,13 +1,11 @@
 package membership
 
 import (
-	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 )
@@ -31,12 +29,11 @@ func TestClusterOfLevel8IsRaised(t *testing.T) {
 
 func TestEarlierReleaseCountsOnlyBelowTheBaseLevel(t *testing.T) {
 	withCluster(t, 3, versions.BaseLevel-1, func(c *cluster) {
-		earlier := peer.Peer{Protocol: "raft", Version: versions.RaisingRaft - 1}
 		stale := &linkpb.Members{Number: 1, Level: versions.BaseLevel - 1}
 		raised := c.machines["node-1"]
 		raised.OnMembers(stale)
 		time.Sleep(2 * levelWithin)
-		if err := errors.Join(raised.admitRaft(earlier), raised.err); err != nil {
+		if err := raised.err; err != nil {
 			c.Errorf("at the base level: %v", err)
 		}
 
@@ -47,9 +44,6 @@ func TestEarlierReleaseCountsOnlyBelowTheBaseLevel(t *testing.T) {
 		time.Sleep(time.Second)
 		synctest.Wait()
 		alone := c.machines["node-4"]
-		if err := alone.admitRaft(earlier); !errors.Is(err, peer.ErrRefused) {
-			c.Errorf("below the base level, an earlier release's Raft connection gets %v", err)
-		}
 		alone.OnMembers(stale)
 		<-alone.ended
 		c.wantError(alone.err, "run this cluster at level 15")

@@ -91,7 +91,7 @@ func TestRestoreInParts(t *testing.T) {
 		db, w := storetest.NewMatches(), newTally(1)
 		moves, least := 4, 2*partBytes
 		if w.noise = 200 << 10; os.Getenv("TEAHOUSE_SLOW") != "" {
-			moves, least = 14, 2*raftgroup.MaxEntry // close to what players may use of a hand's record
+			moves, least = 14, raftgroup.MaxEntry // close to what players may use of a hand's record
 		}
 		old := shardOn(t, db, scriptOf(t, w))
 		old.beginMatch(scriptOf(t, w), 1, 2, 3, 4)
@@ -129,7 +129,7 @@ func TestRestoreInParts(t *testing.T) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		for _, e := range c.entries {
-			if len(e.Data) > raftgroup.MaxEntry {
+			if len(e.Data) > raftgroup.MaxEntry/2 {
 				t.Errorf("an entry has %d bytes", len(e.Data))
 			}
 		}

@@ -117,10 +117,10 @@ func TestCostOfAnIdleCluster(t *testing.T) {
 		nodeSeconds := nodes * time.Since(began).Seconds()
 		atMost(t, "network writes per node and second", float64(written.Load()-writesBefore)/nodeSeconds, 80)
 		after := w.work()
-		atMost(t, "heartbeats per node and second", (after.heartbeats-before.heartbeats)/nodeSeconds, 21)
+		atMost(t, "heartbeats per node and second", (after.heartbeats-before.heartbeats)/nodeSeconds, 25)
 		atMost(t, "appends per node and second", (after.appends-before.appends)/nodeSeconds, 0.5)
 		atMost(t, "syncs per node and second", (after.syncs-before.syncs)/nodeSeconds, 0.5)
-		atMost(t, "the cluster's goroutine wakeups per second", goroutines/seconds, 2200)
+		atMost(t, "the cluster's goroutine wakeups per second", goroutines/seconds, 1900)
 		atMost(t, "the cluster's steps with a wakeup per second", steps/seconds, 50)
 	})
 }

@@ -16,90 +16,61 @@ import (
 
 // early is an append that was sent before raft asked for it.
 type early struct {
-	term, prev uint64 // the request's term, and the index of the entry before its first
-	offered    int    // number of entries sent
-	sent       time.Time
-
-	done   chan struct{} // closed once stored is set
-	stored int           // entries that the follower has stored; 0 = none, for whatever reason
+	last uint64        // index of the last entry that was offered
+	done chan struct{} // closed once its answer is recorded, or it has failed
 }
 
 // sendAhead queues the entries that this leader is about to write for the voters that have all earlier entries. The caller must flush
-// the requests. It does nothing on a follower.
+// the requests.
 func (g *Group) sendAhead(entries []*raft.Log) (queued []*transport.Sending) {
-	for _, e := range entries {
-		if e.Type != raft.LogCommand { // send only commands early: the previous entry is then of this term too, and the members are unchanged
-			return nil
-		}
-	}
-	if len(entries) == 0 || !g.leadsFollowers(entries[0].Term) || g.withheld.Load() || g.halting.halted() {
+	if commands(entries) < len(entries) { // with only commands, the previous entry is of this term too, and the members are unchanged
 		return nil
 	}
-	term, prev := entries[0].Term, entries[0].Index-1
+	if g.withheld.Load() || g.halting.halted() {
+		return nil
+	}
+	term := entries[0].Term
+	req := &raft.AppendEntriesRequest{Term: term, PrevLogEntry: entries[0].Index - 1, PrevLogTerm: term, LeaderCommitIndex: g.raft.CommitIndex(), Entries: entries}
 	voters, _ := g.otherVoters()
 	for _, id := range voters {
-		if g.defers(id, term) {
+		e := &early{last: transport.End(req), done: make(chan struct{})}
+		if g.defers(id, term) || !g.noteEarly(id, req, e) {
 			continue
 		}
-		e := &early{term: term, prev: prev, offered: len(entries), sent: time.Now(), done: make(chan struct{})}
-		if !g.noteEarly(id, e) {
-			continue
+		sent, resp := time.Now(), new(raft.AppendEntriesResponse)
+		sending, part, err := g.host.net.Peer(id).QueueAppend(uint32(g.id), req, resp)
+		wait := func() {
+			defer close(e.done)
+			if sending.Wait(g.done) == nil && resp.Success {
+				g.host.ahead.Add(1)
+				g.noteAnswer(id, part, *resp, sent)
+			}
 		}
-		req := &raft.AppendEntriesRequest{Term: term, PrevLogEntry: prev, PrevLogTerm: term, LeaderCommitIndex: g.raft.CommitIndex(), Entries: entries}
-		resp := new(raft.AppendEntriesResponse)
-		sending, err := g.host.net.Peer(id).QueueAppend(uint32(g.id), req, resp)
-		if err != nil {
+		if err != nil || !g.host.net.Go(wait) {
 			close(e.done)
 			continue
 		}
 		queued = append(queued, sending)
-		if !g.host.net.Go(func() {
-			defer close(e.done)
-			if sending.Wait(g.done) == nil && resp.Success {
-				e.stored = len(req.Entries)
-			}
-		}) {
-			close(e.done)
-		}
 	}
 	return queued
 }
 
-// answerEarly answers raft's request with the follower's reply to an early append, and cuts the request to the entries that
-// the early append covered. It returns false if the request must be sent.
-func (g *Group) answerEarly(to ServerID, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
-	if len(req.Entries) == 0 { // such a request carries only the commit index, while the leader is still writing
-		return false
+// commands counts the entries that were proposed, as opposed to raft's own.
+func commands(entries []*raft.Log) (n int) {
+	for _, e := range entries {
+		if e.Type == raft.LogCommand {
+			n++
+		}
 	}
-	e := g.takeEarly(to, req.Term)
-	if e == nil || e.prev != req.PrevLogEntry {
-		return false
-	}
-	if <-e.done; e.stored == 0 {
-		return false
-	}
-	req.Entries = req.Entries[:min(e.stored, len(req.Entries))]
-	last := req.PrevLogEntry + uint64(len(req.Entries))
-	resp.Term, resp.LastLog, resp.Success, resp.NoRetryBackoff = req.Term, last, true, false
-	g.noteMatched(to, req.Term, last, e.sent)
-	g.host.ahead.Add(1)
-	return true
+	return n
 }
 
-// leadsFollowers reports whether this replica leads in the term, and a follower has accepted a request in it.
-func (g *Group) leadsFollowers(term uint64) bool {
-	g.mu.Lock()
-	answered := g.matchedTerm == term // this implies that g.raft is set
-	g.mu.Unlock()
-	return answered && g.raft.State() == raft.Leader && g.raft.CurrentTerm() == term
-}
-
-// noteEarly records an early append that is about to be sent. It returns false if the follower is behind or already has one.
-func (g *Group) noteEarly(id ServerID, e *early) bool {
+// noteEarly records an early append that is about to be sent. It returns false if the follower lacks the entry before it.
+func (g *Group) noteEarly(id ServerID, req *raft.AppendEntriesRequest, e *early) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	m := g.matched[id]
-	if g.matchedTerm != e.term || m.index != e.prev || m.early != nil {
+	if g.matchedTerm != req.Term || m.index != req.PrevLogEntry {
 		return false
 	}
 	m.early = e
@@ -107,15 +78,13 @@ func (g *Group) noteEarly(id ServerID, e *early) bool {
 	return true
 }
 
-func (g *Group) takeEarly(id ServerID, term uint64) *early {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	m := g.matched[id]
-	if g.matchedTerm != term || m.early == nil {
-		return nil
+// awaitEarly returns what a follower has acknowledged. If the entries that raft wants to send are on their way already, it first waits
+// for the answer to them.
+func (g *Group) awaitEarly(id ServerID, req *raft.AppendEntriesRequest) match {
+	m := g.matchOf(id, req.Term)
+	if m.early == nil || m.index > req.PrevLogEntry {
+		return m
 	}
-	e := m.early
-	m.early = nil
-	g.matched[id] = m
-	return e
+	<-m.early.done
+	return g.matchOf(id, req.Term)
 }

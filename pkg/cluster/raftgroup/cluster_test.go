@@ -166,7 +166,7 @@ func (c *cluster) nextLeader(id GroupID, victim *node, start time.Time) time.Dur
 				continue
 			}
 			g := nd.group(id)
-			waits = append(waits, g.watch())
+			waits = append(waits, g.changed.next())
 			if g.State().Leading {
 				return time.Since(start)
 			}
@@ -389,7 +389,7 @@ func (c *cluster) leader(id GroupID) *node {
 			if !runs || len(g.members()) == 0 { // not a member yet
 				continue
 			}
-			changed := g.watch()
+			changed := g.changed.next()
 			s := g.State()
 			if s.Leading {
 				leader = nd

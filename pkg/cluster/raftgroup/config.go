@@ -7,6 +7,8 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"teahouse/pkg/base/phase"
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/cluster/raftgroup/transport"
@@ -22,11 +24,8 @@ const Coordinator = raftstore.Coordinator
 // ServerID identifies a server and is never reused.
 type ServerID = transport.ServerID
 
-// MaxEntry is the largest Data of one entry, in bytes, unless Config.LargeEntries is set.
+// MaxEntry is the largest Data of one entry, in bytes. One move of a scripted game can replace its state and every view.
 const MaxEntry = transport.MaxEntry
-
-// maxLargeEntry fills a frame of the transport, in every version of its protocol.
-const maxLargeEntry = 2 * MaxEntry
 
 // Entry is one committed entry of a group's log.
 type Entry struct {
@@ -90,9 +89,6 @@ type Config struct {
 	// CommitInterval is the tick of the host's Pacer, at most MaxCommitInterval. 0 turns off group commit and deferred replication.
 	CommitInterval time.Duration
 
-	// LargeEntries allows proposals of up to twice MaxEntry. Followers accept them regardless of this setting.
-	LargeEntries bool
-
 	// SnapshotBytes is how much log makes a group take a snapshot (default 1 MiB); more if its snapshots are large, see fsm.threshold.
 	// A log that is slow to replay causes one sooner, see effort.
 	SnapshotBytes int64
@@ -106,20 +102,23 @@ type Config struct {
 	Logger *slog.Logger // default: discard
 
 	retainedBytes int64                                       // limits TrailingEntries; 0 = no limit
-	watchdogTick  func(period time.Duration) <-chan time.Time // default phase.Next; tests delay it to pause the process
+	monitorTick   func(period time.Duration) <-chan time.Time // default phase.Next; tests delay it to pause the process
+	wrapTransport func(*Group, raft.Transport) raft.Transport // tests put a checker between raft and the transport
 }
 
 // Timings are the timeouts and periods of all groups of a host. In a group whose voters are far apart, Heartbeat, Election
 // and Lease become up to four times as long, and Survey and Stagger grow by some round trips.
 type Timings struct {
-	Heartbeat time.Duration // a follower campaigns after this time without its leader; heartbeats are sent five times as often
-	Election  time.Duration // a candidate retries after this time, or up to twice as much
+	Heartbeat time.Duration // a silent leader is replaced within this time; beats are sent five times as often
+	Election  time.Duration // how long an election or a step of a transfer may take before it counts as failed
 	Lease     time.Duration // a leader steps down after this time without a majority
-	Commit    time.Duration // a silent leader sends its commit index after this time, unless the follower has it
-	Snapshot  time.Duration // how often the snapshot threshold is checked
-	Stall     time.Duration // if a log write takes longer, the host gives its leaderships away
-	Survey    time.Duration // how long a majority of survivors waits for the others' log positions
-	Stagger   time.Duration // how long a survivor waits for a better candidate to win
+	// Backstop is raft's own heartbeat timeout, election timeout and lease. It is fixed, and longer than the three above can become.
+	Backstop time.Duration
+	Commit   time.Duration // a silent leader sends its commit index after this time, unless the follower has it
+	Snapshot time.Duration // how often the snapshot threshold is checked
+	Stall    time.Duration // if a log write takes longer, the host gives its leaderships away
+	Survey   time.Duration // how long a majority of survivors waits for the others' log positions
+	Stagger  time.Duration // how long a survivor waits for a better candidate to win
 }
 
 // DefaultTimings are for one data centre; a build with the race detector gets SlowTimings.
@@ -135,6 +134,7 @@ func usualTimings() Timings {
 		Heartbeat: 500 * time.Millisecond,
 		Election:  500 * time.Millisecond,
 		Lease:     500 * time.Millisecond,
+		Backstop:  10 * time.Second,
 		Commit:    250 * time.Millisecond,
 		Snapshot:  10 * time.Second,
 		Stall:     250 * time.Millisecond,
@@ -149,6 +149,7 @@ func SlowTimings() Timings {
 		Heartbeat: 1500 * time.Millisecond,
 		Election:  1500 * time.Millisecond,
 		Lease:     time.Second,
+		Backstop:  15 * time.Second,
 		Commit:    100 * time.Millisecond,
 		Snapshot:  10 * time.Second,
 		Stall:     time.Second,
@@ -187,8 +188,11 @@ func (c Config) withDefaults() (Config, error) {
 	if c.TrailingBytes == 0 {
 		c.TrailingBytes = 64 << 20
 	}
-	if c.watchdogTick == nil {
-		c.watchdogTick = phase.Next
+	if c.monitorTick == nil {
+		c.monitorTick = phase.Next
+	}
+	if c.wrapTransport == nil {
+		c.wrapTransport = func(_ *Group, t raft.Transport) raft.Transport { return t }
 	}
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
@@ -202,7 +206,7 @@ func (t Timings) withDefaults() Timings {
 		field *time.Duration
 		value time.Duration
 	}{
-		{&t.Heartbeat, d.Heartbeat}, {&t.Election, d.Election}, {&t.Lease, d.Lease}, {&t.Commit, d.Commit},
+		{&t.Heartbeat, d.Heartbeat}, {&t.Election, d.Election}, {&t.Lease, d.Lease}, {&t.Backstop, d.Backstop}, {&t.Commit, d.Commit},
 		{&t.Snapshot, d.Snapshot}, {&t.Stall, d.Stall}, {&t.Survey, d.Survey}, {&t.Stagger, d.Stagger},
 	} {
 		if *f.field == 0 {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
 // On a commit tick, a host writes entries for the groups that it leads, and for those that it follows. A convoy makes the first
@@ -22,10 +24,12 @@ type convoyLog struct{ *trailingLog }
 
 func (l convoyLog) StoreLogs(entries []*raft.Log) error {
 	g, c := l.g, l.g.host.convoy
-	if n := len(entries); n > 0 {
-		g.growth.writing(entries[n-1].Index)
+	<-g.started
+	var ahead []*transport.Sending
+	if len(entries) > 0 && g.raft.State() == raft.Leader {
+		ahead = g.sendAhead(entries)
+		g.noteWriting(entries)
 	}
-	ahead := g.sendAhead(entries)
 	flush := func() {
 		for _, request := range ahead {
 			request.Flush()

@@ -8,8 +8,8 @@ import (
 // divide them by the number of moves.
 type Counters struct {
 	Appends    uint64 // append requests sent, without heartbeats
-	Ahead      uint64 // those of Appends that were sent before the leader's own write ended, and whose answer was used
-	Heartbeats uint64 // heartbeats sent; one to a peer serves all groups
+	Ahead      uint64 // those of Appends that were sent before the leader's own write ended, and succeeded
+	Heartbeats uint64 // beats sent for the groups that this host leads, and raft's heartbeats
 	SentBytes  uint64 // written to connections with other servers, including frame heads and answers
 	LogEntries uint64 // entries given to the log store
 	LogBytes   uint64 // written to the log store's files, including tables and manifests

@@ -1,6 +1,7 @@
 package raftgroup
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -11,8 +12,8 @@ import (
 )
 
 // Deferred replication. With three voters, the leader and its faster follower are a quorum. While the Pacer batches a group, the
-// leader sends the other follower its entries in larger requests, which saves an RPC and a sync for most entries. Requests are only
-// delayed and extended; Raft still commits on real acknowledgements.
+// leader sends the other follower its entries in larger requests, which saves an RPC and a sync for most entries. It delays raft's
+// request, and sends the entries that it has stored meanwhile along with it, before raft asks for them.
 const (
 	// The deferred follower gets a request after maxDeferral, maxDeferredEntries or maxDeferredBytes, whichever comes first.
 	maxDeferral        = 200 * time.Millisecond
@@ -111,23 +112,22 @@ func (g *Group) defers(id ServerID, term uint64) bool {
 		g.host.net.Peer(fast).Connected()
 }
 
-// deferAppend holds a request to the deferred follower, then adds the entries that the leader has stored meanwhile. A follower that
-// is catching up is not deferred.
-func (g *Group) deferAppend(to ServerID, req *raft.AppendEntriesRequest) {
+// deferAppend holds a request to the deferred follower, and returns the request to send instead. A follower that is catching up is
+// not deferred.
+func (g *Group) deferAppend(to ServerID, req *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
 	if req.PrevLogTerm != req.Term || !g.defers(to, req.Term) || g.matchOf(to, req.Term).index != req.PrevLogEntry {
-		return
+		return req
 	}
 	release := g.deferral.hold(maxDeferredEntries-int(g.raft.LastIndex()-req.PrevLogEntry), dataBytes(req.Entries))
 	if release == nil {
-		return
+		return req
 	}
 	select {
 	case <-phase.Next(maxDeferral):
 	case <-release:
 	case <-g.done:
-		return
 	}
-	g.extendAppend(req)
+	return g.extended(req)
 }
 
 func dataBytes(entries []*raft.Log) (size int) {
@@ -137,24 +137,27 @@ func dataBytes(entries []*raft.Log) (size int) {
 	return size
 }
 
-// extendAppend brings a held request up to date with the log and the commit index.
-func (g *Group) extendAppend(req *raft.AppendEntriesRequest) {
+// extended returns a request that has the entries of a held one, those that follow in the log, and the current commit index.
+func (g *Group) extended(held *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
 	// This replica may have lost the leadership by now. Entries of its own term are still those that it wrote as the leader, and the
 	// commit index is its own if the term has not changed after reading it.
 	commit, last := g.raft.CommitIndex(), g.raft.LastIndex()
-	if g.raft.CurrentTerm() != req.Term {
-		return
+	if g.raft.CurrentTerm() != held.Term {
+		return held
 	}
-	req.LeaderCommitIndex = commit
-	for next := req.PrevLogEntry + uint64(len(req.Entries)) + 1; next <= last && len(req.Entries) < transport.MaxAppend; next++ {
+	req := new(*held)
+	req.Entries = slices.Clone(held.Entries)
+	for transport.End(req) < last && len(req.Entries) < transport.MaxAppend {
 		e := new(raft.Log)
-		if g.cache.GetLog(next, e) != nil || e.Term != req.Term {
-			return
+		if g.cache.GetLog(transport.End(req)+1, e) != nil || e.Term != req.Term {
+			break
 		}
 		req.Entries = append(req.Entries, e)
 	}
-	// Only a commit index below a request's last entry tells a follower that it has caught up; see noteCommit.
-	if n := uint64(len(req.Entries)); n > 0 && req.PrevLogEntry+n == last {
+	req.LeaderCommitIndex = min(commit, transport.End(req))
+	// A commit index that equals a request's last entry does not tell a follower that it has caught up; see noteCommit.
+	if len(req.Entries) > 0 && transport.End(req) == last {
 		req.LeaderCommitIndex = min(commit, last-1)
 	}
+	return req
 }

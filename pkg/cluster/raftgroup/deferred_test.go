@@ -213,7 +213,7 @@ func TestHeldRequestTakesNothingFromALaterTerm(t *testing.T) {
 		held := g.Status()
 		expect := func(when string, entries int, commit uint64) {
 			req := &raft.AppendEntriesRequest{Term: held.Term, PrevLogTerm: held.Term, PrevLogEntry: held.LastIndex, LeaderCommitIndex: held.Commit}
-			if g.extendAppend(req); len(req.Entries) != entries || req.LeaderCommitIndex != commit {
+			if req = g.extended(req); len(req.Entries) != entries || req.LeaderCommitIndex != commit {
 				t.Errorf("%s: %d entries and commit index %d, want %d and %d", when, len(req.Entries), req.LeaderCommitIndex, entries, commit)
 			}
 		}
@@ -223,7 +223,7 @@ func TestHeldRequestTakesNothingFromALaterTerm(t *testing.T) {
 		own := g.cache
 		g.cache = raft.NewInmemStore()
 		g.cache.StoreLogs([]*raft.Log{{Index: held.LastIndex + 1, Term: held.Term}, {Index: held.LastIndex + 2, Term: held.Term + 1}})
-		expect("an entry is overwritten after the term was checked", 1, held.Commit+2)
+		expect("an entry is overwritten after the term was checked", 1, held.Commit+1)
 		g.cache = own
 
 		c.lead(1, nodes[1])

@@ -12,14 +12,31 @@
 // here. ErrNotLeader and ErrBusy mean that the entry is in no log and never will be. ErrUnknown means
 // that it may or may not be committed later; only the state machine can tell.
 //
-// Its rooms: store is the data folder, transport the connections to other servers, and failover finds the next leader without waiting for raft's
-// timeouts. Here they are put together around hashicorp/raft. If a write takes longer than Timings.Stall, this host gives its leaderships away.
+// Package raftstore is the data directory, transport the connections to other servers, and failover decides when a group needs a new leader.
+//
+// # How it uses hashicorp/raft
+//
+// Each replica is a raft.Raft with a log store, a transport and an FSM from this package. It uses only exported names, and only
+// configurations that raft.ValidateConfig accepts. These things differ from a plain setup:
+//
+//   - Raft's heartbeat timeout, election timeout and lease are all Timings.Backstop, which is long. So an idle group is cheap, and a
+//     process that is paused keeps its leaderships. Failures are detected from beats, one ping per pair of servers (beats.go).
+//   - Package failover acts through requests that a replica sends to its own raft (watched.go). TimeoutNow starts an election, and a
+//     request with the next term ends a leadership or a failed candidacy. Transfer sends TimeoutNow too.
+//   - Every request, also a heartbeat, goes through Transport.Consumer, so only raft's loop changes the term and the state. The store
+//     refuses a lower term, and the replica then halts.
+//   - The transport never modifies a request of raft's, and each success that it returns is a follower's answer that covers all of the
+//     request's entries. Within that, it may send entries early (ahead.go), late (deferred.go, append.go) or in parts (transport.Peer.Append).
+//   - The log writes of several groups share a sync (convoy.go). If a write takes longer than Timings.Stall, the host gives its leaderships
+//     away (stall.go).
+//
+// # Limits
 //
 // Unknown data: entries and snapshots carry the cluster's level, and one with a level outside
 // Config.Levels is refused before it is stored. If a Machine meets something unknown nevertheless, its
 // replica halts, see Halt.
 //
-// The package serves no reads (a lease does not permit that), leaves it to pkg/cluster/peer
+// No lease permits a read: see Group.Confirm. The package leaves it to pkg/cluster/peer
 // who its peers are, does not batch proposals (its
 // callers do), and does not decide who is a member.
 //
@@ -28,12 +45,12 @@
 //
 // # Unreliable networks
 //
-//   - Pauses. Timeouts count only time in which this process ran. Raft's own timeouts and its lease are the exception,
-//     so they grow while processes keep being paused (Config.Slack).
-//   - Low bandwidth. Heartbeats and votes have their own connection. While the connection for entries is silent they use that one
-//     instead, so a leader whose entries do not arrive is replaced. While it is idle, every second heartbeat tests it.
+//   - Pauses. Apart from the backstop, timeouts count only time in which this process ran. They also grow while the other voters keep
+//     being paused (Config.Slack).
+//   - Low bandwidth. Beats, heartbeats and votes have their own connection. While the connection for entries is silent they use that one
+//     instead, so a leader whose entries do not arrive is replaced. While it is idle, every second beat tests it.
 //   - High latency. A group's timeouts and lease are 1 to 4 times 500 ms, depending on the round trip to its farthest voter. The
-//     heartbeat interval stays fixed, so nodes need not agree on the values.
+//     time between beats stays fixed, so nodes need not agree on the values.
 //   - Packet loss extends no timeout, so the leader loses its lease. It does not reclaim leadership until its pings have been
 //     timely for 2 s (Group.Steady).
 package raftgroup

@@ -1,63 +1,88 @@
 package raftgroup
 
 import (
-	"maps"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
-// match records how far a follower's log agrees with this leader's, and when the newest append request that it accepted was sent.
+// match is what a leader knows of one follower in its term.
 type match struct {
-	index uint64
-	sent  time.Time
-	early *early        // nil = no early append is outstanding
-	took  time.Duration // time that the follower took to acknowledge the last request with new entries
+	index  uint64                     // the follower's log agrees with the leader's up to here
+	answer raft.AppendEntriesResponse // the follower's answer that has shown it; zero after the follower has refused a request
+	sent   time.Time                  // when the follower last showed that it has that log
+	took   time.Duration              // time that the follower took to acknowledge the last request with new entries
+	early  *early                     // the latest early append; nil = none
 
-	progress   transport.Progress // its answer to the latest beat
-	progressAt time.Time
+	progress transport.Progress // the follower's answer to the latest beat
 }
 
 // reach returns the highest index that the follower may have stored, counting an early append.
 func (m match) reach() uint64 {
 	if m.early != nil {
-		return m.early.prev + uint64(m.early.offered)
+		return max(m.index, m.early.last)
 	}
 	return m.index
 }
 
-// noteMatched records that a follower has accepted a request. It also chooses the fast follower, which is never deferred.
-func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
+// noteAnswer records a follower's answer to an append request. It also chooses the fast follower, which is never deferred.
+func (g *Group) noteAnswer(id ServerID, req *raft.AppendEntriesRequest, resp raft.AppendEntriesResponse, sent time.Time) {
+	if resp.Term == req.Term {
+		g.failover.Answered(id)
+	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if term > g.matchedTerm {
-		g.matchedTerm, g.matchedSince, g.matched, g.added = term, time.Now(), make(map[ServerID]match), make(map[ServerID]time.Time)
+	if resp.Success && req.Term > g.matchedTerm {
+		g.matchedTerm, g.matchedSince, g.matched, g.added = req.Term, time.Now(), make(map[ServerID]match), make(map[ServerID]time.Time)
 	}
-	if term != g.matchedTerm {
+	m, known := g.matched[id]
+	if req.Term != g.matchedTerm || !known && !resp.Success {
 		return
 	}
-	m, fast := g.matched[id], g.matched[g.fastest]
-	m.sent = sent
-	if index > m.index {
-		m.index, m.took = index, time.Since(sent)
+	switch index, fast := transport.End(req), g.matched[g.fastest]; {
+	case !resp.Success:
+		m.answer = raft.AppendEntriesResponse{}
+	case index > m.index:
+		m.index, m.answer, m.sent, m.took = index, resp, sent, time.Since(sent)
 		tied := index == fast.index && m.took <= fast.took+gatherWithin
 		winsTie := tied && comesFirst(g.host.self, id, g.fastest)
 		if index > fast.index || winsTie {
 			g.fastest = id
 		}
+		defer g.progressed.fire()
+	default:
+		m.sent = sent
 	}
 	g.matched[id] = m
 }
 
-// noteProgress records the answer to a beat, if the follower has accepted a request in the term.
+// noteProgress records the answer to a beat, if the follower has accepted a request in the term. A follower that has the whole log
+// counts as answering, although it gets no request.
 func (g *Group) noteProgress(id ServerID, term uint64, progress transport.Progress) {
+	last := g.raft.LastIndex()
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	m, known := g.matched[id]
-	if known && term == g.matchedTerm {
-		m.progress, m.progressAt = progress, time.Now()
-		g.matched[id] = m
+	if !known || term != g.matchedTerm {
+		return
 	}
+	if progress != m.progress {
+		defer g.progressed.fire()
+	}
+	if progress.LastIndex == last && m.index == last {
+		m.sent = time.Now()
+	}
+	m.progress = progress
+	g.matched[id] = m
+}
+
+// noteWriting records that this leader has begun to write entries.
+func (g *Group) noteWriting(entries []*raft.Log) {
+	g.writing.Store(entries[len(entries)-1].Index)
+	g.unwritten.Add(-int32(commands(entries)))
+	g.progressed.fire()
 }
 
 // comesFirst reports whether a precedes b in the cyclic order of server ids that begins after self. It breaks ties between equally
@@ -80,15 +105,6 @@ func (g *Group) expect(id ServerID) {
 	}
 }
 
-func (g *Group) matchedIn(term uint64) map[ServerID]match {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if term != g.matchedTerm {
-		return nil
-	}
-	return maps.Clone(g.matched)
-}
-
 // matchOf is zero for a follower that has accepted nothing in the term.
 func (g *Group) matchOf(id ServerID, term uint64) match {
 	g.mu.Lock()
@@ -97,28 +113,4 @@ func (g *Group) matchOf(id ServerID, term uint64) match {
 		return match{}
 	}
 	return g.matched[id]
-}
-
-// offer records an attempt to transfer leadership to a follower: the term, and the leader's last index when the attempt ended.
-type offer struct{ term, index uint64 }
-
-// settledAfter is how many more entries a follower must accept before raft has surely discarded a failed leadership transfer.
-const settledAfter = 32
-
-func (g *Group) noteOffer(id ServerID, term uint64) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	maps.DeleteFunc(g.offered, func(_ ServerID, o offer) bool { return o.term < term })
-	g.offered[id] = offer{term, g.raft.LastIndex()}
-}
-
-// mayOffer reports whether a transfer to the follower may be attempted. It works around a bug in hashicorp/raft 1.8: a transfer
-// that times out leaves a request queued for the follower's replication goroutine, and the next transfer blocks until that is
-// consumed. If the term ends first, this replica refuses all proposals whenever it leads again.
-func (g *Group) mayOffer(id ServerID, term uint64) bool {
-	has := g.matchOf(id, term).index
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	before := g.offered[id]
-	return before.term != term || has >= min(before.index+settledAfter, g.raft.LastIndex())
 }

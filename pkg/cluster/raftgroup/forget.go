@@ -35,9 +35,11 @@ func (h *Host) Forget(id GroupID) error {
 	return <-done
 }
 
-// mayElect reports whether this replica may vote and campaign. One with a tombstone may not. Nor may one without a configuration:
+// mayElect reports whether this replica may vote and campaign. One that is halted or has a tombstone may not. Nor may one without a configuration:
 // it does not know the voters, and raft would vote for any candidate.
-func (g *Group) mayElect() bool { return g.tombstone.Load() == nil && len(g.members()) > 0 }
+func (g *Group) mayElect() bool {
+	return g.tombstone.Load() == nil && !g.halting.halted() && len(g.members()) > 0
+}
 
 // refuseElection returns the answer to a request that would make this replica take part in an election.
 func (g *Group) refuseElection(cmd any) (a raft.RPCResponse, refused bool) {
@@ -67,7 +69,7 @@ func (g *Group) clearTombstone() error {
 		return err
 	}
 	if err := g.reconfigure(func(c *raft.ReloadableConfig) {
-		c.HeartbeatTimeout, c.ElectionTimeout = g.host.cfg.Timings.Heartbeat, g.host.cfg.Timings.Election
+		c.HeartbeatTimeout, c.ElectionTimeout = g.host.cfg.Timings.Backstop, g.host.cfg.Timings.Backstop
 	}); err != nil {
 		return err
 	}

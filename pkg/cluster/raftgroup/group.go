@@ -36,7 +36,13 @@ type Group struct {
 	raft     *raft.Raft    // set before started is closed
 
 	deferral deferral
-	growth   growth
+
+	changed    signal // the leadership has changed
+	progressed signal // this leader's log has grown, or it has learned more about a follower's
+
+	writing      atomic.Uint64 // index of the last entry that this replica has begun to write as the leader
+	unwritten    atomic.Int32  // proposals that raft has neither begun to write nor refused
+	transferring atomic.Bool   // Transfer is running
 
 	reconfiguring sync.Mutex
 	snapshots     *checkedSnapshots
@@ -50,11 +56,10 @@ type Group struct {
 	stop          sync.Once
 	stopErr       error
 
-	rpcs   chan raft.RPC // peers' requests, which raft consumes
-	queue  chan inbound  // peers' requests that wait for serveLoop
-	signal chan struct{} // wakes stateLoop; capacity 1
+	rpcs  chan raft.RPC // peers' requests, which raft consumes
+	queue chan inbound  // peers' requests that wait for serveLoop
 
-	// withheld holds back append requests and heartbeats while the log store is stalled.
+	// withheld holds back append requests, heartbeats and claims while the log store is stalled.
 	withheld   atomic.Bool
 	yielding   atomic.Bool   // handOver is running
 	newestTerm atomic.Uint64 // highest term in requests of peers
@@ -72,9 +77,6 @@ type Group struct {
 
 	tombstone atomic.Pointer[raftstore.Tombstone] // set while the replica may not take part in elections, see forget.go
 
-	beat      sync.RWMutex // held for reading while heartbeat runs
-	heartbeat func(raft.RPC)
-
 	proposing sync.RWMutex // held for reading during Propose
 	stopping  bool
 	inFlight  atomic.Int32
@@ -83,13 +85,11 @@ type Group struct {
 	resolved  chan struct{}          // closed when resolveLoop ends
 
 	mu           sync.Mutex
-	changed      chan struct{}      // closed and replaced at every change of leadership
 	matched      map[ServerID]match // each follower's progress in matchedTerm; leader only
 	matchedTerm  uint64
-	fastest      ServerID               // the follower that acknowledges first, whose appends are never deferred; set by noteMatched
+	fastest      ServerID               // the follower that acknowledges first, whose appends are never deferred; set by noteAnswer
 	matchedSince time.Time              // time of the first answer in matchedTerm
 	added        map[ServerID]time.Time // members that were added in matchedTerm
-	offered      map[ServerID]offer
 }
 
 func newGroup(h *Host, cfg GroupConfig) *Group {
@@ -101,11 +101,8 @@ func newGroup(h *Host, cfg GroupConfig) *Group {
 		done:     make(chan struct{}),
 		rpcs:     make(chan raft.RPC),
 		queue:    make(chan inbound, maxRequests),
-		signal:   make(chan struct{}, 1),
 		futures:  make(chan *Future, maxInFlight),
 		resolved: make(chan struct{}),
-		changed:  make(chan struct{}),
-		offered:  make(map[ServerID]offer),
 		halting:  halting{done: make(chan struct{})},
 	}
 	g.fsm = &fsm{g: g, machine: cfg.Machine}
@@ -135,24 +132,23 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 			return err
 		}
 	}
-	g.raft, err = raft.NewRaft(conf, g.fsm, g.cache, g.log, g.snapshots, sender{g})
+	g.raft, err = raft.NewRaft(conf, g.fsm, g.cache, guardedTerm{g.log, g}, g.snapshots, g.host.cfg.wrapTransport(g, sender{g}))
 	if err != nil {
 		return fmt.Errorf("raftgroup: group %d: %w", g.id, err)
 	}
 	g.lastAtStart = g.raft.LastIndex()
+	g.failover = g.host.detector.Watch(uint32(g.id), watched{g})
 	close(g.started)
 	if err := g.clearTombstone(); err != nil {
 		return errors.Join(err, g.endRaft())
 	}
-	g.failover = g.host.detector.Watch(uint32(g.id), watched{g})
 	g.checkLevel()
 	g.wg.Go(g.haltLoop)
 	g.raft.RegisterObserver(raft.NewObserver(nil, false, g.observe))
 	g.wg.Go(g.serveLoop)
 	g.wg.Go(g.stateLoop)
 	go g.resolveLoop() // ended by shutdown, see abandonFutures
-	g.notify()
-	if g.alone() { // no other voter can lead, so do not wait for the timeout
+	if g.alone() {     // no other voter can lead, so do not wait for the timeout
 		g.campaign()
 	}
 	return nil
@@ -168,9 +164,8 @@ func (g *Group) raftConfig() *raft.Config {
 	t := g.host.cfg.Timings
 	c := raft.DefaultConfig()
 	c.LocalID = raft.ServerID(g.host.self)
-	c.HeartbeatTimeout, c.ElectionTimeout = t.Heartbeat, t.Election
-	c.LeaderLeaseTimeout, c.CommitTimeout = t.Lease, t.Commit
-	c.SnapshotInterval = t.Snapshot
+	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = t.Backstop, t.Backstop, t.Backstop
+	c.CommitTimeout, c.SnapshotInterval = t.Commit, t.Snapshot
 	c.SnapshotThreshold, c.TrailingLogs = g.fsm.threshold(), g.host.cfg.TrailingEntries
 	c.MaxAppendEntries = transport.MaxAppend
 	c.BatchApplyCh = true
@@ -180,13 +175,13 @@ func (g *Group) raftConfig() *raft.Config {
 	return c
 }
 
-// reconfigure changes Raft's settings without overwriting a concurrent change. The lease follows timings.
+// reconfigure changes Raft's settings without overwriting a concurrent change.
 func (g *Group) reconfigure(change func(*raft.ReloadableConfig)) error {
 	g.reconfiguring.Lock()
 	defer g.reconfiguring.Unlock()
 	conf := g.raft.ReloadableConfig()
 	change(&conf)
-	return hashicorp.Reload(g.raft, conf, g.timings().Lease)
+	return g.raft.ReloadConfig(conf)
 }
 
 func (g *Group) bootstrap(conf *raft.Config, snaps raft.SnapshotStore, members []Member, after uint64) error {
@@ -239,7 +234,6 @@ func (g *Group) shutdown() error {
 	case <-g.resolved:
 	case <-time.After(stopGrace):
 	}
-	g.setHeartbeat(nil)
 	close(g.done)
 	err := g.endRaft()
 	g.wg.Wait()
@@ -250,32 +244,35 @@ func (g *Group) shutdown() error {
 // observe passes raft's changes of leadership on. It runs inside raft's loop.
 func (g *Group) observe(o *raft.Observation) bool {
 	switch o.Data.(type) {
-	case raft.RaftState:
-		g.setTimeouts()
-		g.notify()
-	case raft.LeaderObservation:
-		g.notify()
+	case raft.RaftState, raft.LeaderObservation:
+		g.changed.fire()
 	}
 	return false
 }
 
-// notify wakes all goroutines that wait for a change of leadership.
-func (g *Group) notify() {
-	g.mu.Lock()
-	close(g.changed)
-	g.changed = make(chan struct{})
-	g.mu.Unlock()
-	select {
-	case g.signal <- struct{}{}:
-	default:
-	}
+// signal wakes all goroutines that wait for an event. The zero value is ready.
+type signal struct {
+	mu      sync.Mutex
+	waiting chan struct{} // nil = nobody waits
 }
 
-// watch returns a channel that is closed at the next change of leadership.
-func (g *Group) watch() <-chan struct{} {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.changed
+// next returns a channel that is closed at the next event.
+func (s *signal) next() <-chan struct{} {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.waiting == nil {
+		s.waiting = make(chan struct{})
+	}
+	return s.waiting
+}
+
+func (s *signal) fire() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.waiting != nil {
+		close(s.waiting)
+		s.waiting = nil
+	}
 }
 
 // stateLoop calls OnState.
@@ -288,9 +285,10 @@ func (g *Group) stateLoop() {
 		last = s
 	}
 	for {
+		changed := g.changed.next()
+		tell(g.State())
 		select {
-		case <-g.signal:
-			tell(g.State())
+		case <-changed:
 		case <-g.done:
 			tell(State{Term: last.Term})
 			return
@@ -300,6 +298,15 @@ func (g *Group) stateLoop() {
 
 // State returns the current leadership as far as this replica knows.
 func (g *Group) State() State {
+	s := g.raftState()
+	if !s.Leading && g.failover.Silent() {
+		s.Leader = ""
+	}
+	return s
+}
+
+// raftState is State, but still names a leader that has fallen silent.
+func (g *Group) raftState() State {
 	if g.halting.halted() {
 		return State{Term: g.raft.CurrentTerm()}
 	}
@@ -315,12 +322,6 @@ func (g *Group) State() State {
 			return s
 		}
 	}
-}
-
-// Leader returns the leader, if one is known, and the term.
-func (g *Group) Leader() (id ServerID, term uint64, ok bool) {
-	s := g.State()
-	return s.Leader, s.Term, s.Leader != ""
 }
 
 // Status describes a replica.
@@ -394,68 +395,6 @@ func (g *Group) member(id ServerID) (Member, bool) {
 	return Member{}, false
 }
 
-// Transfer moves the leadership to a voter. It returns nil only when that voter is known to lead;
-// proposals get ErrBusy meanwhile. Errors: ErrNotLeader, ErrNotMember, ErrBusy, ErrStopped, the error of ctx, or one that names the
-// server that leads instead. ErrBusy means that the voter is not connected, did not take over in time, or has not caught up since
-// an earlier attempt.
-func (g *Group) Transfer(ctx context.Context, to ServerID) error {
-	if m, ok := g.member(to); !ok || !m.Voter {
-		return fmt.Errorf("%w: %s is not a voter", ErrNotMember, to)
-	}
-	if to == g.host.self {
-		if g.State().Leading {
-			return nil
-		}
-		return ErrNotLeader
-	}
-	before := g.State()
-	if !before.Leading {
-		return ErrNotLeader
-	}
-	if !g.host.net.Peer(to).Reachable() {
-		return fmt.Errorf("%w: %s is not connected", ErrBusy, to)
-	}
-	g.deferral.suspend()
-	if !g.mayOffer(to, before.Term) {
-		return fmt.Errorf("%w: %s has not caught up since the last attempt", ErrBusy, to)
-	}
-	defer g.noteOffer(to, before.Term)
-	election := g.timings().Election
-	start, bound := time.Now(), time.After(2*election)
-	again := time.NewTicker(election / 20)
-	defer again.Stop()
-	for {
-		changed := g.watch()
-		g.deferral.suspend()
-		// Only the eventual leader matters, so do not wait for raft's answer. Raft refuses a
-		// transfer for a moment after an earlier one, so retry, but only while an attempt begun at
-		// start would still be running: a second attempt with a peer that hangs would block all
-		// proposals.
-		if g.State().Leading && time.Since(start) < election/2 {
-			g.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to))
-		}
-		switch s := g.State(); {
-		case s.Leader == to:
-			return nil
-		case s.Term > before.Term && s.Leader != "":
-			return fmt.Errorf("raftgroup: %s leads group %d instead of %s", s.Leader, g.id, to)
-		}
-		select {
-		case <-changed:
-		case <-again.C:
-			if !g.host.net.Peer(to).Reachable() { // it has died, or is shutting down too
-				return fmt.Errorf("%w: %s is not connected any more", ErrBusy, to)
-			}
-		case <-bound:
-			return fmt.Errorf("%w: group %d has not moved to %s", ErrBusy, g.id, to)
-		case <-g.done:
-			return ErrStopped
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-}
-
 // Snapshot takes a snapshot now, unless there are no entries since the last one.
 func (g *Group) Snapshot(ctx context.Context) error {
 	err := g.change(ctx, func() error { return g.raft.Snapshot().Error() })
@@ -486,7 +425,7 @@ func (g *Group) change(ctx context.Context, run func() error) error {
 		switch {
 		case errors.Is(err, raft.ErrNotLeader):
 			return ErrNotLeader
-		case errors.Is(err, raft.ErrEnqueueTimeout), errors.Is(err, raft.ErrLeadershipTransferInProgress):
+		case errors.Is(err, raft.ErrEnqueueTimeout):
 			return ErrBusy
 		case errors.Is(err, raft.ErrLeadershipLost), errors.Is(err, raft.ErrRaftShutdown):
 			return ErrUnknown

@@ -101,8 +101,8 @@ func testComesBackWithAHigherTerm(t *testing.T) {
 	away.open()
 	defer away.close()
 	g := away.start(1, nil)
-	changed, before := g.watch(), g.State().Term
-	for g.campaign(); g.State().Term == before; changed = g.watch() { // its own configuration still has it as a voter
+	changed, before := g.changed.next(), g.State().Term
+	for g.campaign(); g.State().Term == before; changed = g.changed.next() { // its own configuration still has it as a voter
 		select {
 		case <-changed:
 		case <-time.After(10 * time.Millisecond):

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/cluster/raftgroup/transport"
 	"teahouse/pkg/cluster/versions"
 )
@@ -51,10 +52,26 @@ func (g *Group) halt(reason string) {
 	g.halting.once.Do(func() {
 		g.halting.reason.Store(&reason)
 		close(g.halting.done)
-		g.host.cfg.Logger.Error("halted: this replica needs a newer binary",
+		g.host.cfg.Logger.Error("halted: this replica takes no further part in its group",
 			"group", g.id, "applied", g.fsm.applied.Load(), "reason", reason)
-		g.notify()
+		g.changed.fire()
 	})
+}
+
+// guardedTerm is the replica's raft.StableStore. It halts the replica if the store refuses a lower term, because a replica that
+// returned to an earlier term could vote twice in a later one. Raft would panic at the error, and so end the host's other groups.
+type guardedTerm struct {
+	*raftstore.Log
+	g *Group
+}
+
+func (s guardedTerm) SetUint64(name []byte, value uint64) error {
+	err := s.Log.SetUint64(name, value)
+	if errors.Is(err, raftstore.ErrLowerTerm) {
+		s.g.halt(err.Error())
+		return nil
+	}
+	return err
 }
 
 // haltLoop shuts raft down when the replica halts.

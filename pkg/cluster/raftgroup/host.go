@@ -46,12 +46,11 @@ func Open(cfg Config) (*Host, error) {
 	}
 	h.net = transport.New(transport.Config{
 		Peers: cfg.Peers, Versions: cfg.Versions, Timeout: cfg.Timings.Heartbeat, Logger: cfg.Logger,
-		Handler: transport.Handler{Request: h.onRequest, Beat: h.onBeat, Broken: h.PeerLost},
+		Handler: transport.Handler{Request: h.onRequest, Broken: h.PeerLost, Claims: h.claims, Claimed: h.onClaim, Answered: h.onProgress},
 	})
-	h.detector = failover.New(h.net, cfg.Logger)
+	h.detector = failover.New(h.net, cfg.Logger, h.watches)
 	h.net.Start()
 	h.net.Go(h.monitor)
-	h.net.Go(h.watchdog)
 	return h, nil
 }
 
@@ -103,9 +102,6 @@ func (h *Host) reserve(id GroupID) error {
 	h.groups[id] = nil
 	return nil
 }
-
-// Self returns the server's id.
-func (h *Host) Self() ServerID { return h.self }
 
 // Pacer returns the Pacer that the proposers of all groups share; nil if Config.CommitInterval is 0.
 func (h *Host) Pacer() *Pacer { return h.pacer }

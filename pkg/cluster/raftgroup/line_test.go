@@ -21,12 +21,16 @@ import (
 
 // simulated starts group 1 on three hosts, and calls f with the leader first.
 func simulated(t *testing.T, seed uint64, modify func(*Config), f func(t *testing.T, c *cluster, nodes []*node)) {
+	simulatedWith(t, 3, seed, modify, f)
+}
+
+func simulatedWith(t *testing.T, voters int, seed uint64, modify func(*Config), f func(t *testing.T, c *cluster, nodes []*node)) {
 	synctest.Test(t, func(t *testing.T) {
 		c := (&cluster{t: t, sync: true, net: simnet.New(seed), modify: func(cfg *Config) {
 			if cfg.Timings = usualTimings(); modify != nil {
 				modify(cfg)
 			}
-		}}).begin(3)
+		}}).begin(voters)
 		c.startAll(1)
 		c.propose(1, "first")
 		time.Sleep(3 * time.Second) // let all hosts connect and measure their round trips
@@ -267,11 +271,8 @@ func TestTimeoutsFollowTheRoundTrip(t *testing.T) {
 			c.around(nodes[0], simnet.Line{Delay: line.delay})
 			c.play(10*time.Second, nil)
 			g := nodes[1].group(1)
-			if conf := g.raft.ReloadableConfig(); conf.HeartbeatTimeout != line.timeout || conf.ElectionTimeout != line.timeout || !g.Steady() {
-				t.Errorf("at %v: %+v, steady %v", line.delay, conf, g.Steady())
-			}
-			if every := nodes[0].group(1).raft.ReloadableConfig().HeartbeatTimeout; every != unpaced || c.term() != term {
-				t.Errorf("at %v the leader's heartbeats follow %v, and %d terms have passed", line.delay, every, c.term()-term)
+			if timeout := g.Status().Timeout; timeout != line.timeout || !g.Steady() || c.term() != term {
+				t.Errorf("at %v: a timeout of %v, steady %v, %d elections", line.delay, timeout, g.Steady(), c.term()-term)
 			}
 		}
 		c.around(nodes[0], simnet.Line{Delay: 100 * time.Millisecond})
@@ -346,7 +347,7 @@ func TestPowerCut(t *testing.T) {
 	}
 }
 
-// Repeated leadership transfers to a lagging follower must not block proposals when this host leads again; see mayOffer.
+// Repeated leadership transfers to a lagging follower must not block proposals when this host leads again.
 func TestTransferToOneWhoIsBehind(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		leader, slow := nodes[0], nodes[1]

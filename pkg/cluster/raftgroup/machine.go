@@ -49,7 +49,7 @@ type outcome struct {
 
 func (f *fsm) Apply(l *raft.Log) any {
 	if l.Type == raft.LogConfiguration {
-		f.noteConfig(l.Index)
+		raise(&f.config, l.Index)
 	}
 	if l.Type != raft.LogCommand {
 		return nil
@@ -73,15 +73,6 @@ func (f *fsm) Apply(l *raft.Log) any {
 	f.effort.applied(time.Since(began))
 	f.applied.Store(l.Index)
 	return outcome{result: result, term: l.Term}
-}
-
-func (f *fsm) noteConfig(index uint64) {
-	for {
-		old := f.config.Load()
-		if index <= old || f.config.CompareAndSwap(old, index) {
-			return
-		}
-	}
 }
 
 func (f *fsm) ApplyBatch(logs []*raft.Log) []any {

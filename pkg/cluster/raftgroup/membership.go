@@ -248,6 +248,10 @@ func (g *Group) Align(ctx context.Context, want []Member) (Change, error) {
 	if !g.stepping.CompareAndSwap(false, true) {
 		return Change{}, ErrBusy
 	}
+	if g.transferring.Load() {
+		g.stepping.Store(false)
+		return Change{}, ErrBusy
+	}
 	st := g.Status()
 	c := NextChange(g.host.self, st, want)
 	if c.Changes() && st.Leading {

@@ -279,9 +279,12 @@ func TestIdleMemberAnswers(t *testing.T) {
 		if matched, silent := g.answers(3, members); len(matched)+len(silent) > 0 {
 			t.Errorf("before any answer: %v, %v", matched, silent)
 		}
+		accept := func(id ServerID, sent time.Time) {
+			g.noteAnswer(id, &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 7}, raft.AppendEntriesResponse{Success: true}, sent)
+		}
 		now := time.Now()
-		g.noteMatched("a", 3, 7, now.Add(-2*timings.Commit)) // raft's longest interval between append requests in an idle group
-		g.noteMatched("b", 3, 7, now.Add(-time.Hour))
+		accept("a", now.Add(-2*timings.Commit)) // raft's longest interval between append requests in an idle group
+		accept("b", now.Add(-time.Hour))
 		matched, silent := g.answers(3, members)
 		if len(matched) != 1 || matched["a"] != 7 {
 			t.Errorf("%+v: %v answer", timings, matched)

@@ -65,7 +65,7 @@ func failed(err error) *Future {
 // Propose appends an entry to the log of a group that this replica leads. It never blocks. data must not
 // be modified afterwards. At most 64 proposals may be without an outcome; more get ErrBusy.
 func (g *Group) Propose(data []byte) *Future {
-	if len(data) > maxLargeEntry || len(data) > MaxEntry && !g.host.cfg.LargeEntries {
+	if len(data) > MaxEntry {
 		return failed(ErrTooLarge)
 	}
 	g.proposing.RLock()
@@ -77,8 +77,10 @@ func (g *Group) Propose(data []byte) *Future {
 		return failed(ErrNotLeader)
 	}
 	inFlight := g.inFlight.Add(1)
-	if inFlight > maxInFlight {
+	g.unwritten.Add(1) // before the check, so that Transfer either waits for this proposal or has it refused
+	if inFlight > maxInFlight || g.transferring.Load() {
 		g.inFlight.Add(-1)
+		g.unwritten.Add(-1)
 		return failed(ErrBusy)
 	}
 	batching := g.batching()
@@ -109,9 +111,8 @@ func (g *Group) resolveLoop() {
 			g.host.committed.Observe(time.Since(f.began))
 			f.resolve(o.result, f.raft.Index(), o.term, nil)
 		case errors.Is(err, raft.ErrNotLeader):
+			g.unwritten.Add(-1)
 			f.resolve(nil, 0, 0, ErrNotLeader)
-		case errors.Is(err, raft.ErrLeadershipTransferInProgress):
-			f.resolve(nil, 0, 0, ErrBusy)
 		default:
 			// Including raft.ErrRaftShutdown, which raft also returns for committed entries.
 			f.resolve(nil, 0, 0, ErrUnknown)

@@ -39,7 +39,11 @@ func (g *Group) limitRetention(replaced span) error {
 
 // snapshotIfUrgent starts a snapshot if the log is slow to replay, or has grown fast. Growth must reach the last snapshot's size,
 // so that those snapshots write no more than the log does.
+// Otherwise it only tells raft whether its next periodic check should take one.
 func (g *Group) snapshotIfUrgent() {
+	if err := g.reconfigure(func(c *raft.ReloadableConfig) { c.SnapshotThreshold = g.fsm.threshold() }); err != nil {
+		g.host.cfg.Logger.Error("cannot set the snapshot threshold", "group", g.id, "error", err)
+	}
 	grown := g.fsm.logged.Load() >= max(urgentFactor*g.host.cfg.SnapshotBytes, g.fsm.snapshotSize.Load())
 	urgent := grown || g.fsm.effort.due()
 	if !urgent || g.snapshotting.Swap(true) {

@@ -71,13 +71,13 @@ func (m slowRestore) Restore(r io.Reader) error {
 
 func TestLargestEntryAndItsSnapshotReachFollowers(t *testing.T) {
 	t.Parallel()
-	simulated(t, 1, func(cfg *Config) { cfg.LargeEntries = true }, func(t *testing.T, c *cluster, nodes []*node) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		leader, late := nodes[0], nodes[1]
 		late.kill()
-		if _, err := leader.group(1).Propose(make([]byte, maxLargeEntry+1)).Wait(t.Context()); !errors.Is(err, ErrTooLarge) {
+		if _, err := leader.group(1).Propose(make([]byte, MaxEntry+1)).Wait(t.Context()); !errors.Is(err, ErrTooLarge) {
 			t.Errorf("got %v", err)
 		}
-		if _, err := leader.group(1).Propose(make([]byte, maxLargeEntry)).Wait(t.Context()); err != nil {
+		if _, err := leader.group(1).Propose(make([]byte, MaxEntry)).Wait(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		c.propose(1, "next")

@@ -18,7 +18,7 @@ var (
 	_ raft.WithPreVote = sender{}
 )
 
-var errRewound = errors.New("raftgroup: the member's log ends before what it has acknowledged")
+var errWithheld = errors.New("raftgroup: the log store is stalled, heartbeats are withheld")
 
 func (t sender) Consumer() <-chan raft.RPC { return t.g.rpcs }
 
@@ -33,7 +33,8 @@ func (t sender) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.A
 	return nil, raft.ErrPipelineReplicationNotSupported
 }
 
-func (t sender) SetHeartbeatHandler(f func(raft.RPC)) { t.g.setHeartbeat(f) }
+// SetHeartbeatHandler ignores raft's fast path, which would change the term and the state outside raft's loop.
+func (t sender) SetHeartbeatHandler(func(raft.RPC)) {}
 
 // peer returns the transport's client for a server, or an error if this group is halted.
 func (t sender) peer(to raft.ServerID) (*transport.Peer, error) {
@@ -43,100 +44,71 @@ func (t sender) peer(to raft.ServerID) (*transport.Peer, error) {
 	return t.g.host.net.Peer(ServerID(to)), nil
 }
 
-func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	resp.RPCHeader = raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(to), Addr: []byte(to)}
+// isHeartbeat reports whether an append request is a heartbeat, in which raft sets nothing but the term.
+func isHeartbeat(req *raft.AppendEntriesRequest) bool {
+	return req.PrevLogEntry == 0 && req.PrevLogTerm == 0 && len(req.Entries) == 0 && req.LeaderCommitIndex == 0
+}
+
+func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (err error) {
+	<-t.g.started // a leader may be elected before Start has finished
 	if isHeartbeat(req) {
-		return t.heartbeat(to, req.Term, resp)
+		err = t.heartbeat(to, req.Term, resp)
+	} else if err = t.g.awaitPeer(ServerID(to), req.Term, nil); err == nil {
+		t.g.trailing.keep(ServerID(to), need{req.Term, req.PrevLogEntry})
+		*resp, err = t.g.replicate(ServerID(to), req)
 	}
-	if err := t.awaitPeer(ServerID(to), req.Term); err != nil {
-		return err
-	}
+	resp.RPCHeader = raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(to), Addr: []byte(to)}
+	return err
+}
+
+func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntriesResponse) error {
 	p, err := t.peer(to)
 	if err != nil {
 		return err
 	}
-	t.g.trailing.keep(ServerID(to), need{req.Term, req.PrevLogEntry})
-	if t.g.answerEarly(ServerID(to), req, resp) || t.g.answerIdle(ServerID(to), req, resp) {
-		return nil
+	if t.g.withheld.Load() {
+		return errWithheld
 	}
-	t.g.deferAppend(ServerID(to), req)
-	if t.g.halting.halted() {
-		return errEnded
-	}
-	_, next := p.Ready()
-	sent := time.Now()
-	if err := p.Append(uint32(t.g.id), req, resp, t.g.done); err != nil {
-		t.g.deferral.suspend()
-		return t.refused(ServerID(to), req.Term, next, err)
-	}
-	if !resp.Success && resp.Term <= req.Term && resp.LastLog < t.g.matchOf(ServerID(to), req.Term).index {
-		t.g.host.rewound(ServerID(to), t.g.id, resp.LastLog)
-		return errRewound
-	}
-	if resp.Success {
-		t.g.noteMatched(ServerID(to), req.Term, req.PrevLogEntry+uint64(len(req.Entries)), sent)
-	}
-	return nil
+	return p.Heartbeat(uint32(t.g.id), term, resp, t.g.host.cfg.Timings.Backstop, t.g.done)
 }
 
 // refused returns err. If err is a transport.Final, it first waits for the next connection to the peer, because the current
 // process there would refuse the request again, but a restarted one may not.
-func (t sender) refused(to ServerID, term uint64, next <-chan struct{}, err error) error {
+func (g *Group) refused(to ServerID, term uint64, next <-chan struct{}, err error) error {
 	if err != nil {
-		t.g.trailing.release(to)
+		g.trailing.release(to)
 	}
 	if _, is := err.(transport.Final); !is {
 		return err
 	}
-	t.g.host.cfg.Logger.Warn("a member rejects entries and snapshots until it runs a newer binary",
-		"group", t.g.id, "member", to, "says", err.Error())
-	for {
-		changed := t.g.watch()
-		if t.g.raft.State() != raft.Leader || t.g.raft.CurrentTerm() != term {
-			return err
-		}
-		if _, ok := t.g.member(to); !ok {
-			return err
-		}
-		select {
-		case <-next:
-			return err
-		case <-changed:
-		case <-t.g.done:
-			return err
-		}
-	}
+	g.host.cfg.Logger.Warn("a member rejects entries and snapshots until it runs a newer binary",
+		"group", g.id, "member", to, "says", err.Error())
+	_ = g.awaitPeer(to, term, next) // raft gets the refusal in any case
+	return err
 }
 
-// awaitPeer waits until the peer is connected, as long as this replica leads in the given term and the peer
-// is a member. Otherwise raft would retry with pauses that grow up to ten seconds, and notice late
-// that the peer is back.
-func (t sender) awaitPeer(to ServerID, term uint64) error {
-	<-t.g.started // a leader may be elected before Start has finished
-	p := t.g.host.net.Peer(to)
+// awaitPeer waits until the peer is connected, as long as this replica leads in the given term and the peer is a member. Otherwise
+// raft would retry with pauses that grow up to ten seconds, and notice late that the peer is back. If reconnected is not nil, it is
+// from an earlier call of Peer.Ready, and the connection of that time does not count.
+func (g *Group) awaitPeer(to ServerID, term uint64, reconnected <-chan struct{}) error {
+	p := g.host.net.Peer(to)
 	for {
-		changed := t.g.watch()
+		changed := g.changed.next()
 		now, next := p.Ready()
-		if t.g.withheld.Load() {
-			now, next = false, nil
-		}
-		if now {
+		if now && next != reconnected && !g.withheld.Load() {
 			return nil
 		}
-		if t.g.raft.State() != raft.Leader || t.g.raft.CurrentTerm() != term {
+		if _, member := g.member(to); !member || !g.leads(term) {
 			return ErrNotLeader
 		}
-		if _, ok := t.g.member(to); !ok {
-			return ErrNotMember
-		}
-		t.g.deferral.suspend()
+		g.deferral.suspend()
 		p.Kick()
 		select {
 		case <-next:
 		case <-changed:
-		case <-t.g.done:
+		case <-g.done:
 			return ErrStopped
-		case <-time.After(t.g.host.cfg.Timings.Heartbeat / 2): // dial again
+		case <-time.After(g.host.cfg.Timings.Heartbeat / 2): // dial again
 		}
 	}
 }
@@ -146,7 +118,7 @@ func (t sender) RequestVote(to raft.ServerID, _ raft.ServerAddress, req *raft.Re
 	if err != nil {
 		return err
 	}
-	return p.Vote(uint32(t.g.id), req, resp, t.g.timings().Election, t.g.done)
+	return p.Vote(uint32(t.g.id), req, resp, t.g.host.cfg.Timings.Backstop, t.g.done)
 }
 
 func (t sender) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
@@ -154,7 +126,7 @@ func (t sender) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, req *raft
 	if err != nil {
 		return err
 	}
-	return p.PreVote(uint32(t.g.id), req, resp, t.g.timings().Election, t.g.done)
+	return p.PreVote(uint32(t.g.id), req, resp, t.g.host.cfg.Timings.Backstop, t.g.done)
 }
 
 func (t sender) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, _ *raft.TimeoutNowRequest, _ *raft.TimeoutNowResponse) error {
@@ -173,5 +145,5 @@ func (t sender) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, req *raf
 	}
 	_, next := p.Ready()
 	t.g.trailing.keep(ServerID(to), need{req.Term, req.LastLogIndex})
-	return t.refused(ServerID(to), req.Term, next, p.Install(uint32(t.g.id), req, resp, data, t.g.done))
+	return t.g.refused(ServerID(to), req.Term, next, p.Install(uint32(t.g.id), req, resp, data, t.g.done))
 }

@@ -25,7 +25,7 @@ type inbound struct {
 }
 
 // onRequest runs on the reader of an incoming connection, so it must not block. Requests for raft go
-// through the group's queue; heartbeats are answered at once.
+// through the group's queue.
 func (h *Host) onRequest(r transport.Request) {
 	g, running := h.Group(GroupID(r.Group))
 	switch {
@@ -46,7 +46,7 @@ func (h *Host) onRequest(r transport.Request) {
 		}
 		return
 	case *transport.Survey:
-		g.failover.Answer(r, *req)
+		g.failover.Answer(r)
 		return
 	case *transport.Relieve:
 		if h.cfg.Disk.StalledLately() > h.cfg.Timings.Stall/2 {
@@ -55,20 +55,18 @@ func (h *Host) onRequest(r transport.Request) {
 		}
 		in.Command = &req.TimeoutNowRequest
 	case *raft.AppendEntriesRequest:
-		g.noteLeader(req)
+		if g.noteLeader(req.Term) {
+			g.noteCommit(req)
+		}
 		if why := g.appendRefusal(req.Entries); why != "" {
 			r.Answer(nil, transport.Final(why))
-			return
-		}
-		if isHeartbeat(req) && g.fastHeartbeat(req) {
-			r.Answer(&raft.AppendEntriesResponse{Term: req.Term, LastLog: g.raft.LastIndex(), Success: true}, nil)
 			return
 		}
 		if len(req.Entries) > 0 {
 			h.convoy.expect(g.id, time.Now())
 		}
 	case *raft.RequestVoteRequest:
-		g.noteTerm(req.Term)
+		raise(&g.newestTerm, req.Term)
 	case *raft.InstallSnapshotRequest:
 		g.leaderCommit.Store(0)
 		in.stream = h.net.Snapshot(r, g.done)
@@ -83,24 +81,23 @@ func (h *Host) onRequest(r transport.Request) {
 	}
 }
 
-func (g *Group) noteTerm(term uint64) { raise(&g.newestTerm, term) }
-
-// noteLeader records an append request or a heartbeat.
-func (g *Group) noteLeader(req *raft.AppendEntriesRequest) {
-	g.noteTerm(req.Term)
-	if req.Term >= g.raft.CurrentTerm() {
-		g.noteCommit(req)
-		g.failover.Heard()
+// noteLeader records that the leader of a term has sent a request or a beat. It returns false if this replica is in a later term.
+func (g *Group) noteLeader(term uint64) bool {
+	raise(&g.newestTerm, term)
+	if term < g.raft.CurrentTerm() {
+		return false
 	}
+	g.failover.Heard()
+	return true
 }
 
-// noteCommit learns the leader's commit index. The transport caps that index at a request's last entry, so if the two are equal
+// noteCommit learns the leader's commit index. A part of a request has that index capped at its last entry, so if the two are equal
 // the real one may be higher. If such a request also has MaxAppend entries, this replica lags by an unknown amount.
 func (g *Group) noteCommit(req *raft.AppendEntriesRequest) {
-	switch n := uint64(len(req.Entries)); {
+	switch n := len(req.Entries); {
 	case isHeartbeat(req):
 	case !g.appended.Swap(true): // ignore the first request, which the leader may have built long before this replica started
-	case n == 0 || req.LeaderCommitIndex < req.PrevLogEntry+n:
+	case n == 0 || req.LeaderCommitIndex != transport.End(req):
 		raise(&g.leaderCommit, req.LeaderCommitIndex)
 	case n == transport.MaxAppend:
 		g.leaderCommit.Store(0)
@@ -141,12 +138,21 @@ func (g *Group) process(in inbound) raft.RPCResponse {
 	if a, refused := g.refuseElection(in.Command); refused {
 		return a
 	}
-	answer := make(chan raft.RPCResponse, 1)
-	rpc := raft.RPC{Command: in.Command, RespChan: answer}
-	if req, is := in.Command.(*raft.AppendEntriesRequest); is && len(req.Entries) > 0 {
-		g.following.Store(true)
-		defer g.following.Store(false)
-		defer g.host.convoy.excuse(g.id) // raft may refuse the entries, or have them already
+	rpc := raft.RPC{Command: in.Command}
+	switch req := in.Command.(type) {
+	case *raft.TimeoutNowRequest:
+		if g.raft.State() == raft.Candidate { // a candidate would not start another election before Timings.Backstop
+			g.deliver(raft.RPC{Command: g.endTerm(g.raft.CurrentTerm())})
+		}
+	case *raft.AppendEntriesRequest:
+		// In the Raft paper (figure 2), a follower commits only up to the request's last entry. The library commits up to the
+		// end of the follower's log, whose later entries may be left from a deposed leader.
+		req.LeaderCommitIndex = min(req.LeaderCommitIndex, transport.End(req))
+		if len(req.Entries) > 0 {
+			g.following.Store(true)
+			defer g.following.Store(false)
+			defer g.host.convoy.excuse(g.id) // raft may refuse the entries, or have them already
+		}
 	}
 	if in.stream != nil {
 		defer in.stream.Close()
@@ -159,6 +165,13 @@ func (g *Group) process(in inbound) raft.RPCResponse {
 		}
 		rpc.Reader = whole
 	}
+	return g.deliver(rpc)
+}
+
+// deliver passes a request to raft's loop, and waits for the answer.
+func (g *Group) deliver(rpc raft.RPC) raft.RPCResponse {
+	answer := make(chan raft.RPCResponse, 1)
+	rpc.RespChan = answer
 	select {
 	case g.rpcs <- rpc:
 	case <-g.halting.done:

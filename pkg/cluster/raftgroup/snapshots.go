@@ -56,7 +56,7 @@ func (s *checkedSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, e
 	if err != nil {
 		return nil, nil, err
 	}
-	s.fsm.noteConfig(meta.ConfigurationIndex)
+	raise(&s.fsm.config, meta.ConfigurationIndex)
 	s.fsm.snapshotSize.Store(meta.Size)
 	return meta, r, nil
 }

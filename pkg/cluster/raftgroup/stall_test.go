@@ -240,7 +240,7 @@ func TestPauseIsNotAStall(t *testing.T) {
 	for afterwards, replaced := range map[time.Duration]bool{stall / 2: false, 3 * stall: true} {
 		var resume atomic.Int64
 		simulated(t, 1, func(cfg *Config) {
-			cfg.watchdogTick = func(period time.Duration) <-chan time.Time {
+			cfg.monitorTick = func(period time.Duration) <-chan time.Time {
 				return time.After(max(period, time.Until(time.Unix(0, resume.Load()))))
 			}
 		}, func(t *testing.T, c *cluster, nodes []*node) {

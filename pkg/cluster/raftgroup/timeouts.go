@@ -3,9 +3,6 @@ package raftgroup
 import (
 	"time"
 
-	"github.com/hashicorp/raft"
-
-	"teahouse/pkg/base/phase"
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
@@ -22,22 +19,31 @@ func (g *Group) timings() Timings {
 	return t
 }
 
-// beat is how often a host sends heartbeats and checks for silent peers.
+// beat is how often a host sends beats and checks for silent peers.
 func (t Timings) beat() time.Duration { return transport.BeatEvery(t.Heartbeat) }
 
-// monitor checks the host's connections and adapts its groups' timeouts, until the host closes.
+// monitor checks the host's connections and log stores, and adapts its groups' timings, until the host closes.
 func (h *Host) monitor() {
 	every, adaptEvery := h.cfg.Timings.beat(), h.cfg.Timings.Heartbeat/2
-	for last := time.Now(); ; {
+	last := time.Now()
+	resumed := last // when the process last resumed from a pause
+	for {
 		select {
-		case <-phase.Next(every):
+		case <-h.cfg.monitorTick(every):
 		case <-h.net.Done():
 			return
 		}
 		now := time.Now()
 		every = h.tick(now.Sub(last))
-		if !now.Truncate(adaptEvery).Equal(last.Truncate(adaptEvery)) { // by the wall clock, because a starved process misses most ticks
-			for _, g := range h.all() {
+		if now.Sub(last) > h.cfg.Timings.Stall {
+			resumed = now
+		}
+		adapts := !now.Truncate(adaptEvery).Equal(last.Truncate(adaptEvery)) // by the wall clock, because a starved process misses most ticks
+		for _, g := range h.all() {
+			if g.checkStall(now.Sub(resumed)) {
+				every = min(every, h.cfg.Timings.beat()/2)
+			}
+			if adapts {
 				g.adapt()
 			}
 		}
@@ -55,7 +61,7 @@ func (h *Host) tick(passed time.Duration) (every time.Duration) {
 	return every
 }
 
-// adapt sets Raft's timeouts from the round-trip times and Config.Slack, and starts the snapshots that are due. It also keeps the voters
+// adapt sets the group's timings from the round-trip times and Config.Slack, and starts the snapshots that are due. It also keeps the voters
 // connected, so that round trips are measured and an election needs no handshake.
 func (g *Group) adapt() {
 	if g.tombstone.Load() != nil || g.halting.halted() {
@@ -74,27 +80,8 @@ func (g *Group) adapt() {
 	if g.host.cfg.Slack != nil {
 		g.slack.Store(int64(g.host.cfg.Slack(voters...)))
 	}
-	g.setTimeouts()
 	g.replaceDamagedSnapshot()
 	g.snapshotIfUrgent()
-}
-
-// setTimeouts sets raft's timeouts for the replica's current role. It must run at the end of a leadership, before raft starts the
-// follower's timer.
-func (g *Group) setTimeouts() {
-	if g.tombstone.Load() != nil {
-		return
-	}
-	err := g.reconfigure(func(c *raft.ReloadableConfig) {
-		t := g.timings()
-		c.HeartbeatTimeout, c.ElectionTimeout, c.SnapshotThreshold = t.Heartbeat, t.Election, g.fsm.threshold()
-		if g.raft.State() == raft.Leader {
-			c.HeartbeatTimeout = unpaced
-		}
-	})
-	if err != nil {
-		g.host.cfg.Logger.Error("cannot adapt Raft timeouts to the round-trip time", "group", g.id, "error", err)
-	}
 }
 
 // otherVoters returns the voters other than this replica, and whether this replica is a voter.

@@ -14,25 +14,49 @@ import (
 // connection is refused. The host does the same on its own when one of its connections breaks.
 func (h *Host) PeerLost(id ServerID) { h.detector.Lost(id) }
 
+func (h *Host) watches() (all []*failover.Watch) {
+	for _, g := range h.all() {
+		all = append(all, g.failover)
+	}
+	return all
+}
+
 // watched is a group as package failover sees it.
 type watched struct{ g *Group }
 
 func (w watched) Leader() (ServerID, uint64, <-chan struct{}) {
-	changed := w.g.watch()
-	s := w.g.State()
+	changed := w.g.changed.next()
+	s := w.g.raftState()
 	return s.Leader, s.Term, changed
 }
 
-func (w watched) Voters() ([]ServerID, bool) { return w.g.otherVoters() }
-func (w watched) Campaign()                  { w.g.campaign() }
-func (w watched) Done() <-chan struct{}      { return w.g.done }
+func (w watched) Voters() ([]ServerID, bool) {
+	others, voting := w.g.otherVoters()
+	return others, voting && w.g.mayElect()
+}
+
+func (w watched) Campaign()             { w.g.campaign() }
+func (w watched) Changed()              { w.g.changed.fire() }
+func (w watched) Done() <-chan struct{} { return w.g.done }
+
+func (w watched) StepDown(term uint64) bool {
+	select {
+	case w.g.queue <- inbound{Request: transport.Request{Command: w.g.endTerm(term)}}:
+		return true
+	default:
+		return false
+	}
+}
 
 func (w watched) Timings() failover.Timings {
 	t := w.g.timings()
-	return failover.Timings{Heartbeat: t.Heartbeat, Survey: t.Survey, Stagger: t.Stagger}
+	return failover.Timings{Heartbeat: t.Heartbeat, Election: t.Election, Lease: t.Lease, Survey: t.Survey, Stagger: t.Stagger}
 }
 
 func (w watched) Position(within time.Duration) (transport.Position, error) {
+	if !w.g.mayElect() {
+		return transport.Position{}, errNoVote
+	}
 	answer := make(chan transport.Position, 1)
 	queue, expired := w.g.queue, time.After(within)
 	for {
@@ -64,11 +88,20 @@ func (g *Group) position() transport.Position {
 
 // campaign makes this replica a candidate at once, by a TimeoutNow request to itself.
 func (g *Group) campaign() {
-	self := []byte(g.host.self)
-	// Raft silently drops a request without a complete header.
-	head := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}
 	select {
-	case g.queue <- inbound{Request: transport.Request{Command: &raft.TimeoutNowRequest{RPCHeader: head}}}:
+	case g.queue <- inbound{Request: transport.Request{Command: &raft.TimeoutNowRequest{RPCHeader: g.ownHeader()}}}:
 	case <-g.done:
 	}
+}
+
+// endTerm returns a request to this replica that makes it a follower if it is still in the term. The Raft algorithm has a leader or a
+// candidate step down when a request carries a later term, and a later term is always safe. The request asks for a vote on an empty
+// log, so raft refuses it, and the replica keeps its vote for the next term.
+func (g *Group) endTerm(term uint64) *raft.RequestVoteRequest {
+	return &raft.RequestVoteRequest{RPCHeader: g.ownHeader(), Term: term + 1, LeadershipTransfer: true}
+}
+
+func (g *Group) ownHeader() raft.RPCHeader {
+	self := []byte(g.host.self)
+	return raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}
 }

@@ -20,12 +20,9 @@ import "fmt"
 // older version.
 const (
 	minLink, maxLink = 5, 5 // pkg/cluster/link
-	minRaft, maxRaft = 4, 5 // between the hosts of Raft groups, pkg/cluster/raftgroup
+	minRaft, maxRaft = 5, 6 // between the hosts of Raft groups, pkg/cluster/raftgroup
 	passage          = 1    // the internal HTTP transport, pkg/cluster/passage
 )
-
-// RaisingRaft is the first Raft protocol version of the builds that raise a cluster to BaseLevel by themselves.
-const RaisingRaft = 5
 
 // Link returns the supported versions of the link protocol.
 func Link() Range { return Range{minLink, maxLink} }

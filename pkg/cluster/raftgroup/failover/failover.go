@@ -1,9 +1,11 @@
-// Package failover finds a group's next leader without waiting for raft's timeouts.
+// Package failover decides when a group needs a new leader, long before raft's own timeouts would.
 //
-//	d := failover.New(net, logger)
-//	w := d.Watch(group, replica) // for each group
+//	d := failover.New(net, logger, watches)
+//	w := d.Watch(group, replica) // for each group; report its traffic with w.Heard and w.Answered
 //	d.Lost(server)               // a connection broke
 //	d.Tick()                     // at regular intervals, and sooner if it returns true
+//
+// A leader steps down once a majority has not answered it for Timings.Lease.
 //
 // A follower suspects its leader if the leader has been silent for Timings.doubt, or if a connection to it breaks and the next
 // dial is refused. Either may be a fault of this follower's network alone. So the voters
@@ -12,15 +14,18 @@
 //  2. let raft process everything that the leader has sent,
 //  3. exchange the positions of their logs, and
 //  4. let the one with the most up-to-date log campaign (among equals, the lowest hash).
-//     The others campaign only if there is no leader after Timings.Stagger.
+//     Each of the others waits Timings.Stagger for every better candidate.
 //
-// Safety does not depend on any of this: a campaign after a wrong guess is an ordinary election. The package uses neither
-// hashicorp/raft nor a disk. Only pkg/cluster/raftgroup may import it.
+// Voters that know no leader, after a start or an election that failed, do the same once their term has lasted for Timings.Election.
+// Both waits grow with each term that passes without a leader, so that an election succeeds however slow the disks are.
+//
+// All times are taken from the transport's clock, which stops while this process is paused. Safety does not depend on any of this: a
+// campaign after a wrong guess is an ordinary election. The package uses neither hashicorp/raft nor a disk. Only
+// pkg/cluster/raftgroup may import it.
 package failover
 
 import (
 	"log/slog"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -32,116 +37,80 @@ import (
 type Replica interface {
 	// Leader returns the leader that this replica knows, the term, and a channel that is closed when they may have changed.
 	Leader() (id transport.ServerID, term uint64, changed <-chan struct{})
-	// Voters returns the other voters, and whether this replica is one.
+	// Voters returns the other voters, and whether this replica may vote and campaign.
 	Voters() (others []transport.ServerID, voting bool)
 	// Position returns the end of the log once all requests that are waiting now have been processed.
 	Position(within time.Duration) (transport.Position, error)
 	// Campaign makes the replica a candidate at once, without a pre-vote. The others vote even if they still know a leader.
 	Campaign()
+	// StepDown asks the leader of a term to become a follower. It does not block, and returns false if the caller must ask again.
+	StepDown(term uint64) bool
+	// Changed is called when the result of Watch.Silent has changed. It does not block.
+	Changed()
 	Timings() Timings
 	// Done is closed when the replica stops.
 	Done() <-chan struct{}
 }
 
 // Timings are a group's current timeouts, as in raftgroup.Timings.
-type Timings struct{ Heartbeat, Survey, Stagger time.Duration }
+type Timings struct{ Heartbeat, Election, Lease, Survey, Stagger time.Duration }
 
-// doubt is how long a leader may be silent before its followers consult each other. It is shorter than raft's own timeout,
-// because an election cannot be sped up once raft has made a replica a candidate.
+// doubt is how long a leader may be silent before its followers consult each other. It leaves them time to elect another within
+// Heartbeat.
 func (t Timings) doubt() time.Duration { return t.Heartbeat * 5 / 6 }
 
 // maxSurveys limits how many surveys from other servers are answered at once. More are refused.
 const maxSurveys = 64
 
-// Detector looks for lost leaders in all groups of a server. Its goroutines belong to the transport, and end with it.
+// Detector watches the leaders of all groups of a server. Its goroutines belong to the transport, and end with it.
 type Detector struct {
 	net     *transport.Transport
 	log     *slog.Logger
 	surveys chan struct{}
 
-	mu       sync.Mutex
-	watches  map[uint32]*Watch
-	suspects map[transport.ServerID]bool // servers for which Lost is in progress
+	all      func() []*Watch
+	suspects sync.Map // the servers for which Lost is in progress
 }
 
-// New returns a Detector that watches no group yet.
-func New(net *transport.Transport, log *slog.Logger) *Detector {
-	return &Detector{
-		net: net, log: log, surveys: make(chan struct{}, maxSurveys),
-		watches: make(map[uint32]*Watch), suspects: make(map[transport.ServerID]bool),
-	}
+// New returns a Detector. all returns the watches of the replicas that run.
+func New(net *transport.Transport, log *slog.Logger, all func() []*Watch) *Detector {
+	return &Detector{net: net, log: log, all: all, surveys: make(chan struct{}, maxSurveys)}
 }
 
-// Watch watches a group's leader, until the replica stops.
+// Watch returns a watch for a replica that starts.
 func (d *Detector) Watch(group uint32, r Replica) *Watch {
-	w := &Watch{d: d, group: group, replica: r}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.watches[group] = w
+	w := &Watch{d: d, group: group, replica: r, answered: make(map[transport.ServerID]time.Duration)}
+	w.Heard() // silence counts from the start
 	return w
 }
 
-// all returns the watches of the replicas that run, in the order of their groups.
-func (d *Detector) all() (all []*Watch) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	for _, group := range slices.Sorted(maps.Keys(d.watches)) {
-		select {
-		case <-d.watches[group].replica.Done():
-			delete(d.watches, group)
-		default:
-			all = append(all, d.watches[group])
-		}
-	}
-	return all
-}
-
-// Tick suspects the leaders that have been silent for too long, by the transport's clock. It reports whether a leader has been silent
-// for half of that, so that the next calls should come sooner.
-func (d *Detector) Tick() (doubting bool) {
+// Tick acts on the leaders and the followers that have been silent for too long. It reports whether a timeout is near, so that the
+// next calls should come sooner.
+func (d *Detector) Tick() (soon bool) {
 	for _, w := range d.all() {
-		silence, doubt := w.silence(), w.replica.Timings().doubt()
-		if silence < doubt/2 {
-			continue
-		}
-		leader, _, _ := w.replica.Leader()
-		if leader == "" || leader == d.net.Self() {
-			continue
-		}
-		doubting = true
-		if silence >= doubt {
-			w.suspect(leader)
-		}
+		soon = w.tick() || soon
 	}
-	return doubting
+	return soon
 }
 
 // Lost is a hint that a server has died. It dials the server at once, and looks for new leaders only if the connection is refused.
 func (d *Detector) Lost(id transport.ServerID) {
-	if len(d.ledBy(id)) == 0 || !d.mark(id, true) {
+	if len(d.ledBy(id)) == 0 {
+		return
+	}
+	if _, already := d.suspects.LoadOrStore(id, true); already {
 		return
 	}
 	d.net.Go(func() {
-		defer d.mark(id, false)
+		defer d.suspects.Delete(id)
 		if !d.net.Peer(id).Gone() {
 			return
 		}
 		d.log.Warn("server stopped listening; looking for new leaders", "server", id)
 		for _, w := range d.ledBy(id) {
-			w.suspect(id)
+			w.suspect()
 		}
 	})
-}
-
-// mark records whether a server is a suspect, and reports whether that is a change.
-func (d *Detector) mark(id transport.ServerID, suspect bool) bool {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	was := d.suspects[id]
-	if delete(d.suspects, id); suspect {
-		d.suspects[id] = true
-	}
-	return was != suspect
 }
 
 // ledBy returns the groups whose replicas here know the server as their leader.

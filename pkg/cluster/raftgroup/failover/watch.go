@@ -1,24 +1,16 @@
 package failover
 
 import (
-	"errors"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/cespare/xxhash/v2"
 
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
-// surveyTries is how often the other voters are asked while no majority agrees; they may still be starting or connecting.
-// The pause between tries is Timings.Stagger.
-const surveyTries = 3
-
-var (
-	errHeard = errors.New("this voter is still in contact with the leader")
-	errFull  = errors.New("too many leader checks in progress")
-)
+// maxPatience is the largest factor by which failed elections lengthen the waits of the next one.
+const maxPatience = 20
 
 // Watch watches the leader of one group.
 type Watch struct {
@@ -26,176 +18,112 @@ type Watch struct {
 	group   uint32
 	replica Replica
 
-	ledAt     atomic.Int64 // time of the leader's last request, by the transport's clock
-	searching atomic.Bool  // findSuccessor is running
+	ledAt     atomic.Int64 // time of the leader's last request or beat
+	silent    atomic.Bool
+	searching atomic.Bool // findSuccessor is running
+
+	mu       sync.Mutex
+	reign    reign
+	failed   int                                  // terms that have passed without a leader
+	answered map[transport.ServerID]time.Duration // when each follower last answered this replica as its leader
 }
 
-// Heard records a request from the leader.
-func (w *Watch) Heard() { w.ledAt.Store(int64(w.d.net.Now())) }
+// reign is a term, and its leader if one is known.
+type reign struct {
+	term    uint64
+	leader  transport.ServerID
+	since   time.Duration // when the Watch first saw the two
+	resigns bool          // this replica is the leader, and has been asked to step down
+}
+
+// Heard records a request or a beat from the leader.
+func (w *Watch) Heard() {
+	w.ledAt.Store(int64(w.d.net.Now()))
+	w.setSilent(false)
+}
+
+// Answered records that a follower has answered this replica in the term in which it leads.
+func (w *Watch) Answered(id transport.ServerID) {
+	now := w.d.net.Now()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.answered[id] = now
+}
+
+// Silent reports whether the leader has been silent for so long that the replica should no longer name it.
+func (w *Watch) Silent() bool { return w.silent.Load() }
+
+func (w *Watch) setSilent(silent bool) {
+	if w.silent.CompareAndSwap(!silent, silent) {
+		w.replica.Changed()
+	}
+}
 
 func (w *Watch) silence() time.Duration { return w.d.net.Now() - time.Duration(w.ledAt.Load()) }
 
-// suspect looks for a successor of the leader, unless that is under way.
-func (w *Watch) suspect(lost transport.ServerID) {
-	if leader, term, _ := w.replica.Leader(); leader == lost && lost != w.d.net.Self() && w.searching.CompareAndSwap(false, true) {
-		w.d.net.Go(func() {
-			defer w.searching.Store(false)
-			w.findSuccessor(transport.Survey{Lost: lost, Term: term})
-		})
+// observe returns the current reign, and the factor by which the waits of an election are lengthened.
+func (w *Watch) observe() (r reign, patience time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	leader, term, _ := w.replica.Leader()
+	switch {
+	case leader != "":
+		w.failed = 0
+	case w.reign.leader == "" && term != w.reign.term && w.reign.term != 0:
+		w.failed++
 	}
+	if term != w.reign.term || leader != w.reign.leader {
+		w.reign = reign{term: term, leader: leader, since: w.d.net.Now()}
+	}
+	return w.reign, time.Duration(min(1+w.failed, maxPatience))
 }
 
-// findSuccessor makes this replica campaign if a majority has lost the leader of the term, unless another one is a better
-// candidate and wins.
-func (w *Watch) findSuccessor(s transport.Survey) {
-	others, voting := w.replica.Voters()
-	if !voting {
-		return
+// tick is this group's part of Detector.Tick.
+func (w *Watch) tick() (soon bool) {
+	r, _ := w.observe()
+	if r.leader == w.d.net.Self() {
+		w.Heard()
+		return w.checkLease(r)
 	}
-	majority := (len(others)+1)/2 + 1
-	others = slices.DeleteFunc(others, func(id transport.ServerID) bool { return id == s.Lost })
-	yielded := false // this replica has already let a better candidate go first
-	for range surveyTries {
-		agreed, first := w.survey(s, others, majority)
-		if done, _ := w.succeeded(s.Term); done {
-			return
-		}
-		if agreed && (first || yielded) {
-			w.d.log.Info("a quorum has lost contact with the leader; starting an election", "group", w.group, "term", s.Term+1)
-			w.replica.Campaign()
-			w.awaitSuccessor(s.Term) // so that no second search starts before raft has acted
-			return
-		}
-		if yielded = agreed; w.awaitSuccessor(s.Term) {
-			return
-		}
+	t, silence := w.replica.Timings(), w.silence()
+	w.setSilent(silence >= 2*t.Heartbeat)
+	if silence >= t.doubt() {
+		w.suspect()
 	}
+	return silence >= t.doubt()/2 && !w.Silent()
 }
 
-// hears reports whether the leader confirms now that it leads. Earlier messages do not count, because a leader that has just
-// died was also heard recently. A broken link counts as no at once, and silence does once it has lasted for Timings.doubt.
-func (w *Watch) hears(leader transport.ServerID) bool {
-	t := w.replica.Timings()
-	err := w.d.net.Peer(leader).Leading(w.group, max(t.Survey, t.doubt()-w.silence()), w.replica.Done())
-	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // a timeout with little silence means that heartbeats still arrive, or that this process was paused
+// checkLease makes this replica step down if a majority has not answered it for Timings.Lease. It reports whether half of that has passed.
+func (w *Watch) checkLease(r reign) (soon bool) {
+	others, _ := w.replica.Voters()
+	if len(others) == 0 || r.resigns {
+		return false
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	answered := make([]time.Duration, len(others))
+	for i, id := range others {
+		answered[i] = max(w.answered[id], r.since)
+	}
+	slices.Sort(answered)
+	silence := w.d.net.Now() - answered[len(others)/2] // the voters from there on, and this one, are a majority
+	lease := w.replica.Timings().Lease
+	if silence >= lease && w.reign == r && w.replica.StepDown(r.term) {
+		w.reign.resigns = true
+		w.d.log.Warn("a quorum does not answer; stepping down", "group", w.group, "term", r.term)
+	}
+	return silence >= lease/2
 }
 
-// positionWithout returns the end of the log once everything that the lost leader sent is processed, or errHeard if it is alive.
-func (w *Watch) positionWithout(lost transport.ServerID) (transport.Position, error) {
-	if w.hears(lost) {
-		return transport.Position{}, errHeard
-	}
-	t := w.replica.Timings()
-	w.d.net.Peer(lost).Drain(t.Survey / 2)
-	return w.replica.Position(t.Stagger)
-}
-
-// survey asks the other voters for their positions. It reports whether a majority, this replica included, does not hear the leader, and
-// whether this replica should campaign first. A voter that does not answer is no evidence.
-func (w *Watch) survey(s transport.Survey, others []transport.ServerID, majority int) (agreed, first bool) {
-	t := w.replica.Timings()
-	type answer struct {
-		candidate
-		err error
-	}
-	answers := make(chan answer, len(others))
-	for _, id := range others {
-		if !w.d.net.Go(func() {
-			end, err := w.d.net.Peer(id).Survey(w.group, s, t.Heartbeat, w.replica.Done())
-			answers <- answer{candidate{id, end}, err}
-		}) {
-			return false, false
-		}
-	}
-	end, err := w.positionWithout(s.Lost)
-	if err != nil {
-		return false, false
-	}
-	self := candidate{w.d.net.Self(), end}
-	deaf, first := 1, true
-	var enough <-chan time.Time
-	for range others {
-		select {
-		case a := <-answers:
-			if a.err != nil {
-				continue
-			}
-			first = first && a.Term <= s.Term && !a.before(self, w.group)
-			if deaf++; deaf == majority {
-				enough = time.After(t.Survey)
-			}
-		case <-enough:
-			return true, first
-		}
-	}
-	return deaf >= majority, first
-}
-
-// candidate is a replica with the end of its log.
-type candidate struct {
-	id transport.ServerID
-	transport.Position
-}
-
-// before reports whether a should campaign before b.
-func (a candidate) before(b candidate, group uint32) bool {
-	if a.LastTerm != b.LastTerm {
-		return a.LastTerm > b.LastTerm
-	}
-	if a.LastIndex != b.LastIndex {
-		return a.LastIndex > b.LastIndex
-	}
-	ha, hb := rank(group, a.id), rank(group, b.id)
-	return ha < hb || ha == hb && a.id < b.id
-}
-
-// rank breaks ties between candidates whose logs are equally up to date. It depends on the group, so that a dead server's groups are
-// spread over the survivors.
-func rank(group uint32, id transport.ServerID) uint64 {
-	return xxhash.Sum64(append([]byte{byte(group >> 24), byte(group >> 16), byte(group >> 8), byte(group)}, id...))
-}
-
-// succeeded reports whether a leader of a later term is known; the channel is closed when that may have changed.
-func (w *Watch) succeeded(term uint64) (bool, <-chan struct{}) {
-	leader, now, changed := w.replica.Leader()
-	return leader != "" && now > term, changed
-}
-
-// awaitSuccessor gives a better candidate time to win, and reports whether there is a new leader.
-func (w *Watch) awaitSuccessor(term uint64) bool {
-	expired := time.After(w.replica.Timings().Stagger)
-	for {
-		done, changed := w.succeeded(term)
-		if done {
-			return true
-		}
-		select {
-		case <-changed:
-		case <-expired:
-			return false
-		case <-w.replica.Done():
-			return true
-		}
-	}
-}
-
-// Answer answers another voter's survey about a leader that seems to have failed. It does not block.
-func (w *Watch) Answer(r transport.Request, s transport.Survey) {
-	select {
-	case w.d.surveys <- struct{}{}:
-	default:
-		r.Answer(nil, errFull)
+// suspect looks for a new leader, unless that is under way, or an election may still be in progress.
+func (w *Watch) suspect() {
+	r, patience := w.observe()
+	electing := r.leader == "" && w.d.net.Now()-r.since < patience*w.replica.Timings().Election
+	if electing || r.leader == w.d.net.Self() || !w.searching.CompareAndSwap(false, true) {
 		return
 	}
 	w.d.net.Go(func() {
-		defer func() { <-w.d.surveys }()
-		end, err := transport.Position{}, errHeard
-		if done, _ := w.succeeded(s.Term); !done {
-			end, err = w.positionWithout(s.Lost)
-		}
-		if err == nil {
-			w.suspect(s.Lost) // this replica may be the better candidate
-		}
-		r.Answer(end, err)
+		defer w.searching.Store(false)
+		w.findSuccessor(transport.Survey{Lost: r.leader, Term: r.term}, patience)
 	})
 }

@@ -16,6 +16,9 @@ import (
 // errNotFound must have exactly this text, because raft compares error strings.
 var errNotFound = errors.New("not found")
 
+// ErrLowerTerm means that a term was not stored, because the stored one is higher.
+var ErrLowerTerm = errors.New("a replica's term must not fall")
+
 // currentTermKey is the name of raft's term.
 const currentTermKey = "CurrentTerm"
 
@@ -176,11 +179,10 @@ func (l *Log) StalledFor() time.Duration { return l.s.stalledFor() }
 
 // RaiseTerm raises the stored term, with which raft starts, to least. A higher term is kept.
 func (l *Log) RaiseTerm(least uint64) error {
-	term, err := l.GetUint64([]byte(currentTermKey))
-	if err != nil || term >= least {
+	if err := l.SetUint64([]byte(currentTermKey), least); !errors.Is(err, ErrLowerTerm) {
 		return err
 	}
-	return l.SetUint64([]byte(currentTermKey), least)
+	return nil
 }
 
 // Set stores a value. If that is a vote's candidate, the same write also stores the vote's term, which waited in l.voteTerm.
@@ -223,13 +225,23 @@ func (l *Log) Get(name []byte) ([]byte, error) {
 	return append([]byte(nil), v...), nil
 }
 
+// SetUint64 stores a number. It refuses a term below the stored one with ErrLowerTerm.
 func (l *Log) SetUint64(name []byte, value uint64) error {
 	v := binary.BigEndian.AppendUint64(nil, value)
-	if string(name) == voteTermKey {
+	switch string(name) {
+	case voteTermKey:
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		l.voteTerm = v
 		return nil
+	case currentTermKey:
+		stored, err := l.GetUint64(name)
+		if err != nil && !errors.Is(err, errNotFound) {
+			return err
+		}
+		if value < stored {
+			return fmt.Errorf("%w: from %d to %d", ErrLowerTerm, stored, value)
+		}
 	}
 	return l.Set(name, v)
 }

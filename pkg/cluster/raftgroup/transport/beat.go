@@ -1,17 +1,16 @@
 package transport
 
 import (
-	"sync"
 	"time"
 
 	"teahouse/pkg/base/phase"
 )
 
-// A beat is one request that carries the heartbeats of all groups that a server leads and a peer follows. The peer answers it
-// without waiting for any group. Beats also measure the round trip.
+// A beat is the periodic ping from one server to another. It names the groups that the sender leads and the receiver follows, and it
+// measures the round trip. The receiver answers without waiting for any group. Beats feed the detection of failures; raft never sees them.
 
-// maxClaims limits the groups of one beat. Further ones send their own heartbeats.
-const maxClaims = 1 << 12
+// maxClaims limits the groups of one beat.
+const maxClaims = 1 << 16
 
 // BeatEvery returns the time between two beats, given Config.Timeout.
 func BeatEvery(timeout time.Duration) time.Duration { return timeout / 5 }
@@ -24,84 +23,35 @@ type Claim struct {
 
 // Progress is a replica's answer to a Claim.
 type Progress struct {
-	Follows   bool // it has taken the claim as a heartbeat; otherwise the other fields are 0
+	Follows   bool // the replica runs, and is in the claim's term; otherwise the other fields are 0
 	LastIndex uint64
 	Commit    uint64 // the leader's commit index, as far as the replica knows it
 }
 
-// claimant is a call of Beat.
-type claimant struct {
-	Claim
-	valid  func() bool
-	answer chan Progress // capacity 1
-}
-
-// beats holds the claims for the next beat on a link.
-type beats struct {
-	mu      sync.Mutex
-	ended   bool
-	waiting []claimant
-}
-
-func (b *beats) join(c claimant) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.ended || len(b.waiting) >= maxClaims {
-		return false
-	}
-	b.waiting = append(b.waiting, c)
-	return true
-}
-
-// take returns the waiting claims, which the caller must answer. After the last call, no claim can join.
-func (b *beats) take(last bool) []claimant {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	taken := b.waiting
-	b.waiting, b.ended = nil, last
-	return taken
-}
-
-// Beat waits for the next beat, which carries the claim if valid then returns true. Unless the result has Follows set, the caller
-// must send the group's own Heartbeat. Beat does not dial.
-func (p *Peer) Beat(claim Claim, valid func() bool, cancel <-chan struct{}) Progress {
-	c := claimant{claim, valid, make(chan Progress, 1)}
-	var unsent <-chan time.Time
-	l, _ := p.links()
-	if l == nil || l.version < beatVersion || !l.beats.join(c) {
-		unsent = phase.Next(BeatEvery(p.net.timeout))
-	}
-	select {
-	case answer := <-c.answer:
-		return answer
-	case <-unsent:
-	case <-cancel:
-	}
-	return Progress{}
+// Ask sends one claim now, and returns the answer.
+func (p *Peer) Ask(claim Claim, within time.Duration, cancel <-chan struct{}) (Progress, error) {
+	answers := make(beatReply, 1)
+	err := p.call(kindBeat, 0, &beatMsg{claim}, answers, within, cancel)
+	return answers[0], err
 }
 
 // beat sends beats as long as the link lasts. Every second one is sent even without claims, and measures the round trip. The others
 // take the bulk link if that is idle, so that idle groups test both links.
 func (p *Peer) beat(bulk *link) {
-	defer func() {
-		for _, c := range bulk.beats.take(true) {
-			c.answer <- Progress{}
-		}
-	}()
 	every := BeatEvery(p.net.timeout)
 	var measured time.Time
 	for {
 		period := time.Now().Truncate(2 * every)
-		claimants := bulk.beats.take(false)
+		claims := p.net.handler.Claims(p.id)
 		switch {
 		case !period.Equal(measured):
 			measured = period
-			p.measure(func() error { return p.sendBeat(p.quickest(bulk), claimants) })
-		case len(claimants) == 0:
+			p.measure(func() error { return p.sendBeat(p.quickest(bulk), claims) })
+		case len(claims) == 0:
 		case bulk.idle():
-			_ = p.sendBeat(bulk, claimants) // the claimants learn of an error
+			_ = p.sendBeat(bulk, claims) // Handler.Answered learns of an error
 		default:
-			_ = p.sendBeat(p.quickest(bulk), claimants)
+			_ = p.sendBeat(p.quickest(bulk), claims)
 		}
 		select {
 		case <-phase.Next(every):
@@ -111,28 +61,19 @@ func (p *Peer) beat(bulk *link) {
 	}
 }
 
-// sendBeat sends the valid claims, or else a ping, and answers all claimants.
-func (p *Peer) sendBeat(l *link, claimants []claimant) error {
-	var claims beatMsg
-	sent := claimants[:0]
-	for _, c := range claimants {
-		if c.valid() {
-			claims, sent = append(claims, c.Claim), append(sent, c)
-		} else {
-			c.answer <- Progress{}
-		}
-	}
-	if len(sent) == 0 {
+// sendBeat sends the claims, or a plain ping if there are none, and reports the answer to each.
+func (p *Peer) sendBeat(l *link, claims beatMsg) error {
+	if len(claims) == 0 {
 		return l.call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, nil)
 	}
 	p.net.counters.heartbeats.Add(1)
-	answers := make(beatReply, len(sent))
+	answers := make(beatReply, len(claims))
 	err := l.call(kindBeat, 0, &claims, answers, nil, nil)
 	if err != nil {
 		clear(answers)
 	}
-	for i, c := range sent {
-		c.answer <- answers[i]
+	for i, claim := range claims {
+		p.net.handler.Answered(p.id, claim, answers[i])
 	}
 	return err
 }
@@ -156,7 +97,7 @@ func (n *Transport) onBeat(c *conn, f frame) error {
 	}
 	answers := make(beatReply, len(claims))
 	for i, claim := range claims {
-		answers[i] = n.handler.Beat(claim.Group, c.appendRequest(claim.Term))
+		answers[i] = n.handler.Claimed(claim)
 	}
 	return c.reply(f, answers, nil)
 }

@@ -10,33 +10,7 @@ import (
 // These are the requests that a server sends to another. Each call ends when cancel is closed, which may be nil. An error is a
 // Final, ErrTimeout, or describes a failure of the peer or the network.
 
-// Append sends entries. It cuts the request to the peer's send window, and raft sends the rest next.
-func (p *Peer) Append(group uint32, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse, cancel <-chan struct{}) error {
-	if _, err := p.connect(nil, cancel); err != nil {
-		return err
-	}
-	s, err := p.QueueAppend(group, req, resp)
-	if err != nil {
-		return err
-	}
-	s.Flush()
-	return s.Wait(cancel)
-}
-
-// QueueAppend begins an Append, so that the requests of several groups can share a write. It neither dials nor blocks.
-func (p *Peer) QueueAppend(group uint32, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (*Sending, error) {
-	l, _ := p.links()
-	if l == nil {
-		return nil, errConnClosed
-	}
-	p.net.counters.appends.Add(1)
-	return p.queue(l, kindAppend, group, func(share int) (message, int, error) {
-		size, err := cutAppend(req, share)
-		return appendMsg{req}, size, err
-	}, appendReply{resp})
-}
-
-// Heartbeat tells the peer that this server leads in a term, for a group that Beat could not serve.
+// Heartbeat sends raft's heartbeat, which does not wait behind entries.
 func (p *Peer) Heartbeat(group uint32, term uint64, resp *raft.AppendEntriesResponse, within time.Duration, cancel <-chan struct{}) error {
 	p.net.counters.heartbeats.Add(1)
 	return p.call(kindAppend, group, appendMsg{&raft.AppendEntriesRequest{Term: term}}, appendReply{resp}, within, cancel)
@@ -74,6 +48,10 @@ func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{
 // Survey tells another voter that the leader seems to have failed, and asks for the end of that voter's log.
 func (p *Peer) Survey(group uint32, s Survey, within time.Duration, cancel <-chan struct{}) (Position, error) {
 	var end Position
+	if l, _ := p.links(); s.Lost == "" && (l == nil || l.version < leaderlessVersion) {
+		p.Kick()
+		return end, errConnClosed
+	}
 	err := p.call(kindPosition, group, &s, &end, within, cancel)
 	return end, err
 }

@@ -3,7 +3,6 @@ package transport
 import (
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"math"
 
 	"teahouse/pkg/cluster/raftgroup/internal/hashicorp"
@@ -36,10 +35,11 @@ const (
 	kindPing          = 9  // answered at once
 	kindLeading       = 10 // answered at once, with an error unless the receiver leads the group
 	kindProgress      = 11 // only as a response, with the id 0: a long request is still arriving
-	kindBeat          = 12 // the heartbeats of many groups, answered at once
+	kindBeat          = 12 // a ping that names the groups that its sender leads, answered at once
 
-	// beatVersion is the protocol version that introduced kindBeat.
-	beatVersion = 5
+	// leaderlessVersion is the first protocol version whose servers check their own leader before they answer a Survey. Earlier ones
+	// check the leader that it names.
+	leaderlessVersion = 6
 
 	responseBit = 0x80
 
@@ -48,17 +48,17 @@ const (
 	statusFinal = 2
 
 	headLen  = 1 + 4 + 8
-	maxFrame = 2*MaxEntry + 1<<10 // an append request with one entry of twice MaxEntry, see raftgroup.Config.LargeEntries
+	maxFrame = MaxEntry + 1<<10 // an append request with one entry of MaxEntry
 
-	// maxAppendBytes bounds an append request, see cutAppend; at least one entry is always sent.
-	maxAppendBytes = MaxEntry
+	// maxAppendBytes bounds an append request, see firstPart; at least one entry is always sent.
+	maxAppendBytes = MaxEntry / 2
 
 	chunkLen = 128 << 10
 )
 
 const (
 	// MaxEntry is the largest Data of one entry, in bytes.
-	MaxEntry = 4 << 20
+	MaxEntry = 8 << 20
 	// MaxAppend is the most entries of one request.
 	MaxAppend = 64
 )
@@ -148,10 +148,7 @@ func bit(v bool, b byte) byte {
 type appendMsg struct{ *raft.AppendEntriesRequest }
 
 func (m appendMsg) append(b []byte) []byte {
-	// A follower applies its log up to the commit index without further checks, so the index is
-	// capped to the entries whose agreement this request checks or establishes.
-	commit := min(m.LeaderCommitIndex, m.PrevLogEntry+uint64(len(m.Entries)))
-	b = appendUints(b, m.Term, m.PrevLogEntry, m.PrevLogTerm, commit, uint64(len(m.Entries)))
+	b = appendUints(b, m.Term, m.PrevLogEntry, m.PrevLogTerm, m.LeaderCommitIndex, uint64(len(m.Entries)))
 	for _, e := range m.Entries {
 		b = append(b, byte(e.Type))
 		b = appendUints(b, e.Term, uint64(hashicorp.Nanos(e.AppendedAt)))
@@ -185,23 +182,6 @@ func (m appendMsg) decode(r *bodyReader) {
 		e.Data = r.bytes()
 		m.Entries[i] = e
 	}
-}
-
-// cutAppend removes entries from a request until it has limit bytes at most, or one entry, and returns its size. Raft looks at the
-// shortened request afterwards and sends the rest next.
-func cutAppend(req *raft.AppendEntriesRequest, limit int) (size int, err error) {
-	for i, e := range req.Entries {
-		if e.Index != req.PrevLogEntry+uint64(i)+1 {
-			return 0, fmt.Errorf("raftgroup: entry %d does not follow entry %d", e.Index, req.PrevLogEntry+uint64(i))
-		}
-		more := len(e.Data) + len(e.Extensions)
-		if size+more > limit && i > 0 {
-			req.Entries = req.Entries[:i]
-			break
-		}
-		size += more
-	}
-	return size, nil
 }
 
 type appendReply struct{ *raft.AppendEntriesResponse }
@@ -345,8 +325,8 @@ func (m *chunkMsg) decode(r *bodyReader) {
 
 // Survey tells another voter that the leader seems to have failed, and asks for the end of that voter's log.
 type Survey struct {
-	Lost ServerID
-	Term uint64 // the term in which Lost was the leader
+	Lost ServerID // "" if the sender knows no leader
+	Term uint64   // the sender's term
 }
 
 func (m *Survey) append(b []byte) []byte {

@@ -50,10 +50,11 @@ func TestAppendBounds(t *testing.T) {
 	for i := range uint64(5) {
 		req.Entries = append(req.Entries, &raft.Log{Index: 11 + i, Data: make([]byte, maxAppendBytes/2)})
 	}
-	if _, err := cutAppend(req, maxAppendBytes); err != nil || len(req.Entries) != 2 {
-		t.Fatalf("%d entries left, %v, want 2", len(req.Entries), err)
+	part, _, err := firstPart(req, maxAppendBytes)
+	if err != nil || len(part.Entries) != 2 || len(req.Entries) != 5 || req.LeaderCommitIndex != 99 {
+		t.Fatalf("a part of %d of %d entries, %v, want 2 of 5", len(part.Entries), len(req.Entries), err)
 	}
-	b := appendMsg{req}.append(nil)
+	b := appendMsg{part}.append(nil)
 	if headLen+len(b) > maxFrame {
 		t.Errorf("frame of %d bytes", len(b))
 	}
@@ -62,7 +63,7 @@ func TestAppendBounds(t *testing.T) {
 		t.Errorf("commit index %d, %v, want 12", got.LeaderCommitIndex, err)
 	}
 	req.Entries[1].Index++
-	if _, err := cutAppend(req, maxAppendBytes); err == nil {
+	if _, _, err := firstPart(req, maxAppendBytes); err == nil {
 		t.Error("entries with a hole were accepted")
 	}
 }

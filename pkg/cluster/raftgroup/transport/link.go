@@ -9,7 +9,6 @@ import (
 type link struct {
 	*conn
 	clock *clock
-	beats beats // used on bulk links
 
 	mu      sync.Mutex
 	waiting map[uint64]*call // nil once the link is broken

@@ -63,12 +63,6 @@ func (n *Transport) Snapshot(r Request, cancel <-chan struct{}) io.ReadCloser {
 	return n.streams.open(r.from, r.frame, cancel)
 }
 
-// appendRequest returns an empty append request from the peer.
-func (c *conn) appendRequest(term uint64) *raft.AppendEntriesRequest {
-	//lint:ignore SA1019 raft falls back to it if the header has no address
-	return &raft.AppendEntriesRequest{RPCHeader: c.head, Leader: c.head.Addr, Term: term}
-}
-
 // onFrame runs on the reader of an incoming connection. An error means that the peer violates the protocol, and ends the connection.
 func (n *Transport) onFrame(c *conn, f frame) error {
 	head := c.head
@@ -76,7 +70,8 @@ func (n *Transport) onFrame(c *conn, f frame) error {
 	var m message = emptyMsg{}
 	switch f.kind {
 	case kindAppend:
-		req := c.appendRequest(0)
+		//lint:ignore SA1019 raft falls back to it if the header has no address
+		req := &raft.AppendEntriesRequest{RPCHeader: head, Leader: head.Addr}
 		r.Command, m = req, appendMsg{req}
 	case kindVote:
 		//lint:ignore SA1019 raft falls back to it if the header has no address

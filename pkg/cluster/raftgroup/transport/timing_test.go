@@ -36,7 +36,7 @@ func TestLongFrameIsNoSilence(t *testing.T) {
 			f, err := receiver.read()
 			receiver.reply(f, emptyMsg{}, err)
 		}()
-		c, err := l.start(kindSnapshotChunk, 1, &chunkMsg{data: make([]byte, MaxEntry)}, emptyMsg{})
+		c, err := l.start(kindSnapshotChunk, 1, &chunkMsg{data: make([]byte, maxAppendBytes)}, emptyMsg{})
 		if err != nil {
 			t.Fatal(err)
 		}

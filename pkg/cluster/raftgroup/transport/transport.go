@@ -9,8 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/versions"
 )
@@ -28,9 +26,11 @@ type Config struct {
 // Handler receives incoming requests and connection failures. Its functions must not block.
 type Handler struct {
 	Request func(Request)
-	// Beat gets the heartbeat for each claim of a beat.
-	Beat   func(group uint32, heartbeat *raft.AppendEntriesRequest) Progress
-	Broken func(ServerID) // a connection from or to a server ended
+	Broken  func(ServerID) // a connection from or to a server ended
+
+	Claims   func(to ServerID) []Claim              // returns the claims of the next beat
+	Claimed  func(Claim) Progress                   // answers a claim of another server's beat
+	Answered func(by ServerID, c Claim, p Progress) // receives the answer to a claim; p is zero if the beat has failed
 }
 
 // Transport holds a server's listeners and its outgoing and incoming connections. Its methods are safe for concurrent use.
@@ -60,7 +60,7 @@ type Transport struct {
 // Counters count since New, for all groups together.
 type Counters struct {
 	Appends     uint64 // append requests sent, without heartbeats
-	Heartbeats  uint64 // beats with claims, and the heartbeats of single groups
+	Heartbeats  uint64 // beats with claims, and raft's heartbeats
 	Snapshots   uint64
 	SentBytes   uint64 // including frame heads and answers
 	SilentLinks uint64 // closed because the peer stopped answering
@@ -75,9 +75,6 @@ func (n *Transport) Counters() Counters {
 
 // The names of this package's protocols.
 const raftProtocol, controlProtocol = "raft", "raft-control"
-
-// Speaks reports whether a protocol is one of this package's.
-func Speaks(protocol string) bool { return protocol == raftProtocol || protocol == controlProtocol }
 
 // origin identifies an incoming connection by its server and protocol.
 type origin struct {

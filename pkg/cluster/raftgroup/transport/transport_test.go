@@ -31,10 +31,14 @@ type server struct {
 	*Transport
 	process *simnet.Process
 	stuck   atomic.Bool // drops the data on the first connection that this server dialed
+
+	claims   atomic.Pointer[[]Claim] // what the server's beats claim
+	answered sync.Map                // the latest Progress for each Claim
 }
 
 func serve(t *testing.T, n *simnet.Net, name string, speaks versions.Range) *server {
 	s := &server{process: n.Start(name)}
+	s.claims.Store(new([]Claim))
 	var dialled atomic.Int32
 	proven := claim(t, peer.RoleNode, strings.TrimSuffix(name, "-0f"), name, s.process, func(c net.Conn) net.Conn {
 		if dialled.Add(1) == 1 {
@@ -48,10 +52,10 @@ func serve(t *testing.T, n *simnet.Net, name string, speaks versions.Range) *ser
 	}
 	peers := Addressed{proven, proven.Port(l), func(id ServerID) (string, bool) { return n.Start(string(id)).Addr(port), true }}
 	s.Transport = New(Config{Peers: peers, Versions: speaks, Timeout: timeout, Logger: slog.New(slog.DiscardHandler), Handler: Handler{
-		Broken: func(ServerID) {},
-		Beat: func(group uint32, req *raft.AppendEntriesRequest) Progress {
-			return Progress{Follows: true, LastIndex: uint64(group), Commit: req.Term}
-		},
+		Broken:   func(ServerID) {},
+		Claims:   func(ServerID) []Claim { return *s.claims.Load() },
+		Claimed:  func(c Claim) Progress { return Progress{Follows: true, LastIndex: uint64(c.Group), Commit: c.Term} },
+		Answered: func(_ ServerID, c Claim, p Progress) { s.answered.Store(c, p) },
 		Request: func(r Request) {
 			if _, is := r.Command.(*raft.AppendEntriesRequest); is {
 				r.Answer(&raft.AppendEntriesResponse{Success: true}, nil)
@@ -189,56 +193,38 @@ func always() bool { return true }
 
 // One beat carries the claims of all groups, and each gets its own answer. A peer without beats is only pinged.
 func TestBeat(t *testing.T) {
-	for version, beats := range map[uint32]uint64{beatVersion: 1, beatVersion - 1: 0} {
-		synctest.Test(t, func(t *testing.T) {
-			n := simnet.New(1)
-			a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Range{Min: version, Max: version})
-			p := a.Peer("b-0f")
-			p.Kick()
-			a.runs(timeout + timeout/10)
-			began := time.Now()
-			var claiming sync.WaitGroup
-			for group := range uint32(5) {
-				claiming.Go(func() {
-					valid, want := group != 2, Progress{}
-					if valid && beats > 0 {
-						want = Progress{Follows: true, LastIndex: uint64(group), Commit: 7}
-					}
-					got := p.Beat(Claim{group, 7}, func() bool { return valid }, nil)
-					if took := time.Since(began); got != want || took < timeout/10 || took > timeout/5 {
-						t.Errorf("version %d, group %d: %+v after %v, want %+v", version, group, got, took, want)
-					}
-				})
-			}
-			claiming.Wait()
-			if sent := a.Counters().Heartbeats; sent != beats || p.RoundTrip() == 0 {
-				t.Errorf("version %d: %d beats, a round trip of %v", version, sent, p.RoundTrip())
-			}
-		})
-	}
-}
-
-// Beats alone find a stuck bulk link, and their claimants are released when it closes.
-func TestBeatsTestTheBulkLink(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
 		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
 		p := a.Peer("b-0f")
 		p.Kick()
+		a.runs(timeout + timeout/10)
+		claims := []Claim{{0, 7}, {3, 8}, {4, 7}}
+		a.claims.Store(&claims)
+		a.runs(timeout / 5)
+		for _, c := range claims {
+			if got, _ := a.answered.Load(c); got != (Progress{Follows: true, LastIndex: uint64(c.Group), Commit: c.Term}) {
+				t.Errorf("%+v: %+v", c, got)
+			}
+		}
+		if sent := a.Counters().Heartbeats; sent != 1 || p.RoundTrip() == 0 {
+			t.Errorf("%d beats, a round trip of %v", sent, p.RoundTrip())
+		}
+	})
+}
+
+// Beats alone find a stuck bulk link, and their claims count as unanswered when it closes.
+func TestBeatsTestTheBulkLink(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a, _ := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+		a.claims.Store(&[]Claim{{1, 1}})
+		a.Peer("b-0f").Kick()
 		a.runs(timeout)
 		a.stuck.Store(true)
-		var unanswered atomic.Int32
-		for group := range uint32(2) {
-			go func() {
-				time.Sleep(time.Duration(group) * timeout) // the second claim waits behind the stuck beat
-				for p.Beat(Claim{group, 1}, always, t.Context().Done()).Follows {
-				}
-				unanswered.Add(1)
-			}()
-		}
 		a.runs(5 * timeout)
-		if closed := a.Counters().SilentLinks; closed != 1 || unanswered.Load() != 2 {
-			t.Errorf("%d links closed, %d claimants released", closed, unanswered.Load())
+		if got, _ := a.answered.Load(Claim{1, 1}); a.Counters().SilentLinks != 1 || got != (Progress{}) {
+			t.Errorf("%d links closed, and the last answer is %+v", a.Counters().SilentLinks, got)
 		}
 	})
 }
