@@ -12,9 +12,6 @@ import (
 
 // listChallenges answers cluster.challenges.
 func (c call) listChallenges(f *linkpb.ChallengeFilter) *linkpb.Response {
-	if !c.serves() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return encoded(c.state.ListChallenges(f))

@@ -30,25 +30,23 @@ type challengeCall struct {
 
 // challenge returns the handler of a challenge method. first is the first step of the call.
 func challenge[M any, P message[M]](first func(*challengeCall, P) error) func(call) error {
-	return func(c call) (err error) {
+	return atLeader(func(c call, m P) (err error) {
 		steps := &challengeCall{c, &coordpb.ChallengeAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch()}, c.blocks.mark()}
 		switch {
 		case c.req.GetPlayer() == 0:
 			err = game.Errorf(wirepb.Code_NOT_LOGGED_IN, "no player")
-		case !c.serves():
-			err = game.Errorf(wirepb.Code_NOT_LEADER, "")
 		case c.Searching():
 			err = game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 		case c.cfg.Challenges == nil:
 			err = game.Errorf(wirepb.Code_UNKNOWN_METHOD, "challenges are not enabled")
 		default:
-			err = typed(func(_ call, m P) error { return first(steps, m) })(c)
+			err = first(steps, m)
 		}
 		if err != nil {
 			steps.refuse(err)
 		}
 		return nil
-	}
+	})
 }
 
 func (c *challengeCall) player() game.PlayerID { return game.PlayerID(c.act.Player) }

@@ -32,6 +32,8 @@ type Config struct {
 
 	// Propose hands an entry to the group's log.
 	Propose leader.Propose
+	// Confirm is the group's raftgroup.Group.Confirm, and may block. Without it, as with Steps, the leader trusts its own memory.
+	Confirm func(ctx context.Context, term uint64) error
 	// Pacer returns that of the node's shards. While they are busy, a crowd's requests share entries on its tick. Default: none waits.
 	Pacer func() *raftgroup.Pacer
 

@@ -39,6 +39,9 @@ type Coordinator struct {
 
 	transferred atomic.Uint64 // matches, while this replica has led
 
+	reading sync.RWMutex
+	reads   chan pendingRead // see whenCurrent; guarded by reading, and nil once Run has ended
+
 	openRooms roomList
 
 	settingsChanged chan struct{}
@@ -73,6 +76,7 @@ func New(cfg Config) (*Coordinator, error) {
 		return nil, err
 	}
 	c := &Coordinator{cfg: cfg, state: state.New(), orders: make(map[*coordpb.Order]error), settingsChanged: make(chan struct{}, 1)}
+	c.reads = make(chan pendingRead, cfg.MaxWaiting)
 	c.attendance.RoomAbsence = cfg.RoomAbsence
 	c.runtime = leader.New(leader.Config[request]{
 		Mailbox: cfg.MaxWaiting, Pause: cfg.RetryEvery, Begin: c.begin, Announce: cfg.Announce, Now: cfg.Now,
@@ -89,7 +93,10 @@ func (c *Coordinator) Run(ctx context.Context) error {
 	c.respond = func(o outcome) { outcomes <- o } // to another goroutine, because tokens take time to sign
 	var wg sync.WaitGroup
 	wg.Go(func() { c.answerAll(outcomes) })
+	reads := c.reads
+	wg.Go(func() { c.answerReads(ctx, reads) })
 	c.runtime.Run(ctx, c.cfg.Propose)
+	c.endReads()
 	close(outcomes)
 	wg.Wait()
 	return nil

@@ -16,8 +16,8 @@
 //
 // # Answers
 //
-// A call that changes or binds anything is answered from an applied entry. Lists, chat and an operator's queries come from the
-// leader's memory. A player's queue commands carry (epoch,
+// A call that changes or binds anything is answered from an applied entry. Other answers come from the leader's memory, after a
+// majority has confirmed that it still leads (reads.go). Only lists and the gateways' polls skip that. A player's queue commands carry (epoch,
 // number). The last decided command is kept with its answer, so that a repetition gets the same
 // answer; a decided command uses up its number, whether it was granted or refused, except with BUSY. Numbers grow
 // within an epoch; gaps are allowed. A command with an older epoch is SUPERSEDED.

@@ -41,9 +41,6 @@ func (c call) readMatchCancel(m *wirepb.MatchCancelRequest) (*coordpb.Command, e
 
 // playerMatches lists a player's open matches and tickets, or finds the tables of some matches.
 func (c call) playerMatches(m *linkpb.PlayerMatches) *linkpb.Response {
-	if !c.serves() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
 	if c.Searching() {
 		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching}
 	}
@@ -99,8 +96,11 @@ func (c *Coordinator) identify(ctx context.Context, order *coordpb.Order) error 
 // Readmit handles a request from a guest whose token family has expired through absence (linkpb.Family.Lapsed). It passes the request
 // to next as an ordinary one, or refuses it. It does not block, and calls one of the two functions once, from any goroutine.
 func (c *Coordinator) Readmit(req *linkpb.Request, refuse func(*linkpb.Response), next func(*linkpb.Request)) {
+	c.whenCurrent(func() { c.readmit(req, refuse, next) }, refuse)
+}
+
+func (c *Coordinator) readmit(req *linkpb.Request, refuse func(*linkpb.Response), next func(*linkpb.Request)) {
 	guest, family := game.PlayerID(req.GetFamily().GetLapsed()), req.GetFamily().GetNumber()
-	serves := c.serves()
 	c.mu.Lock()
 	may, awaited, searching := c.state.MayReturn(guest, family), c.state.AwaitsReturn(guest), c.searchingLocked()
 	c.mu.Unlock()
@@ -117,8 +117,6 @@ func (c *Coordinator) Readmit(req *linkpb.Request, refuse func(*linkpb.Response)
 		}
 	}
 	switch {
-	case !serves:
-		refuse(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 	case awaited && family != 0 && c.cfg.Renewed && c.cfg.IsGuest != nil:
 		c.cfg.IsGuest(guest, decide) // ask the database: registering revokes a guest's family, but a restore of the cluster loses revocations
 	case !may && searching:

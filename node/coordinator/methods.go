@@ -41,7 +41,7 @@ var methods = map[string]method{
 	link.MethodLeave:        {read: ofAccount(call.readLeave)},
 	link.MethodRename:       {read: ofAccount(call.readRename)},
 
-	wirepb.MethodQueueList:    {handle: query(call.list)},
+	wirepb.MethodQueueList:    {handle: hint(call.list)},
 	wirepb.MethodQueueJoin:    {read: decoded(call.readJoin), encode: (*Coordinator).joinReply, player: true, present: true},
 	wirepb.MethodQueueCancel:  {read: decoded(call.readCancel), encode: (*Coordinator).cancelReply, player: true},
 	wirepb.MethodQueueBinding: {read: call.readBinding, encode: (*Coordinator).bindingReply, player: true, present: true},
@@ -64,7 +64,7 @@ var methods = map[string]method{
 	wirepb.MethodRoomScreen:  {handle: query(call.screen), present: true},
 
 	wirepb.MethodRoomPublish:    roomAct(call.publishRoom),
-	wirepb.MethodRoomList:       {handle: query(call.listRooms)},
+	wirepb.MethodRoomList:       {handle: hint(call.listRooms)},
 	wirepb.MethodRoomInvitation: {handle: query(call.invitation)},
 
 	wirepb.MethodChallengeSend:     {handle: challenge((*challengeCall).send)},
@@ -81,12 +81,12 @@ var methods = map[string]method{
 
 	link.MethodJoin:          {read: decoded(call.readNodeJoin)},
 	link.MethodEnded:         {read: decoded(call.readEnded)},
-	link.MethodPresent:       {handle: query(call.present)},
-	link.MethodRelay:         {handle: query(call.present)},
+	link.MethodPresent:       {handle: hint(call.present)},
+	link.MethodRelay:         {handle: hint(call.present)},
 	link.MethodEngaged:       {handle: query(call.engaged)},
 	link.MethodPlaying:       {handle: typed(call.playing)},
 	link.MethodSpending:      {read: decoded(call.readSpending)},
-	link.MethodRevoked:       {handle: query(call.revocations)},
+	link.MethodRevoked:       {handle: hint(call.revocations)},
 	link.MethodWho:           {handle: query(call.who)},
 	link.MethodWhy:           {handle: query(call.why)},
 	link.MethodPlayerMatches: {handle: query(call.playerMatches)},
@@ -196,20 +196,34 @@ func typed[M any, P message[M]](handle func(call, P) error) func(call) error {
 	}
 }
 
-// atLeader is like typed, but returns NOT_LEADER on a follower. It is for methods that do not go through the log.
+// atLeader is like typed, for methods that read the leader's memory instead of going through the log. It calls handle only when that
+// memory is current.
 func atLeader[M any, P message[M]](handle func(call, P) error) func(call) error {
+	return typed(func(c call, m P) error {
+		c.whenCurrent(func() {
+			if err := handle(c, m); err != nil {
+				c.reply(refusal(err))
+			}
+		}, c.reply)
+		return nil
+	})
+}
+
+// query is atLeader for a function that returns its answer. To reject old sessions, answer must call state.State.CheckSession itself.
+func query[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
+	return atLeader(func(c call, m P) error {
+		c.reply(answer(c, m))
+		return nil
+	})
+}
+
+// hint is like query, but a leader that has just been replaced may give an outdated answer. It is for what callers poll, where such an
+// answer only delays news until the next poll.
+func hint[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
 	return typed(func(c call, m P) error {
 		if !c.leads() {
 			return &game.Error{Code: wirepb.Code_NOT_LEADER}
 		}
-		return handle(c, m)
-	})
-}
-
-// query makes a handler that answers from the leader's memory, without the log. A leader that has just been replaced may give an
-// outdated answer, so the caller must be able to ask again. To reject old sessions, answer must call state.State.CheckSession itself.
-func query[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
-	return atLeader(func(c call, m P) error {
 		c.reply(answer(c, m))
 		return nil
 	})

@@ -43,10 +43,8 @@ func (c call) maintenance() error {
 		c.withPlayers(added, c.reply, func([]string) {
 			c.put(request{command: &coordpb.Command{Body: &coordpb.Command_Maintenance{Maintenance: plan}}, reply: answer})
 		})
-	case c.leads():
-		answer(&linkpb.Response{})
 	default:
-		c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+		c.whenCurrent(func() { answer(&linkpb.Response{}) }, c.reply)
 	}
 	return nil
 }

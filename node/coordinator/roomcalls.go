@@ -77,9 +77,6 @@ func (c call) publishRoom(m *wirepb.RoomPublishRequest, a *coordpb.RoomAct) (err
 
 // invitation answers room.invitation. A caller without a login can try codes with it, so wrong ones count against the address.
 func (c call) invitation(m *wirepb.RoomInvitationRequest) *linkpb.Response {
-	if !c.serves() {
-		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
-	}
 	c.mu.Lock()
 	found := c.state.Invitation(m.GetCode())
 	c.mu.Unlock()

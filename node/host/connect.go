@@ -157,6 +157,13 @@ func (n *node) connect(cfg link.Config) (err error) {
 			}
 			return group.Propose(data)
 		},
+		Confirm: func(ctx context.Context, term uint64) error {
+			group, ok := n.raft.Group(raftgroup.Coordinator)
+			if !ok {
+				return raftgroup.ErrNotLeader
+			}
+			return group.Confirm(ctx, term)
+		},
 		Create: sender.Create, MaxCreations: outbox.CreationsAtOnce,
 		Push:     func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Announce: func(term uint64, leading bool) { n.member.Announce(game.Coordinator, term, leading) },

@@ -51,6 +51,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // kept without chat: blocks also stop friend requests
 	messages[wirepb.MethodMatchTalk] = n.matches.Talk
 	friends, others := split(n.people.Handlers(), "friend.")
+	directory := restore.Directory{Restorer: n.restorer, History: n.store.History, MatchTable: n.coord.MatchTable, Successor: n.coord.Successor, Notify: n.matches.Notify, Pool: n.lookup}
 	all := []service.Service[Status]{
 		{
 			Name: "coordinator", Run: n.coord.Run,
@@ -65,7 +66,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		},
 		{Name: "shards", GroupScope: wirepb.Scope_TABLE, Group: service.All(n.member.ToShard, shard.Methods()...), Run: n.space.Run},
 		{Name: "membership", Methods: n.member.Methods()},
-		{Name: "admin", Methods: n.admin.Methods(), Run: n.admin.Run},
+		{Name: "admin", Methods: n.coord.Current(n.admin.Methods(), link.MethodEndTable, link.MethodCancelTable), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: service.Typed(n.live)}},
 		{Name: "connections", Methods: service.Methods{link.MethodConnections: service.Typed(n.listConnections)}},
 		{Name: "acme", Methods: service.Methods{link.MethodACME: service.Typed(acmeboard.New().Handle)}},
@@ -79,7 +80,10 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		},
 		{Name: "revocations", Run: g.keeper.Run, Status: func(s *Status) { s.Revocations = g.gate.Stats(g.keeper) }},
 		{Name: "visits", Run: g.visits.Run},
-		{Name: "backend", Methods: n.backend.Handlers(), Run: n.backend.Run, Status: func(s *Status) { s.Backend = n.backend.Stats() }},
+		{
+			Name: "backend", Methods: n.coord.Current(n.backend.Handlers(), link.MethodOpen, link.MethodReadTable, link.MethodRemovePlayer),
+			Run: n.backend.Run, Status: func(s *Status) { s.Backend = n.backend.Stats() },
+		},
 		{
 			Name: "profiles",
 			Methods: service.Methods{
@@ -114,7 +118,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		},
 		{
 			Name: "restore", Run: n.restorer.Run, Status: func(s *Status) { s.Restore = n.restorer.Stats() },
-			Methods: restore.Directory{Restorer: n.restorer, History: n.store.History, MatchTable: n.coord.MatchTable, Successor: n.coord.Successor, Notify: n.matches.Notify, Pool: n.lookup}.Methods(),
+			Methods: n.coord.Current(directory.Methods(), link.MethodLocate),
 		},
 		{Name: "carryover", Run: n.saveCarryover},
 		{Name: "token keys", Run: n.saveTokenKeys},

@@ -1,0 +1,100 @@
+package coordinator
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+
+	"teahouse/node/runtime/service"
+	"teahouse/pkg/cluster/link"
+	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A leader that has been replaced without knowing it gives no answer but NOT_LEADER, except to the polls. Its memory lacks the newest
+// logins, rooms, challenges and matches, so it would tell their players that they are gone.
+func TestDeposedLeaderAnswersOnlyPolls(t *testing.T) {
+	polls := []string{wirepb.MethodQueueList, wirepb.MethodRoomList, link.MethodPresent, link.MethodRelay, link.MethodRevoked}
+	var deposed atomic.Bool
+	bubble(t, 1, func(c *Config) {
+		c.Confirm = func(context.Context, uint64) error {
+			if deposed.Load() {
+				return raftgroup.ErrNotLeader
+			}
+			return nil
+		}
+	}, func(t *testing.T, cl *cluster) {
+		leader := cl.nodes[0]
+		cl.log.lead(leader)
+		player := leader.guest(t)
+		if code := leader.do(t, requestOf(wirepb.MethodRoomInvitation, nil, &wirepb.RoomInvitationRequest{}), nil); code != wirepb.Code_ROOM_UNKNOWN {
+			t.Errorf("a current leader answers %v", code)
+		}
+		deposed.Store(true)
+		cl.log.failing(func() (error, bool) { return raftgroup.ErrNotLeader, true })
+		lapsed := &linkpb.Request{Method: wirepb.MethodAuthResume, Family: &linkpb.Family{Lapsed: 99, Number: 1}}
+		if code := leader.do(t, lapsed, nil); code != wirepb.Code_NOT_LEADER {
+			t.Errorf("a guest who returns gets %v", code)
+		}
+		for name, m := range methods {
+			if m.handle == nil {
+				continue
+			}
+			// A request that is malformed for every leader may be refused by any.
+			code := leader.do(t, &linkpb.Request{Method: name, Player: player.Player + 1, Epoch: 99}, nil)
+			if answered := code != wirepb.Code_NOT_LEADER && code != wirepb.Code_BAD_REQUEST; answered != slices.Contains(polls, name) {
+				t.Errorf("%s: %v", name, code)
+			}
+		}
+	})
+}
+
+// Reads keep their order, and none uses a confirmation that began before it arrived. Those that wait together share one.
+func TestReadsShareConfirmations(t *testing.T) {
+	var confirmations chan error
+	bubble(t, 2, func(c *Config) {
+		c.MaxWaiting, confirmations = 3, make(chan error)
+		c.Confirm = func(context.Context, uint64) error { return <-confirmations }
+	}, func(t *testing.T, cl *cluster) {
+		leader := cl.nodes[0]
+		cl.log.lead(leader)
+		synctest.Wait()
+		echo := func(_ string, req *linkpb.Request, reply service.Reply) { reply(&linkpb.Response{Detail: req.Method}) }
+		handlers := leader.c.Current(service.Methods{"read": echo, "other": echo}, "read")
+		answers := make(chan string, 10)
+		send := func(method string, names ...string) {
+			for _, name := range names {
+				handlers[method]("gw-1", &linkpb.Request{Method: name}, func(r *linkpb.Response) { answers <- r.Detail + r.Code.String() })
+				synctest.Wait()
+			}
+		}
+		expect := func(want ...string) {
+			t.Helper()
+			synctest.Wait()
+			var got []string
+			for len(answers) > 0 {
+				got = append(got, <-answers)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("%q, want %q", got, want)
+			}
+		}
+		send("other", "z")
+		send("read", "a", "b", "c", "d", "e")
+		expect("zOK", "BUSY")
+		confirmations <- nil
+		expect("aOK")
+		confirmations <- nil
+		expect("bOK", "cOK", "dOK")
+
+		send("read", "f")
+		cl.log.lead(cl.nodes[1])
+		synctest.Wait()
+		confirmations <- nil
+		send("read", "g")
+		expect("NOT_LEADER", "NOT_LEADER")
+	})
+}
