@@ -5,6 +5,7 @@ import (
 	"maps"
 
 	"teahouse/node/runtime/service"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -64,8 +65,7 @@ func (c *Coordinator) answerReads(ctx context.Context, reads <-chan pendingRead)
 		for range len(reads) {
 			batch = append(batch, <-reads)
 		}
-		term := c.served.Load()
-		current := c.cfg.Confirm(ctx, term) == nil && c.runtime.Term() == term
+		current := c.confirm(ctx)
 		for _, r := range batch {
 			if current {
 				r.answer()
@@ -74,6 +74,18 @@ func (c *Coordinator) answerReads(ctx context.Context, reads <-chan pendingRead)
 			}
 		}
 	}
+}
+
+// confirm reports whether a majority has confirmed this leader. It tries until the leadership ends, because NOT_LEADER makes a caller wait
+// for the next leader's announcement.
+func (c *Coordinator) confirm(ctx context.Context) bool {
+	term := c.served.Load()
+	for c.cfg.Confirm(ctx, term) != nil {
+		if c.runtime.Term() != term || !retry.Sleep(ctx, c.cfg.RetryEvery) {
+			return false
+		}
+	}
+	return c.runtime.Term() == term
 }
 
 // endReads makes answerReads return once it has dealt with the reads that wait. Later ones are refused.

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
@@ -19,7 +20,7 @@ import (
 func TestDeposedLeaderAnswersOnlyPolls(t *testing.T) {
 	polls := []string{wirepb.MethodQueueList, wirepb.MethodRoomList, link.MethodPresent, link.MethodRelay, link.MethodRevoked}
 	var deposed atomic.Bool
-	bubble(t, 1, func(c *Config) {
+	bubble(t, 2, func(c *Config) {
 		c.Confirm = func(context.Context, uint64) error {
 			if deposed.Load() {
 				return raftgroup.ErrNotLeader
@@ -35,16 +36,20 @@ func TestDeposedLeaderAnswersOnlyPolls(t *testing.T) {
 		}
 		deposed.Store(true)
 		cl.log.failing(func() (error, bool) { return raftgroup.ErrNotLeader, true })
-		lapsed := &linkpb.Request{Method: wirepb.MethodAuthResume, Family: &linkpb.Family{Lapsed: 99, Number: 1}}
-		if code := leader.do(t, lapsed, nil); code != wirepb.Code_NOT_LEADER {
-			t.Errorf("a guest who returns gets %v", code)
-		}
+		lapsed := leader.ask(&linkpb.Request{Method: wirepb.MethodAuthResume, Family: &linkpb.Family{Lapsed: 99, Number: 1}})
+		answers := make(map[string]<-chan *linkpb.Response)
 		for name, m := range methods {
-			if m.handle == nil {
-				continue
+			if m.handle != nil {
+				answers[name] = leader.ask(&linkpb.Request{Method: name, Player: player.Player + 1, Epoch: 99})
 			}
-			// A request that is malformed for every leader may be refused by any.
-			code := leader.do(t, &linkpb.Request{Method: name, Player: player.Player + 1, Epoch: 99}, nil)
+		}
+		pass(time.Second)
+		cl.log.lead(cl.nodes[1])
+		if r := <-lapsed; r.Code != wirepb.Code_NOT_LEADER {
+			t.Errorf("a guest who returns gets %v", r.Code)
+		}
+		for name, answer := range answers {
+			code := (<-answer).Code // a request that is malformed for every leader may be refused by any
 			if answered := code != wirepb.Code_NOT_LEADER && code != wirepb.Code_BAD_REQUEST; answered != slices.Contains(polls, name) {
 				t.Errorf("%s: %v", name, code)
 			}
@@ -85,6 +90,8 @@ func TestReadsShareConfirmations(t *testing.T) {
 		send("other", "z")
 		send("read", "a", "b", "c", "d", "e")
 		expect("zOK", "BUSY")
+		confirmations <- raftgroup.ErrNotLeader // a follower was slow, but the leadership lasts
+		expect()
 		confirmations <- nil
 		expect("aOK")
 		confirmations <- nil

@@ -59,7 +59,7 @@ func (h *Host) onProgress(from ServerID, c transport.Claim, p transport.Progress
 //
 // Errors: ErrNotLeader, also if too few voters answer in time, or the error of ctx.
 func (g *Group) Confirm(ctx context.Context, term uint64) error {
-	if s := g.State(); !s.Leading || s.Term != term {
+	if !g.leads(term) || g.withheld.Load() {
 		return ErrNotLeader
 	}
 	others, _ := g.otherVoters()

@@ -14,7 +14,6 @@ import (
 
 	"teahouse/pkg/cluster/raftgroup/transport"
 	"teahouse/pkg/cluster/simnet"
-	"teahouse/pkg/cluster/versions"
 )
 
 // startLedBy starts more groups, and makes one node lead them all.
@@ -123,25 +122,6 @@ func (t withoutHeartbeats) AppendEntries(id raft.ServerID, addr raft.ServerAddre
 		return nil
 	}
 	return t.sender.AppendEntries(id, addr, req, resp)
-}
-
-// A server of the previous protocol version would answer a survey that names no leader although it has one, so it is not asked.
-func TestLeaderlessSurveySkipsAnEarlierServer(t *testing.T) {
-	opened := 0
-	simulated(t, 1, func(cfg *Config) {
-		if opened++; opened == 1 {
-			cfg.Versions = versions.Range{Min: 5, Max: 5}
-		}
-	}, func(t *testing.T, c *cluster, _ []*node) {
-		c.lead(1, c.nodes[2])
-		c.nodes[2].vanish()
-		for lost, asked := range map[ServerID]bool{"": false, c.nodes[2].id: true} {
-			_, err := c.nodes[1].host.net.Peer(c.nodes[0].id).Survey(9, transport.Survey{Lost: lost}, time.Second, nil)
-			if reached := strings.Contains(err.Error(), errNoGroup.Error()); reached != asked {
-				t.Errorf("a survey about %q: %v", lost, err)
-			}
-		}
-	})
 }
 
 // The operator is warned of a follower that does not answer, but not of a group that stops.

@@ -154,7 +154,7 @@ func (g *Group) extended(held *raft.AppendEntriesRequest) *raft.AppendEntriesReq
 		}
 		req.Entries = append(req.Entries, e)
 	}
-	req.LeaderCommitIndex = min(commit, transport.End(req))
+	req.LeaderCommitIndex = commit
 	// A commit index that equals a request's last entry does not tell a follower that it has caught up; see noteCommit.
 	if len(req.Entries) > 0 && transport.End(req) == last {
 		req.LeaderCommitIndex = min(commit, last-1)

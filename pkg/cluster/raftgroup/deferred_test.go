@@ -223,7 +223,7 @@ func TestHeldRequestTakesNothingFromALaterTerm(t *testing.T) {
 		own := g.cache
 		g.cache = raft.NewInmemStore()
 		g.cache.StoreLogs([]*raft.Log{{Index: held.LastIndex + 1, Term: held.Term}, {Index: held.LastIndex + 2, Term: held.Term + 1}})
-		expect("an entry is overwritten after the term was checked", 1, held.Commit+1)
+		expect("an entry is overwritten after the term was checked", 1, held.Commit+2)
 		g.cache = own
 
 		c.lead(1, nodes[1])

@@ -26,7 +26,8 @@
 //   - Every request, also a heartbeat, goes through Transport.Consumer, so only raft's loop changes the term and the state. The store
 //     refuses a lower term, and the replica then halts.
 //   - The transport never modifies a request of raft's, and each success that it returns is a follower's answer that covers all of the
-//     request's entries. Within that, it may send entries early (ahead.go), late (deferred.go, append.go) or in parts (transport.Peer.Append).
+//     request's entries. It may send entries early (ahead.go), late (deferred.go) or in parts (transport.Peer.Append), so one answer can
+//     serve several requests. A request with no news waits until there is some (append.go). A frame's commit index stops at its last entry.
 //   - The log writes of several groups share a sync (convoy.go). If a write takes longer than Timings.Stall, the host gives its leaderships
 //     away (stall.go).
 //
@@ -47,7 +48,7 @@
 //
 //   - Pauses. Apart from the backstop, timeouts count only time in which this process ran. They also grow while the other voters keep
 //     being paused (Config.Slack).
-//   - Low bandwidth. Beats, heartbeats and votes have their own connection. While the connection for entries is silent they use that one
+//   - Low bandwidth. Beats and votes have their own connection. While the connection for entries is silent they use that one
 //     instead, so a leader whose entries do not arrive is replaced. While it is idle, every second beat tests it.
 //   - High latency. A group's timeouts and lease are 1 to 4 times 500 ms, depending on the round trip to its farthest voter. The
 //     time between beats stays fixed, so nodes need not agree on the values.

@@ -43,6 +43,20 @@ func TestIsolatedLeaderStepsDown(t *testing.T) {
 	}
 }
 
+// One voter is dead, and the leader can answer but not dial. After it has stepped down, its vote elects the third.
+func TestFormerLeaderVotes(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		nodes[2].vanish()
+		c.mu.Lock()
+		delete(c.addrs, nodes[1].id)
+		c.mu.Unlock()
+		nodes[0].host.net.Cut(nodes[1].id)
+		if after := c.nextLeader(1, nodes[0], time.Now()); after > usualTimings().Backstop/2 {
+			t.Errorf("a leader after %v", after)
+		}
+	})
+}
+
 // A follower stops naming a leader that it does not hear, and names it again as soon as it does.
 func TestSilentLeaderIsNotNamed(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {

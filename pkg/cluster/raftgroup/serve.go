@@ -91,13 +91,13 @@ func (g *Group) noteLeader(term uint64) bool {
 	return true
 }
 
-// noteCommit learns the leader's commit index. A part of a request has that index capped at its last entry, so if the two are equal
+// noteCommit learns the leader's commit index. The transport caps that index at a request's last entry, so if the two are equal
 // the real one may be higher. If such a request also has MaxAppend entries, this replica lags by an unknown amount.
 func (g *Group) noteCommit(req *raft.AppendEntriesRequest) {
 	switch n := len(req.Entries); {
 	case isHeartbeat(req):
 	case !g.appended.Swap(true): // ignore the first request, which the leader may have built long before this replica started
-	case n == 0 || req.LeaderCommitIndex != transport.End(req):
+	case n == 0 || req.LeaderCommitIndex < transport.End(req):
 		raise(&g.leaderCommit, req.LeaderCommitIndex)
 	case n == transport.MaxAppend:
 		g.leaderCommit.Store(0)
@@ -145,9 +145,6 @@ func (g *Group) process(in inbound) raft.RPCResponse {
 			g.deliver(raft.RPC{Command: g.endTerm(g.raft.CurrentTerm())})
 		}
 	case *raft.AppendEntriesRequest:
-		// In the Raft paper (figure 2), a follower commits only up to the request's last entry. The library commits up to the
-		// end of the follower's log, whose later entries may be left from a deposed leader.
-		req.LeaderCommitIndex = min(req.LeaderCommitIndex, transport.End(req))
 		if len(req.Entries) > 0 {
 			g.following.Store(true)
 			defer g.following.Store(false)

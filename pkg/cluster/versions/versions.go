@@ -20,7 +20,7 @@ import "fmt"
 // older version.
 const (
 	minLink, maxLink = 5, 5 // pkg/cluster/link
-	minRaft, maxRaft = 5, 6 // between the hosts of Raft groups, pkg/cluster/raftgroup
+	minRaft, maxRaft = 5, 5 // between the hosts of Raft groups, pkg/cluster/raftgroup
 	passage          = 1    // the internal HTTP transport, pkg/cluster/passage
 )
 

@@ -10,6 +10,9 @@ import (
 	"teahouse/pkg/cluster/raftgroup/transport"
 )
 
+// electionTurns is how often a replica yields to a voter in a later term. That voter may be in the middle of an election.
+const electionTurns = 3
+
 var (
 	errHeard = errors.New("this voter is still in contact with the leader")
 	errFull  = errors.New("too many leader checks in progress")
@@ -23,10 +26,12 @@ func (w *Watch) findSuccessor(s transport.Survey, patience time.Duration) {
 		return
 	}
 	majority := (len(others)+1)/2 + 1
-	others = slices.DeleteFunc(others, func(id transport.ServerID) bool { return id == s.Lost })
+	if !w.Silent() { // a dead leader must not delay the survey, but one that has only stepped down may be needed for a majority
+		others = slices.DeleteFunc(others, func(id transport.ServerID) bool { return id == s.Lost })
+	}
 	t := w.replica.Timings()
 	yielded := 0 // how often this replica has let better candidates go first
-	for range len(others) + 2 {
+	for range electionTurns*len(others) + 2 {
 		agreed, better := w.survey(s, others, majority)
 		if outdated, _ := w.outdated(s); outdated {
 			return
@@ -72,7 +77,7 @@ func (w *Watch) positionWithout(lost transport.ServerID) (transport.Position, er
 }
 
 // survey asks the other voters for their positions. It reports whether a majority, this replica included, does not hear the leader, and
-// how many of them should campaign before this replica. A voter that does not answer is no evidence.
+// how often this replica should yield to better candidates. A voter that does not answer is no evidence.
 func (w *Watch) survey(s transport.Survey, others []transport.ServerID, majority int) (agreed bool, better int) {
 	t := w.replica.Timings()
 	type answer struct {
@@ -101,10 +106,10 @@ func (w *Watch) survey(s transport.Survey, others []transport.ServerID, majority
 			if a.err != nil {
 				continue
 			}
-			if a.Term > s.Term { // that voter is campaigning, or will: a campaign from here would only split the vote
-				return false, 0
-			}
-			if a.before(self, w.group) {
+			switch {
+			case a.Term > s.Term:
+				better += electionTurns
+			case a.before(self, w.group):
 				better++
 			}
 			if deaf++; deaf == majority {
@@ -131,7 +136,7 @@ func (a candidate) before(b candidate, group uint32) bool {
 	if a.LastIndex != b.LastIndex {
 		return a.LastIndex > b.LastIndex
 	}
-	if a.Term != b.Term { // the one in the earlier term leaves the campaign to the other
+	if a.Term != b.Term { // the one in the earlier term yields to the other
 		return a.Term > b.Term
 	}
 	ha, hb := rank(group, a.id), rank(group, b.id)

@@ -50,7 +50,6 @@ func firstPart(req *raft.AppendEntriesRequest, limit int) (part *raft.AppendEntr
 		if size+more > limit && i > 0 {
 			part = new(*req)
 			part.Entries = req.Entries[:i]
-			part.LeaderCommitIndex = min(req.LeaderCommitIndex, End(part)) // the follower's later entries may differ from the leader's
 			return part, size, nil
 		}
 		size += more

@@ -48,9 +48,8 @@ func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{
 // Survey tells another voter that the leader seems to have failed, and asks for the end of that voter's log.
 func (p *Peer) Survey(group uint32, s Survey, within time.Duration, cancel <-chan struct{}) (Position, error) {
 	var end Position
-	if l, _ := p.links(); s.Lost == "" && (l == nil || l.version < leaderlessVersion) {
-		p.Kick()
-		return end, errConnClosed
+	if s.Lost == "" {
+		s.Term = 0 // any leader that the peer knows is news
 	}
 	err := p.call(kindPosition, group, &s, &end, within, cancel)
 	return end, err

@@ -37,10 +37,6 @@ const (
 	kindProgress      = 11 // only as a response, with the id 0: a long request is still arriving
 	kindBeat          = 12 // a ping that names the groups that its sender leads, answered at once
 
-	// leaderlessVersion is the first protocol version whose servers check their own leader before they answer a Survey. Earlier ones
-	// check the leader that it names.
-	leaderlessVersion = 6
-
 	responseBit = 0x80
 
 	statusOK    = 0
@@ -148,7 +144,10 @@ func bit(v bool, b byte) byte {
 type appendMsg struct{ *raft.AppendEntriesRequest }
 
 func (m appendMsg) append(b []byte) []byte {
-	b = appendUints(b, m.Term, m.PrevLogEntry, m.PrevLogTerm, m.LeaderCommitIndex, uint64(len(m.Entries)))
+	// In the Raft paper (figure 2), a follower commits only up to a request's last entry. The library commits up to the end of the
+	// follower's log, whose later entries may be left from a deposed leader. So the frame carries the index that the paper allows.
+	commit := min(m.LeaderCommitIndex, End(m.AppendEntriesRequest))
+	b = appendUints(b, m.Term, m.PrevLogEntry, m.PrevLogTerm, commit, uint64(len(m.Entries)))
 	for _, e := range m.Entries {
 		b = append(b, byte(e.Type))
 		b = appendUints(b, e.Term, uint64(hashicorp.Nanos(e.AppendedAt)))
@@ -326,7 +325,7 @@ func (m *chunkMsg) decode(r *bodyReader) {
 // Survey tells another voter that the leader seems to have failed, and asks for the end of that voter's log.
 type Survey struct {
 	Lost ServerID // "" if the sender knows no leader
-	Term uint64   // the sender's term
+	Term uint64   // a receiver of release 0.10.0 refuses the survey if it knows a leader of a later term
 }
 
 func (m *Survey) append(b []byte) []byte {

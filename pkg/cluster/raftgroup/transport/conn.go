@@ -39,12 +39,11 @@ var (
 // conn is an authenticated connection. Any goroutine may queue frames; one goroutine writes all that is
 // queued with one write.
 type conn struct {
-	nc      net.Conn
-	br      *bufio.Reader
-	peer    ServerID
-	head    raft.RPCHeader // of the peer's requests
-	version uint32         // the protocol version; set only on connections that this host has dialed
-	done    chan struct{}  // closed with the connection
+	nc   net.Conn
+	br   *bufio.Reader
+	peer ServerID
+	head raft.RPCHeader // of the peer's requests
+	done chan struct{}  // closed with the connection
 
 	// drained is closed once an incoming connection's last request has been passed to its group.
 	drained chan struct{}

@@ -237,9 +237,7 @@ func (n *Transport) dial(id ServerID, protocol peer.Protocol) (*conn, error) {
 		return nil, fmt.Errorf("raftgroup: connect to %s: %w", id, err)
 	}
 	n.logger.Debug("connected", "peer", id, "version", nc.Peer.Version)
-	c := newConn(nc, id)
-	c.version = nc.Peer.Version
-	return c, nil
+	return newConn(nc, id), nil
 }
 
 // Reachable reports whether there is a live connection from or to the peer.
