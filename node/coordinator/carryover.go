@@ -24,7 +24,7 @@ func (c *Coordinator) SettingsChanged() <-chan struct{} { return c.settingsChang
 
 func (c *Coordinator) noteSettings(batch *coordpb.Batch, done *state.Effects) {
 	sets := func(command *coordpb.Command) bool {
-		return command.GetQueues() != nil || command.GetMaintenance() != nil
+		return command.GetQueues() != nil || command.GetMaintenance() != nil || command.GetSpending() != nil
 	}
 	if done.Viewed || slices.ContainsFunc(batch.GetCommands(), sets) {
 		select {
@@ -70,6 +70,9 @@ func (b Birth) With(saved *coordpb.CarriedSettings) Birth {
 	}
 	if saved.GetMatchesPaused() { // time that was added is not carried, because a restore restarts every turn
 		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_MatchClocks{MatchClocks: &linkpb.MatchClocks{Revision: 1, Paused: true}}})
+	}
+	for _, m := range saved.GetSpending() { // so that the restored matches of these games hold their inventories
+		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Spending{Spending: m}})
 	}
 	b.Commands = append(commands, b.Commands...)
 	return b

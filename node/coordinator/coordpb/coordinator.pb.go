@@ -1110,6 +1110,7 @@ type CarriedSettings struct {
 	MatchesPaused   bool                     `protobuf:"varint,5,opt,name=matches_paused,json=matchesPaused,proto3" json:"matches_paused,omitempty"`
 	Nodes           []*linkpb.Member         `protobuf:"bytes,6,rep,name=nodes,proto3" json:"nodes,omitempty"` // only name, weight and zone
 	DrainedGateways []*linkpb.DrainedGateway `protobuf:"bytes,7,rep,name=drained_gateways,json=drainedGateways,proto3" json:"drained_gateways,omitempty"`
+	Spending        []*Spending              `protobuf:"bytes,8,rep,name=spending,proto3" json:"spending,omitempty"` // from level 18 on
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -1189,6 +1190,13 @@ func (x *CarriedSettings) GetNodes() []*linkpb.Member {
 func (x *CarriedSettings) GetDrainedGateways() []*linkpb.DrainedGateway {
 	if x != nil {
 		return x.DrainedGateways
+	}
+	return nil
+}
+
+func (x *CarriedSettings) GetSpending() []*Spending {
+	if x != nil {
+		return x.Spending
 	}
 	return nil
 }
@@ -9863,7 +9871,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05rated\x18\x03 \x01(\v2'.teahouse.coordinator.v1.RatedChallengeH\x00R\x05rated\x129\n" +
 	"\x06ticket\x18\x04 \x01(\v2\x1f.teahouse.coordinator.v1.TicketH\x00R\x06ticket\x12<\n" +
 	"\apenalty\x18\x05 \x01(\v2 .teahouse.coordinator.v1.PenaltyH\x00R\apenaltyB\x06\n" +
-	"\x04body\"\xdf\x02\n" +
+	"\x04body\"\x9e\x03\n" +
 	"\x0fCarriedSettings\x126\n" +
 	"\x06queues\x18\x01 \x03(\v2\x1e.teahouse.coordinator.v1.QueueR\x06queues\x12F\n" +
 	"\vmaintenance\x18\x02 \x01(\v2$.teahouse.coordinator.v1.MaintenanceR\vmaintenance\x12\x12\n" +
@@ -9871,7 +9879,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05votes\x18\x04 \x01(\rR\x05votes\x12%\n" +
 	"\x0ematches_paused\x18\x05 \x01(\bR\rmatchesPaused\x12.\n" +
 	"\x05nodes\x18\x06 \x03(\v2\x18.teahouse.link.v1.MemberR\x05nodes\x12K\n" +
-	"\x10drained_gateways\x18\a \x03(\v2 .teahouse.link.v1.DrainedGatewayR\x0fdrainedGateways\"E\n" +
+	"\x10drained_gateways\x18\a \x03(\v2 .teahouse.link.v1.DrainedGatewayR\x0fdrainedGateways\x12=\n" +
+	"\bspending\x18\b \x03(\v2!.teahouse.coordinator.v1.SpendingR\bspending\"E\n" +
 	"\aPenalty\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\"\n" +
 	"\runtil_unix_ms\x18\x02 \x01(\x04R\vuntilUnixMs\"\xb5\x01\n" +
@@ -10854,115 +10863,116 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	53,  // 49: teahouse.coordinator.v1.CarriedSettings.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
 	107, // 50: teahouse.coordinator.v1.CarriedSettings.nodes:type_name -> teahouse.link.v1.Member
 	108, // 51: teahouse.coordinator.v1.CarriedSettings.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
-	5,   // 52: teahouse.coordinator.v1.Carry.records:type_name -> teahouse.coordinator.v1.Carried
-	32,  // 53: teahouse.coordinator.v1.Carry.players:type_name -> teahouse.coordinator.v1.ChallengeParty
-	10,  // 54: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
-	12,  // 55: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
-	11,  // 56: teahouse.coordinator.v1.Budget.accounts:type_name -> teahouse.coordinator.v1.Account
-	109, // 57: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
-	16,  // 58: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	110, // 59: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
-	109, // 60: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	102, // 61: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	103, // 62: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	25,  // 63: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	26,  // 64: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	29,  // 65: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	36,  // 66: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
-	0,   // 67: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
-	32,  // 68: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	111, // 69: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
-	1,   // 70: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
-	37,  // 71: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
-	60,  // 72: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	36,  // 73: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	36,  // 74: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
-	39,  // 75: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	38,  // 76: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
-	41,  // 77: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	107, // 78: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	75,  // 79: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	49,  // 80: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	49,  // 81: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	60,  // 82: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	61,  // 83: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	60,  // 84: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	61,  // 85: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	60,  // 86: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	60,  // 87: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	59,  // 88: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	61,  // 89: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	112, // 90: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	56,  // 91: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	67,  // 92: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	67,  // 93: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	67,  // 94: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	67,  // 95: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	77,  // 96: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	110, // 97: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
-	113, // 98: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
-	114, // 99: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
-	115, // 100: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	77,  // 101: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	76,  // 102: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	78,  // 103: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	112, // 104: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	75,  // 105: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	116, // 106: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	86,  // 107: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	92,  // 108: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	89,  // 109: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	90,  // 110: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	87,  // 111: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	85,  // 112: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	80,  // 113: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	53,  // 114: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	57,  // 115: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	28,  // 116: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	89,  // 117: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	106, // 118: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	27,  // 119: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	40,  // 120: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	9,   // 121: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
-	13,  // 122: teahouse.coordinator.v1.Snapshot.backend_turns:type_name -> teahouse.coordinator.v1.BackendTurn
-	46,  // 123: teahouse.coordinator.v1.Snapshot.nodes_wanted:type_name -> teahouse.coordinator.v1.NodesWanted
-	45,  // 124: teahouse.coordinator.v1.Snapshot.spending:type_name -> teahouse.coordinator.v1.Spending
-	84,  // 125: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	60,  // 126: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	17,  // 127: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
-	81,  // 128: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
-	82,  // 129: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
-	88,  // 130: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 131: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	109, // 132: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	89,  // 133: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	60,  // 134: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	29,  // 135: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	15,  // 136: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	91,  // 137: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
-	49,  // 138: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	94,  // 139: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	93,  // 140: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	30,  // 141: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	101, // 142: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
-	83,  // 143: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
-	114, // 144: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
-	17,  // 145: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	116, // 146: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	86,  // 147: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	87,  // 148: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	106, // 149: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	95,  // 150: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	117, // 151: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	104, // 152: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	95,  // 153: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	113, // 154: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
-	25,  // 155: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	156, // [156:156] is the sub-list for method output_type
-	156, // [156:156] is the sub-list for method input_type
-	156, // [156:156] is the sub-list for extension type_name
-	156, // [156:156] is the sub-list for extension extendee
-	0,   // [0:156] is the sub-list for field type_name
+	45,  // 52: teahouse.coordinator.v1.CarriedSettings.spending:type_name -> teahouse.coordinator.v1.Spending
+	5,   // 53: teahouse.coordinator.v1.Carry.records:type_name -> teahouse.coordinator.v1.Carried
+	32,  // 54: teahouse.coordinator.v1.Carry.players:type_name -> teahouse.coordinator.v1.ChallengeParty
+	10,  // 55: teahouse.coordinator.v1.Headroom.budgets:type_name -> teahouse.coordinator.v1.Budget
+	12,  // 56: teahouse.coordinator.v1.Budget.shares:type_name -> teahouse.coordinator.v1.Share
+	11,  // 57: teahouse.coordinator.v1.Budget.accounts:type_name -> teahouse.coordinator.v1.Account
+	109, // 58: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	16,  // 59: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
+	110, // 60: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	109, // 61: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	102, // 62: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	103, // 63: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	25,  // 64: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	26,  // 65: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	29,  // 66: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	36,  // 67: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 68: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	32,  // 69: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	111, // 70: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
+	1,   // 71: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	37,  // 72: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	60,  // 73: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	36,  // 74: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	36,  // 75: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	39,  // 76: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	38,  // 77: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	41,  // 78: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	107, // 79: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	75,  // 80: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	49,  // 81: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	49,  // 82: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	60,  // 83: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	61,  // 84: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	60,  // 85: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	61,  // 86: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	60,  // 87: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	60,  // 88: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	59,  // 89: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	61,  // 90: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	112, // 91: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	56,  // 92: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	67,  // 93: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	67,  // 94: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	67,  // 95: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	67,  // 96: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	77,  // 97: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	110, // 98: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	113, // 99: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	114, // 100: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
+	115, // 101: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	77,  // 102: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	76,  // 103: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	78,  // 104: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	112, // 105: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	75,  // 106: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	116, // 107: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	86,  // 108: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	92,  // 109: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	89,  // 110: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	90,  // 111: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	87,  // 112: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	85,  // 113: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	80,  // 114: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	53,  // 115: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	57,  // 116: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	28,  // 117: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	89,  // 118: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	106, // 119: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	27,  // 120: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	40,  // 121: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	9,   // 122: teahouse.coordinator.v1.Snapshot.headroom:type_name -> teahouse.coordinator.v1.Headroom
+	13,  // 123: teahouse.coordinator.v1.Snapshot.backend_turns:type_name -> teahouse.coordinator.v1.BackendTurn
+	46,  // 124: teahouse.coordinator.v1.Snapshot.nodes_wanted:type_name -> teahouse.coordinator.v1.NodesWanted
+	45,  // 125: teahouse.coordinator.v1.Snapshot.spending:type_name -> teahouse.coordinator.v1.Spending
+	84,  // 126: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	60,  // 127: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	17,  // 128: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	81,  // 129: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
+	82,  // 130: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
+	88,  // 131: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 132: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	109, // 133: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	89,  // 134: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	60,  // 135: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	29,  // 136: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	15,  // 137: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	91,  // 138: teahouse.coordinator.v1.Table.leavers:type_name -> teahouse.coordinator.v1.Leaver
+	49,  // 139: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	94,  // 140: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	93,  // 141: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	30,  // 142: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	101, // 143: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	83,  // 144: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
+	114, // 145: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
+	17,  // 146: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	116, // 147: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	86,  // 148: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	87,  // 149: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	106, // 150: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	95,  // 151: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	117, // 152: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	104, // 153: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	95,  // 154: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	113, // 155: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	25,  // 156: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	157, // [157:157] is the sub-list for method output_type
+	157, // [157:157] is the sub-list for method input_type
+	157, // [157:157] is the sub-list for extension type_name
+	157, // [157:157] is the sub-list for extension extendee
+	0,   // [0:157] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }

@@ -71,7 +71,7 @@ func (s *State) Carryover(unixMs uint64) Carryover {
 	view := s.topology.View()
 	c := Carryover{logMs: s.now, unixMs: unixMs, settings: &coordpb.CarriedSettings{
 		Queues: s.config.Settings().GetQueues(), Maintenance: s.maintenance, Hold: view.Hold, Votes: view.Votes,
-		MatchesPaused: view.MatchClocks.GetPaused(), DrainedGateways: view.Members.DrainedGateways,
+		MatchesPaused: view.MatchClocks.GetPaused(), DrainedGateways: view.Members.DrainedGateways, Spending: s.spending,
 	}}
 	for _, m := range view.Members.Members {
 		c.settings.Nodes = append(c.settings.Nodes, &linkpb.Member{Name: m.Name, Weight: m.Weight, Zone: m.Zone})

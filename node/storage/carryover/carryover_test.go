@@ -216,6 +216,22 @@ func TestSettingsReturn(t *testing.T) {
 	}
 }
 
+// A restored cluster knows which games spend, so that their restored matches hold their players' inventories.
+func TestSpendingReturns(t *testing.T) {
+	old := start(t, newStore(t), versions.Levels().Max, 0, node("a", ""))
+	old.save()
+	spending := &coordpb.Spending{Game: "mahjong", Version: 3}
+	old.do(&coordpb.Command{Body: &coordpb.Command_Spending{Spending: spending}})
+	old.save()
+
+	c := start(t, old.store, versions.Levels().Max, 1000, node("a", ""))
+	must(t, c.restorer().Restore(t.Context()))
+	got := c.state.Carryover(today).Records()[0].Message().GetSettings().GetSpending()
+	if len(got) != 1 || !proto.Equal(got[0], spending) {
+		t.Errorf("the games that spend are %v", got)
+	}
+}
+
 func TestChallengesAndTicketsReturn(t *testing.T) {
 	old := start(t, newStore(t), versions.Levels().Max, 0, node("a", ""))
 	old.setQueues(func(queues []state.Queue) []state.Queue {
