@@ -69,10 +69,10 @@ Then start the cluster with the same --data, --db and --archive.`,
 // startAdvice says how to start a restored cluster. It repeats no DSN or URL, because those may hold a secret.
 func startAdvice(cfg cluster.Config) string {
 	command := fmt.Sprintf("%s --data %s", invocation.Local(), invocation.Quote(cfg.Data))
-	advice := "start the cluster with its usual flags: "
+	advice := "start the cluster with its usual flags, such as --project: "
 	switch cfg.Database {
 	case "":
-		advice = "the database is SQLite; for another, restore again with --db and --replace. Otherwise start the cluster without --db: "
+		advice = "the database is SQLite; for another, restore again with --db and --replace. Otherwise start the cluster with its usual flags, such as --project, but without --db: "
 	case cluster.MariaDB:
 		command += " --db " + cluster.MariaDB
 	default:

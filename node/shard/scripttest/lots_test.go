@@ -3,6 +3,7 @@ package scripttest
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -270,6 +271,9 @@ func TestRunSendsJunk(t *testing.T) {
 				err := Run(t.Context(), worker(t, interpreter, file, argument), Config{Hands: styles, Moves: []string{`{"bid":3}`}}, &out)
 				if got := fmt.Sprint(out.String(), err); !strings.Contains(got, want) || (err == nil) != (argument == "shaped") {
 					t.Errorf("got %s, want %s", got, want)
+				}
+				if err != nil && !strings.Contains(out.String(), filepath.Base(file)) {
+					t.Errorf("the exception's stack is missing: %s", &out)
 				}
 			})
 		}

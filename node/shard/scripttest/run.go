@@ -123,6 +123,7 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		}
 		p.junkFinding, err = sendJunk(direct{silent, ctx}, s, cfg)
 		if err != nil {
+			_, _ = w.Call(ctx, &quiet.request) // it fails again, and this worker prints the exception
 			p.warn(print)
 			return fmt.Errorf("%w\n%s", err, quiet.last())
 		}
