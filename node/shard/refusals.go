@@ -1,7 +1,6 @@
 package shard
 
 import (
-	"bytes"
 	"errors"
 	"maps"
 	"slices"
@@ -135,11 +134,10 @@ func (sc *scripts) noteFailure(m scriptedMove, w work, err error) {
 	if script.Costly(err) && len(tr.costly[move.GetPlayer()]) < maxHangs {
 		tr.costly[move.GetPlayer()] = append(tr.costly[move.GetPlayer()], costlyMove{w.base, string(move.GetMove())})
 	}
-	repeated := bytes.Equal(tr.failed[move.GetPlayer()], move.GetMove())
 	if !script.Costly(err) {
 		tr.failed[move.GetPlayer()] = move.GetMove()
 	}
-	examined := tr.base == w.base && w.task == nil && (tr.hung || repeated || script.Costly(err))
+	examined := tr.base == w.base && w.task == nil && (tr.hung || script.Costly(err))
 	if examined || w.paused || sc.lanes == nil {
 		return
 	}
@@ -147,63 +145,61 @@ func (sc *scripts) noteFailure(m scriptedMove, w work, err error) {
 	if !tr.busy {
 		tr.busy = true
 		sc.s.workers.Go(func() {
-			for base := sc.nextInquiry(tr); base != 0; base = sc.nextInquiry(tr) {
-				sc.inquire(id, tr, base)
+			for sc.nextInquiry(tr) {
+				sc.inquire(id, tr)
 				retry.Sleep(sc.ctx, examineEvery)
 			}
 		})
 	}
 }
 
-// nextInquiry begins the examination that a trouble waits for, and returns its position; 0 = there is none.
-func (sc *scripts) nextInquiry(tr *trouble) (base uint64) {
+// nextInquiry begins the examination that a trouble waits for, and reports whether there is one.
+func (sc *scripts) nextInquiry(tr *trouble) bool {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
-	base, tr.wanted = tr.wanted, 0
-	if base == 0 || sc.lanes == nil {
-		tr.busy = false
-		return 0
+	tr.busy = tr.wanted != 0 && sc.lanes != nil
+	if tr.busy {
+		tr.base, tr.began, tr.running, tr.found = tr.wanted, sc.s.cfg.Now(), true, playable
 	}
-	tr.base, tr.began, tr.running, tr.found = base, sc.s.cfg.Now(), true, playable
-	return base
+	tr.wanted = 0
+	return tr.busy
 }
 
-// inquire examines a table's position, and voids or pauses the table if its game is broken.
-func (sc *scripts) inquire(id game.TableID, tr *trouble, base uint64) {
-	e, found := sc.examine(id, base)
+// inquire examines a table, and voids or pauses it if its game is broken. The table may have moved on since the failure, because another
+// seat's moves must not hide that a player is stuck.
+func (sc *scripts) inquire(id game.TableID, tr *trouble) {
+	e, found := sc.examine(id)
 	if e.stops(found) && e.trial.Scripted {
 		pause := confirmAfter
 		if script.Costly(e.cause) {
 			pause = confirmCostlyAfter
 		}
 		retry.Sleep(sc.ctx, pause)
-		e, found = sc.examine(id, base)
+		e, found = sc.examine(id)
 	}
-	current := sc.position(id) == base && sc.ctx.Err() == nil
 	var sanction *tablepb.Command
-	if found == stuck || found != playable && current {
+	if found != playable {
 		sanction = sc.sanction(id, e, found)
 	}
 	finish := func() {
 		sc.mu.Lock()
 		defer sc.mu.Unlock()
-		tr.running, tr.hung = false, e != nil && e.costly
-		if sanction != nil {
-			tr.found, tr.stuck, tr.sanction = found, e.stuck, sanction
+		tr.running, tr.found, tr.sanction = false, found, sanction
+		if e != nil {
+			tr.base, tr.hung, tr.stuck = e.trial.Base, e.costly, e.stuck
 		}
 	}
-	if !e.stops(found) || !current {
+	if !e.stops(found) || sc.position(id) != e.trial.Base || sc.ctx.Err() != nil {
 		finish()
 		return
 	}
 	sc.propose(scriptedMove{command: sanction, item: item{answer: func(*table.Reply) { finish() }}})
 }
 
-// examine examines a table if it is still at the position base. 0 stands for any.
-func (sc *scripts) examine(id game.TableID, base uint64) (*examination, finding) {
+// examine examines a table's position. The examination is nil if no hand is open.
+func (sc *scripts) examine(id game.TableID) (*examination, finding) {
 	w := sc.prepare(scriptedMove{command: &tablepb.Command{Table: uint64(id)}})
-	moved := base != 0 && w.base != base
-	if w.trial == nil || moved {
+	if w.trial == nil {
 		return nil, playable
 	}
 	_, proven := sc.proven.Load(w.game)
@@ -266,7 +262,7 @@ func (sc *scripts) stillBroken(id game.TableID, scripted bool) bool {
 	if known {
 		return true
 	}
-	e, found := sc.examine(id, 0)
+	e, found := sc.examine(id)
 	if e != nil && e.unavailable {
 		return true
 	}

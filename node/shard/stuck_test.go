@@ -90,6 +90,13 @@ func (g sealedBids) Call(_ context.Context, r *script.Request) (reply *script.Re
 	return reply, nil
 }
 
+func (b brittleTable) bid(player uint64, bid string, want game.Code) {
+	b.t.Helper()
+	request := b.request(player, "")
+	request.Move = []byte(`{"bid":` + bid + `}`)
+	b.want(b.call("table.move", tableID(1), player, 1, request), want)
+}
+
 // The first player's bid is accepted, and the second one's fails. The second player then lets the deadline pass.
 func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 	for _, c := range []struct {
@@ -123,11 +130,8 @@ func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 						b.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
 					}
 					time.Sleep(10 * time.Second)
-					for i, want := range []game.Code{wirepb.Code_OK, wirepb.Code_INTERNAL} {
-						request := b.request(uint64(i+1), "")
-						request.Move = []byte(`{"bid":` + []string{c.first, c.second}[i] + `}`)
-						b.want(b.call("table.move", tableID(1), uint64(i+1), 1, request), want)
-					}
+					b.bid(1, c.first, wirepb.Code_OK)
+					b.bid(2, c.second, wirepb.Code_INTERNAL)
 					time.Sleep(30 * time.Second)
 					if len(b.results.voids()) > 0 {
 						t.Fatal("the player has not kept its time")
@@ -147,6 +151,27 @@ func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+// The sender of junk causes another examination, and moves on before it begins.
+func TestAnotherSeatsMovesHideNoStuckPlayer(t *testing.T) {
+	scripted, _ := script.New(sealedBids{talks: true})
+	for _, g := range []game.Game{guarded(t, sealedBids{talks: true}.typed()), scripted} {
+		synctest.Test(t, func(t *testing.T) {
+			cluster, log := faultCluster(t, nil, g, g)
+			defer cluster.close()
+			b := brittleTable{cluster: cluster, log: log}
+			b.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
+			time.Sleep(10 * time.Second)
+			b.bid(1, `"3"`, wirepb.Code_OK)
+			b.bid(2, `5`, wirepb.Code_INTERNAL)
+			b.bid(1, `"4"`, wirepb.Code_OK)
+			b.bid(1, `13`, wirepb.Code_INTERNAL)
+			b.bid(1, `"5"`, wirepb.Code_OK)
+			time.Sleep(time.Minute)
+			b.wantVoid()
+		})
 	}
 }
 
