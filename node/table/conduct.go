@@ -9,21 +9,22 @@ import (
 )
 
 // With policy.OwnPlay, a quitter is a player who resigns, forfeits a hand, or leaves the round for good. A quitter is rated as last,
-// whatever the scores say. A missed move costs only what the rules make of it, and a server's failure makes no player a quitter.
+// whatever the scores say. Its teammates share that only if it has ended the round (see quitters.go). A missed move costs only what
+// the rules make of it, and a server's failure makes no player a quitter.
 
 // conduct is how a player has behaved besides moving. It mirrors tablepb.Conduct, which describes the fields.
 type conduct struct {
-	movedIn                    uint32
-	silent, overdue, stranded  bool
-	lapsed, conceded, unplaced bool
-	place                      uint32
+	movedIn                   uint32
+	silent, overdue, stranded bool
+	lapsed, unplaced          bool
+	place                     uint32
 	misses
 }
 
 func loadConduct(m *tablepb.Conduct) conduct {
 	return conduct{
 		movedIn: m.GetMovedIn(), silent: m.GetSilent(), overdue: m.GetOverdue(), stranded: m.GetStranded(), lapsed: m.GetLapsed(),
-		conceded: m.GetConceded(), unplaced: m.GetUnplaced(), place: m.GetPlace(), misses: misses{m.GetSurplus(), m.GetMissed()},
+		unplaced: m.GetUnplaced(), place: m.GetPlace(), misses: misses{m.GetSurplus(), m.GetMissed()},
 	}
 }
 
@@ -33,7 +34,7 @@ func (c conduct) message() *tablepb.Conduct {
 	}
 	return &tablepb.Conduct{
 		MovedIn: c.movedIn, Silent: c.silent, Overdue: c.overdue, Stranded: c.stranded, Lapsed: c.lapsed,
-		Conceded: c.conceded, Unplaced: c.unplaced, Place: c.place, Surplus: c.surplus, Missed: c.missed,
+		Unplaced: c.unplaced, Place: c.place, Surplus: c.surplus, Missed: c.missed,
 	}
 }
 
@@ -42,8 +43,6 @@ func (s *seat) quitter() bool { return s.Resigned != 0 || s.quitsOnTime() }
 
 // quitsOnTime reports whether the player has quit without resigning.
 func (s *seat) quitsOnTime() bool { return s.part.forfeited || s.part.lapsed }
-
-func (s *seat) conceded() bool { return s.part.conceded }
 
 // cutOff reports whether a server's failure keeps the player from the table.
 func (rs *results) cutOff(s *seat) bool {
@@ -88,21 +87,13 @@ func (rs *results) judgeConduct(o *ending.Outcome, result game.Result) {
 		forfeits := late && !s.Bot && !rs.cutOff(s)
 		absent := !s.Attached && !rs.policy.Sleeps && !rs.cutOff(s)
 		hasLeft := last && absent && c.silent && s.Finished == 0
-		if forfeits || slices.Contains(resigners, i) {
-			c.conceded, c.unplaced = true, c.unplaced || !rs.trails(i)
+		if decides := forfeits || slices.Contains(resigners, i); decides && s.team == 0 { // a declared team has no hidden partners
+			c.unplaced = c.unplaced || !rs.trails(i)
 		}
 		if s.Resigned == 0 && (forfeits || hasLeft) {
 			c.lapsed = true
 		}
 	}
-}
-
-// ratedLast reports whether a seat is rated as last, because its player has quit, or because a teammate's quitting has decided a hand.
-func (rs *results) ratedLast(i int) bool {
-	if rs.countsMisses() {
-		return rs.seats.sideHas(i, (*seat).quitter)
-	}
-	return rs.seats[i].quitter() || rs.seats.sideHas(i, (*seat).conceded)
 }
 
 // placesByTotals returns the places that the totals give if no resignation counts.
@@ -156,7 +147,7 @@ func (l seatList) sideHas(i int, is func(*seat) bool) bool {
 	return false
 }
 
-// placeForRatings sets the places by which the sides without a quitter are rated. Call it after judgeQuitters. A quitter's penalty must
+// placeForRatings sets the places by which the other seats are rated if one quits. Call it after judgeQuitters. A quitter's penalty must
 // lift no other seat, which may be its hidden partner or its owner's other account.
 func (rs *results) placeForRatings(o *ending.Outcome, result game.Result) {
 	if !rs.policy.OwnPlay || !slices.ContainsFunc(rs.seats, (*seat).quitter) {
@@ -164,10 +155,7 @@ func (rs *results) placeForRatings(o *ending.Outcome, result game.Result) {
 	}
 	places := rs.placesByTotals()
 	if o.Ranked {
-		places = slices.Clone(o.Places)
-	}
-	if o.Ranked && (rs.countsMisses() || slices.ContainsFunc(rs.seats, (*seat).conceded)) {
-		places = rs.seats.sidePlaces(places)
+		places = rs.ranking(o)
 	}
 	var stayers []int
 	best, worst := len(places), 0

@@ -47,6 +47,7 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 	pairs, first, firstTwo := [][]int{{0, 2}, {1, 3}}, []int{0}, []int{0, 1}
 	two, three, four, team, wolf := []int64{10, 0}, []int64{10, 2, 0}, []int64{3, 2, 1, 0}, []int64{10, 0, 10, 0}, []int64{0, 0, 0, 1}
 	firstWins := func(int) []int64 { return []int64{1, 2} }
+	firstTeamWins := func(int) []int64 { return []int64{1, 2, 1, 2} }
 	const won, lost = "[138 -73] []", "[-73 138] [0]"
 	l, table := newLedger(t), uint64(0)
 	for _, c := range []struct {
@@ -95,8 +96,10 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 		{"the last of four resigns", fixture{scores: four, fine: 6}, nil, 2, "0:end wait 3:resign", "[120 81 17 -132] []"},
 		{"all others resign", fixture{scores: three, active: []int{2}}, nil, 2, "2:end 0:resign 1:resign", "[-110 -110 130] []"},
 
-		{"a team's early forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "wait wait 0:end", "[-132 -73 -73 -73] [0]"},
+		{"a team's early forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "wait wait 0:end", "[-132 -73 138 -73] [0]|[-132 -73 -73 -73] [0]"},
 		{"a team's last forfeit", fixture{scores: team, teams: pairs, active: first}, chessClock, 2, "0:end", "[-132 138 -73 138] [0]"},
+		{"a team's last forfeit that the rules place", fixture{scores: team, teams: pairs, active: first, afterHand: firstTeamWins}, chessClock, 1, "", "[-132 -73 138 -73] [0]|[-132 -73 -73 -73] [0]"},
+		{"a team's resignation that the rules place", fixture{scores: team, teams: pairs, fine: 6, afterHand: firstTeamWins}, nil, 1, "0:resign", "[-132 138 -73 138] []"},
 		{"auto-play beats the other team", fixture{scores: team, teams: pairs, active: firstTwo}, nil, 1, "0:resign 1:end", "[-132 -73 138 -73] []|[-132 -73 -73 -73] []"},
 		{"a teammate leaves", fixture{scores: team, teams: pairs, active: first}, nil, 1, "0:leave", "[-132 -73 138 -73] [0]|[-132 -73 -73 -73] [0]"},
 		{"the bot plays a team's last move", fixture{scores: team, teams: pairs, active: first}, nil, 1, "", "[138 -73 138 -73] []|[-132 -73 -73 -73] [0]"},
@@ -237,8 +240,13 @@ func TestQuittingNeverPaysAndStayingNeverCosts(t *testing.T) {
 					if got[seat] < standings[seat] {
 						t.Errorf("seed %d, hand %d of %+v: seat %d gets %d, and by the standings %d", seed, hand, d, seat, got[seat], standings[seat])
 					}
-				case r.sideOf(seat) == r.sideOf(d.seat) && way != "resign":
-					check("a forfeit loses for the side", seat, min(played[seat], worstLastPlace(before, seat, r.last.Teams)-1000))
+				case slices.Contains(r.last.Defeated, seat):
+					check("ending the round loses it for the side", seat, min(played[seat], worstLastPlace(before, seat, r.last.Teams)-1000))
+				case d.teams != nil && way != "resign" && len(r.last.Defeated) == 0:
+					checked["teams are rated by the standings after a forfeit that does not end the round"] = true
+					if got[seat] != standings[seat] {
+						t.Errorf("seed %d, %s in hand %d of %+v: seat %d gets %d, and by the standings %d", seed, way, hand, d, seat, got[seat], standings[seat])
+					}
 				case r.sideOf(seat) == r.sideOf(d.seat):
 					check("a teammate gains no more than by play or the standings", seat, max(played[seat], standings[seat]))
 				case d.concedes:
@@ -247,7 +255,7 @@ func TestQuittingNeverPaysAndStayingNeverCosts(t *testing.T) {
 			}
 		}
 	}
-	if len(checked) != 6 {
+	if len(checked) != 7 {
 		t.Errorf("the rounds miss a property: %v", checked)
 	}
 }

@@ -39,7 +39,9 @@ func (t *Table) attempt(call func() (game.Step, error)) (step game.Step, err err
 	}
 	before := t.play.Snapshot()
 	err = try(func() (err error) {
-		step, err = call()
+		if step, err = call(); err == nil && t.policy.TrueResults {
+			t.readHand()
+		}
 		return err
 	})
 	if err == nil || errors.Is(err, errors.ErrUnsupported) {
@@ -56,12 +58,28 @@ func (t *Table) attempt(call func() (game.Step, error)) (step game.Step, err err
 	return game.Step{}, err
 }
 
-// proceed makes a step that no seat has asked for, as an attempt if a seat would be to blame for its failure.
-func (t *Table) proceed(call func() (game.Step, error)) (game.Step, error) {
-	if t.blames() {
-		return t.attempt(call)
+// readHand makes the calls that follow every step. A game may compute their answers only then, and fail on them.
+func (t *Table) readHand() {
+	t.play.Result()
+	for i := range t.seats {
+		t.play.Prompt(i)
 	}
-	return call()
+}
+
+// proceed makes a step that no seat has asked for, unless the game fails on it and the culprits forfeit.
+func (t *Table) proceed(what string, call func() (game.Step, error)) {
+	var step game.Step
+	var err error
+	if t.blames() {
+		step, err = t.attempt(call)
+	} else {
+		step, err = call()
+	}
+	if !t.forfeitsAfter(err) {
+		t.meter.must(err, "%s", what)
+		t.emitStep(step)
+		t.updatePrompts()
+	}
 }
 
 // noteOverdue is called before the game reacts to the deadline or the resignation of some seats.
@@ -101,22 +119,29 @@ func (t *Table) notePhaseEnd() {
 	}
 }
 
-// culprits returns the seats that are to blame if the game fails now; nil = none is. The overdue seats are not to blame if no other
-// seat plays, if a server's failure has kept one from moving, or if the hand has outgrown a limit.
+// culprits returns the seats that are to blame if the game fails now; nil = none is. The overdue seats are not to blame if a
+// server's failure has kept one from moving, if the hand has outgrown a limit, or if several still play and all of them are overdue.
 func (t *Table) culprits() (seats []int) {
 	if t.cause.Reason != "" {
 		return t.cause.Seats
 	}
-	plays := func(s *seat) bool { return !s.part.overdue && !s.Gone() }
+	late, timely := 0, 0
 	for i, s := range t.seats {
-		if !s.part.overdue {
-			continue
+		if s.part.overdue {
+			seats = append(seats, i)
 		}
-		excused := t.results.cutOff(s) || !slices.ContainsFunc(t.seats, plays) || t.nearlyFull()
-		if excused && !s.Gone() {
+		switch {
+		case s.Gone():
+		case !s.part.overdue:
+			timely++
+		case t.results.cutOff(s) || t.nearlyFull():
 			return nil
+		default:
+			late++
 		}
-		seats = append(seats, i)
+	}
+	if late > 1 && timely == 0 {
+		return nil
 	}
 	return seats
 }

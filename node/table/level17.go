@@ -9,8 +9,8 @@ import (
 )
 
 // This file has the rules that only a table created at cluster level 17 follows, so that its log and its records replay as they were
-// played. Such a table counts missed moves, where conduct.go does not, and goes on without some failed calls, where failure.go lets a
-// seat forfeit.
+// played. Such a table counts missed moves and rates a quitter's whole side as last, where conduct.go does not. It goes on without
+// some failed calls, where failure.go lets a seat forfeit.
 
 // misses mirrors two fields of tablepb.Conduct.
 type misses struct {
@@ -77,6 +77,19 @@ func (rs *results) judgeMisses(o *ending.Outcome, result game.Result, resigners 
 		}
 		c.lapsed = c.lapsed || s.Resigned == 0 && (unfinished || absent)
 	}
+}
+
+// losesWithQuitter reports whether a seat is rated as last because its side has any quitter.
+func (rs *results) losesWithQuitter(i int) bool {
+	return rs.countsMisses() && rs.seats.sideHas(i, (*seat).quitter)
+}
+
+// ranking returns a copy of the places that the rules have given. A table that counts misses gives teammates the best of theirs.
+func (rs *results) ranking(o *ending.Outcome) []int {
+	if rs.countsMisses() {
+		return rs.seats.sidePlaces(o.Places)
+	}
+	return slices.Clone(o.Places)
 }
 
 // maxStandIns is how many listed moves a table tries in place of a failed timeout.

@@ -255,9 +255,9 @@ func (rs *results) addQuitters(r *store.HandResult) {
 		if s.quitsOnTime() {
 			r.Forfeited = append(r.Forfeited, i)
 		}
-		defeated := s.part.defeated
+		defeated := s.part.defeated || rs.losesWithQuitter(i)
 		if rs.policy.OwnPlay {
-			defeated, r.SidePlaces[i] = rs.ratedLast(i), int(s.part.place)
+			r.SidePlaces[i] = int(s.part.place)
 		} else if defeated {
 			r.SidePlaces[i] = len(rs.seats) + 1
 		}

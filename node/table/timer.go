@@ -74,8 +74,7 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 				if t.missPhase() {
 					return // the hand may be over
 				}
-				t.expire()
-				if t.policy.TrueResults && t.stopped() {
+				if t.expire(); t.stopped() {
 					return
 				}
 			} else if !early && t.abortUnplayed(seats...) {
@@ -97,13 +96,7 @@ func (t *Table) deadline(d *tablepb.Deadline) {
 func (t *Table) fireTimer() {
 	switch t.phase {
 	case tablepb.Phase_PLAYING:
-		step, err := t.proceed(t.play.Release)
-		if t.forfeitsAfter(err) {
-			return
-		}
-		t.meter.must(err, "release")
-		t.emitStep(step)
-		t.updatePrompts()
+		t.proceed("release", t.play.Release)
 	case tablepb.Phase_RELEASED:
 		t.phase = tablepb.Phase_GONE
 	}
@@ -129,14 +122,8 @@ func (t *Table) expire() {
 	t.offers.outdate()
 	ended := t.clock.Phase.Serial
 	t.clock.Phase.Due = 0
-	step, err := t.proceed(t.play.(game.Phased).Expire)
-	if t.forfeitsAfter(err) {
-		return
-	}
-	t.meter.must(err, "end of a phase")
-	t.emitStep(step)
-	t.updatePrompts()
-	if t.clock.Phase.Serial == ended && !t.Waiting() {
+	t.proceed("end of a phase", t.play.(game.Phased).Expire)
+	if t.clock.Phase.Serial == ended && !t.Waiting() && !t.stopped() {
 		broken("the phase continues after its end")
 	}
 }

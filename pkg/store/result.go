@@ -70,7 +70,7 @@ type HandResult struct {
 	LostOnTime []int // seats, as in wirepb.RoundEnded
 	Resigned   []int // seats; each is rated no better than any last place
 	// SidePlaces comes with Resigned or Forfeited, and decides the ratings of the other seats instead of Places. The seats of a team
-	// share one.
+	// share one, unless the rules have placed them apart.
 	SidePlaces    []int
 	UnratedReason string // with Unrated, as in wirepb.RoundEnded
 

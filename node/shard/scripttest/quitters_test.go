@@ -9,7 +9,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// The first seat forfeits the first hand and plays all others. The rules score that hand through their resign function.
+// The first seat forfeits the first hand and plays all others. The rules score that hand through their resign function, so its
+// teammate is rated by the standings.
 func TestEarlyForfeitIsRatedAsQuitting(t *testing.T) {
 	for language, start := range cardsGames {
 		t.Run(language, func(t *testing.T) {
@@ -34,7 +35,7 @@ func TestEarlyForfeitIsRatedAsQuitting(t *testing.T) {
 				}
 			}
 			last, _ := r.table.Result(cardsHands)
-			if !slices.Equal(last.Forfeited, []int{0}) || !slices.Equal(last.Defeated, []int{0, 2}) {
+			if !slices.Equal(last.Forfeited, []int{0}) || len(last.Defeated) > 0 {
 				t.Errorf("the seats %v have quit, and %v are rated as last", last.Forfeited, last.Defeated)
 			}
 		})

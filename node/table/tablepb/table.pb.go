@@ -6185,10 +6185,9 @@ type Conduct struct {
 	Unplaced bool                   `protobuf:"varint,5,opt,name=unplaced,proto3" json:"unplaced,omitempty"`                                   // its quitting has decided a hand's scores, and its side was not last before that hand
 	Place    uint32                 `protobuf:"varint,6,opt,name=place,proto3" json:"place,omitempty"`                                         // after a round with a quitter: the seat's place when other sides are rated
 	// Level 18.
-	Silent        bool `protobuf:"varint,7,opt,name=silent,proto3" json:"silent,omitempty"`      // a deadline has passed for the player since its last move
-	Overdue       bool `protobuf:"varint,8,opt,name=overdue,proto3" json:"overdue,omitempty"`    // the seat has caused the game's latest step without moving
-	Stranded      bool `protobuf:"varint,9,opt,name=stranded,proto3" json:"stranded,omitempty"`  // a server failure has detached the player, who has not returned yet
-	Conceded      bool `protobuf:"varint,10,opt,name=conceded,proto3" json:"conceded,omitempty"` // the player has forfeited a hand, or has ended one by resigning
+	Silent        bool `protobuf:"varint,7,opt,name=silent,proto3" json:"silent,omitempty"`     // a deadline has passed for the player since its last move
+	Overdue       bool `protobuf:"varint,8,opt,name=overdue,proto3" json:"overdue,omitempty"`   // the seat has caused the game's latest step without moving
+	Stranded      bool `protobuf:"varint,9,opt,name=stranded,proto3" json:"stranded,omitempty"` // a server failure has detached the player, who has not returned yet
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6282,13 +6281,6 @@ func (x *Conduct) GetOverdue() bool {
 func (x *Conduct) GetStranded() bool {
 	if x != nil {
 		return x.Stranded
-	}
-	return false
-}
-
-func (x *Conduct) GetConceded() bool {
-	if x != nil {
-		return x.Conceded
 	}
 	return false
 }
@@ -7329,7 +7321,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\rcredit_end_ms\x18\xcb\x01 \x01(\x04R\vcreditEndMs\x128\n" +
 	"\acredits\x18\xcc\x01 \x03(\v2\x1d.teahouse.table.v1.CreditSpanR\acredits\x12\x15\n" +
 	"\x05grown\x18\xf0\x01 \x01(\rR\x05grown\x125\n" +
-	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xde\x02\n" +
+	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xc2\x02\n" +
 	"\aConduct\x12\x18\n" +
 	"\asurplus\x18\x01 \x01(\x11R\asurplus\x129\n" +
 	"\x06missed\x18\x02 \x01(\x0e2!.teahouse.table.v1.Conduct.MissedR\x06missed\x12\x19\n" +
@@ -7339,9 +7331,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x05place\x18\x06 \x01(\rR\x05place\x12\x16\n" +
 	"\x06silent\x18\a \x01(\bR\x06silent\x12\x18\n" +
 	"\aoverdue\x18\b \x01(\bR\aoverdue\x12\x1a\n" +
-	"\bstranded\x18\t \x01(\bR\bstranded\x12\x1a\n" +
-	"\bconceded\x18\n" +
-	" \x01(\bR\bconceded\"/\n" +
+	"\bstranded\x18\t \x01(\bR\bstranded\"/\n" +
 	"\x06Missed\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\n" +
 	"\n" +
