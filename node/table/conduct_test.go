@@ -126,6 +126,17 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 	}
 }
 
+// A bot is never attached, so a deadline that passes must not make it a player who has left.
+func TestLateBotIsNoQuitter(t *testing.T) {
+	for _, hurry := range []bool{false, true} {
+		f := fixture{scores: []int64{0, 2, 10}, active: []int{2}, hurry: hurry, strength: game.Strong}
+		r := f.open(t, versions.TrueResults.Level(), &linkpb.CreateTable{Seats: withBot()})
+		if hands, _ := r.finish(); len(hands[0].Forfeited) > 0 {
+			t.Errorf("hurry = %t: the seats %v have quit", hurry, hands[0].Forfeited)
+		}
+	}
+}
+
 // dropout is a generated round in which one seat may stop playing.
 type dropout struct {
 	fixture

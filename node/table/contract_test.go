@@ -215,7 +215,7 @@ func TestHashCoversEveryField(t *testing.T) {
 	}
 	aside := map[string]bool{"Drawn": true, "Key": true, "Hash": true, "Finished": true, "Mode": true, "Bots": true, "Totals": true, "RoundTotals": true, "Places": true, "Unstaked": true,
 		"Teams": true, "BackendKey": true, "Ending": true, "View": true, "JSON": true, "Unrated": true, "LostOnTime": true, "Resigned": true, "SidePlaces": true,
-		"UnratedReason": true, "Pool": true, "Forfeited": true, "Defeated": true, "Moves": true, "InventoryChanges": true}
+		"UnratedReason": true, "Pool": true, "Forfeited": true, "Defeated": true, "Moves": true, "InventoryChanges": true, "InventoriesRead": true}
 	for i := range reflect.TypeOf(base).NumField() {
 		name := reflect.TypeOf(base).Field(i).Name
 		other := base

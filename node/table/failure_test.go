@@ -139,11 +139,16 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 				r.apply(attachCommand(s.Player, 1, 0))
 			}
 			r.play(c.steps)
+			reported := c.fails == "resign" // the play above has met that failure
 			for !r.table.Over() {
 				r.now, _ = r.table.NextDeadline()
 				r.table = r.restored()
 				deadline := &tablepb.Command_Deadline{Deadline: r.table.Due(r.now)[0]}
-				r.table.Apply(table.Entry{NowMS: r.now, Room: 1, Command: &tablepb.Command{Table: uint64(tableID), Body: deadline}})
+				out := r.table.Apply(table.Entry{NowMS: r.now, Room: 1, Command: &tablepb.Command{Table: uint64(tableID), Body: deadline}})
+				reported = reported || out.Forgiven != "" || out.Void != ""
+			}
+			if !reported {
+				t.Error("the operator is not told of the failure")
 			}
 			got := "void"
 			if result, settled := r.table.Result(1); settled {
