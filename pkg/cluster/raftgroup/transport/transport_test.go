@@ -189,8 +189,6 @@ func TestControlLink(t *testing.T) {
 	})
 }
 
-func always() bool { return true }
-
 // One beat carries the claims of all groups, and each gets its own answer. A peer without beats is only pinged.
 func TestBeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
