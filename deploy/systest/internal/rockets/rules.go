@@ -18,7 +18,7 @@ import (
 var (
 	//go:embed testdata/rockets.js
 	JavaScript []byte
-	//go:embed testdata/rockets.py
+	//go:embed testdata/rocket_rules.py
 	Python []byte
 )
 
