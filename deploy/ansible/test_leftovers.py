@@ -25,5 +25,6 @@ class Leftovers(unittest.TestCase):
 
     def test_copy_of_a_dump(self):
         (self.home / f"{load_backup.SCRATCH_PREFIX}killed").mkdir()
-        load_backup.pack({"archive": f"{self.home}/data.tar", "objects": "", "restore": []})
-        self.assertEqual(os.listdir(self.home), ["data.tar"])
+        paths = {"archive": f"{self.home}/data.tar", "fetched": f"{self.home}/fetched"}
+        load_backup.pack({**paths, "objects": "", "restore": []})
+        self.assertEqual(sorted(os.listdir(self.home)), ["data.tar", "fetched"])
