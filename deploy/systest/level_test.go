@@ -86,7 +86,7 @@ func TestTwoBuilds(t *testing.T) {
 	if l.pid("node-3") != pid {
 		t.Error("its process has ended")
 	}
-	if n := strings.Count(l.log("node-3"), "halted: this replica needs"); n == 0 || n > len(l.status("node-3").Replicas) {
+	if n := strings.Count(l.log("node-3"), "halted: this replica takes"); n == 0 || n > len(l.status("node-3").Replicas) {
 		t.Errorf("its log says %d times that a replica halts", n)
 	}
 

@@ -146,7 +146,8 @@ func (n *Node) tryStop(ctx context.Context) (why string, err error) {
 	}
 	silent := slices.DeleteFunc(slices.Clone(v.Voters), func(name string) bool { return s.Reports[name] != nil })
 	mayHaveLeader := 2*len(silent) < len(v.Voters) || n.peers.Leader(game.Coordinator) != ""
-	if !mayHaveLeader || !versions.Stops.At(state.Level(v.Members)) {
+	halted := s.Reports[n.name] != nil && s.Reports[n.name].Halted // its member list may be outdated for good, so no record would be accepted
+	if !mayHaveLeader || halted || !versions.Stops.At(state.Level(v.Members)) {
 		return "", nil
 	}
 	return "", n.recordStop(ctx, v, true)
