@@ -105,7 +105,7 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 	r.admin("ban", fmt.Sprint(uint64(host.Player())))
 	eventually(t, "the ban", func() bool { return !logsIn() })
 
-	r.restore(dump)
+	r.restore(dump, "--undo-all")
 	idle.expect(want, won, -won)
 	paid.expect(want, won, -won)
 	late.expect(want, 0, 0)

@@ -198,7 +198,7 @@ func (r *restoring) stop(name string, signal syscall.Signal) {
 }
 
 // restore follows the manual, and waits for the backend's event.
-func (r *dumping) restore(d dump) {
+func (r *dumping) restore(d dump, flags ...string) {
 	r.Helper()
 	r.newestPlayer = uint64(r.player("Last", "").Player())
 	now, err := r.State(r.ctx)
@@ -209,7 +209,8 @@ func (r *dumping) restore(d dump) {
 			r.stop(node.Name, syscall.SIGKILL)
 		}
 	}
-	r.node("restore", d.path, "--replace", "--db", r.db.DSN("teahouse"), "--data", filepath.Join(r.state.Data, nodes[0].Name))
+	args := []string{"restore", d.path, "--replace", "--db", r.db.DSN("teahouse"), "--data", filepath.Join(r.state.Data, nodes[0].Name)}
+	r.node(append(args, flags...)...)
 	for _, node := range nodes[1:] {
 		r.node("restore", "--only", "data", "--replace", "--data", filepath.Join(r.state.Data, node.Name))
 	}
