@@ -73,7 +73,7 @@ func (p *protocol) reference(root string, frames *vectors.Frames, scripts []vect
 	d.printf("## Time\n\n%s", source.section("Time"))
 	d.printf("## Limits\n\n%sThese are the fields of `wire.Limits`. `Welcome` reports the ones that a client needs.\n\n%s", source.section("Limits"), source.limits)
 	d.printf("## Connection messages\n\n")
-	d.messages("Envelope", "Hello", "Welcome", "Ping", "Pong", "GoingAway", "Bye")
+	d.messages("Envelope", "Hello", "Welcome", "Ping", "Pong", "GoingAway", "Bye", "Signal", "SignalsDropped")
 	d.printf("## Connection examples\n\n")
 	for _, body := range []string{"hello", "welcome", "ping", "pong", "going_away", "bye"} {
 		d.example(body)

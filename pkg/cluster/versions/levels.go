@@ -125,6 +125,8 @@ const (
 	TrueResults Feature = Fairness
 	// Holders lets the matches of a game that spends hold their players' inventories, and merges a hand's change with other writes.
 	Holders Feature = Fairness
+	// Audiences lets the rules say who gets a seat's signals and table chat.
+	Audiences Feature = Fairness
 )
 
 const (

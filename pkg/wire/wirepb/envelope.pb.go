@@ -600,6 +600,70 @@ func (Push_Coding) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{7, 1}
 }
 
+type SignalsDropped_Reason int32
+
+const (
+	SignalsDropped_REASON_UNSPECIFIED SignalsDropped_Reason = 0
+	SignalsDropped_RATE               SignalsDropped_Reason = 1 // the player has sent too many in a second
+	SignalsDropped_SIZE               SignalsDropped_Reason = 2 // the value is longer than Welcome.max_signal
+	SignalsDropped_MALFORMED          SignalsDropped_Reason = 3 // the value is not JSON
+	SignalsDropped_KEPT_FULL          SignalsDropped_Reason = 4 // the table has no room to keep the signal
+	SignalsDropped_NOT_ALLOWED        SignalsDropped_Reason = 5 // the rules let nobody hear the seat, the hand is over, or the player has no seat
+	SignalsDropped_UNREACHABLE        SignalsDropped_Reason = 6 // the table has no leader, or a server or the connection is congested
+	SignalsDropped_SLOW_READER        SignalsDropped_Reason = 7 // a listener reads too slowly; the other listeners got the signal
+)
+
+// Enum value maps for SignalsDropped_Reason.
+var (
+	SignalsDropped_Reason_name = map[int32]string{
+		0: "REASON_UNSPECIFIED",
+		1: "RATE",
+		2: "SIZE",
+		3: "MALFORMED",
+		4: "KEPT_FULL",
+		5: "NOT_ALLOWED",
+		6: "UNREACHABLE",
+		7: "SLOW_READER",
+	}
+	SignalsDropped_Reason_value = map[string]int32{
+		"REASON_UNSPECIFIED": 0,
+		"RATE":               1,
+		"SIZE":               2,
+		"MALFORMED":          3,
+		"KEPT_FULL":          4,
+		"NOT_ALLOWED":        5,
+		"UNREACHABLE":        6,
+		"SLOW_READER":        7,
+	}
+)
+
+func (x SignalsDropped_Reason) Enum() *SignalsDropped_Reason {
+	p := new(SignalsDropped_Reason)
+	*p = x
+	return p
+}
+
+func (x SignalsDropped_Reason) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (SignalsDropped_Reason) Descriptor() protoreflect.EnumDescriptor {
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[6].Descriptor()
+}
+
+func (SignalsDropped_Reason) Type() protoreflect.EnumType {
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[6]
+}
+
+func (x SignalsDropped_Reason) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use SignalsDropped_Reason.Descriptor instead.
+func (SignalsDropped_Reason) EnumDescriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{9, 0}
+}
+
 // Admission is the method's class in the gateway's admission control, which delays calls under overload.
 type Handling_Admission int32
 
@@ -640,11 +704,11 @@ func (x Handling_Admission) String() string {
 }
 
 func (Handling_Admission) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_envelope_proto_enumTypes[6].Descriptor()
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[7].Descriptor()
 }
 
 func (Handling_Admission) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[6]
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[7]
 }
 
 func (x Handling_Admission) Number() protoreflect.EnumNumber {
@@ -653,7 +717,7 @@ func (x Handling_Admission) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Handling_Admission.Descriptor instead.
 func (Handling_Admission) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 0}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{13, 0}
 }
 
 // Rate is a rate limit that applies in addition to the limit on all calls.
@@ -699,11 +763,11 @@ func (x Handling_Rate) String() string {
 }
 
 func (Handling_Rate) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_envelope_proto_enumTypes[7].Descriptor()
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[8].Descriptor()
 }
 
 func (Handling_Rate) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[7]
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[8]
 }
 
 func (x Handling_Rate) Number() protoreflect.EnumNumber {
@@ -712,7 +776,7 @@ func (x Handling_Rate) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Handling_Rate.Descriptor instead.
 func (Handling_Rate) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 1}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{13, 1}
 }
 
 // Field is a value that the gateway attaches to the call, in addition to the player and the epoch.
@@ -755,11 +819,11 @@ func (x Handling_Field) String() string {
 }
 
 func (Handling_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_pkg_wire_wirepb_envelope_proto_enumTypes[8].Descriptor()
+	return file_pkg_wire_wirepb_envelope_proto_enumTypes[9].Descriptor()
 }
 
 func (Handling_Field) Type() protoreflect.EnumType {
-	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[8]
+	return &file_pkg_wire_wirepb_envelope_proto_enumTypes[9]
 }
 
 func (x Handling_Field) Number() protoreflect.EnumNumber {
@@ -768,7 +832,7 @@ func (x Handling_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Handling_Field.Descriptor instead.
 func (Handling_Field) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 2}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{13, 2}
 }
 
 // Envelope is the message that each frame carries. The gateway treats payloads as opaque, except for logins,
@@ -786,6 +850,8 @@ type Envelope struct {
 	//	*Envelope_Push
 	//	*Envelope_Bye
 	//	*Envelope_GoingAway
+	//	*Envelope_Signal
+	//	*Envelope_SignalsDropped
 	Body          isEnvelope_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -909,6 +975,24 @@ func (x *Envelope) GetGoingAway() *GoingAway {
 	return nil
 }
 
+func (x *Envelope) GetSignal() *Signal {
+	if x != nil {
+		if x, ok := x.Body.(*Envelope_Signal); ok {
+			return x.Signal
+		}
+	}
+	return nil
+}
+
+func (x *Envelope) GetSignalsDropped() *SignalsDropped {
+	if x != nil {
+		if x, ok := x.Body.(*Envelope_SignalsDropped); ok {
+			return x.SignalsDropped
+		}
+	}
+	return nil
+}
+
 type isEnvelope_Body interface {
 	isEnvelope_Body()
 }
@@ -949,6 +1033,14 @@ type Envelope_GoingAway struct {
 	GoingAway *GoingAway `protobuf:"bytes,9,opt,name=going_away,json=goingAway,proto3,oneof"`
 }
 
+type Envelope_Signal struct {
+	Signal *Signal `protobuf:"bytes,10,opt,name=signal,proto3,oneof"`
+}
+
+type Envelope_SignalsDropped struct {
+	SignalsDropped *SignalsDropped `protobuf:"bytes,11,opt,name=signals_dropped,json=signalsDropped,proto3,oneof"`
+}
+
 func (*Envelope_Hello) isEnvelope_Body() {}
 
 func (*Envelope_Welcome) isEnvelope_Body() {}
@@ -967,6 +1059,10 @@ func (*Envelope_Bye) isEnvelope_Body() {}
 
 func (*Envelope_GoingAway) isEnvelope_Body() {}
 
+func (*Envelope_Signal) isEnvelope_Body() {}
+
+func (*Envelope_SignalsDropped) isEnvelope_Body() {}
+
 // Hello is the client's first message.
 type Hello struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -976,6 +1072,7 @@ type Hello struct {
 	JsonViews     *bool                  `protobuf:"varint,4,opt,name=json_views,json=jsonViews,proto3,oneof" json:"json_views,omitempty"`    // in the JSON subprotocol: send payloads as objects, and final views as JSON values
 	OpenTables    *bool                  `protobuf:"varint,5,opt,name=open_tables,json=openTables,proto3,oneof" json:"open_tables,omitempty"` // the client understands Seating; without it, the player is never sent to an open table
 	TableMoves    *bool                  `protobuf:"varint,6,opt,name=table_moves,json=tableMoves,proto3,oneof" json:"table_moves,omitempty"` // the client keeps playing after a Released with the reason "moved"; without it, the gateway sends Matched first and defers that event
+	Signals       *bool                  `protobuf:"varint,7,opt,name=signals,proto3,oneof" json:"signals,omitempty"`                         // the client understands Signal and SignalsDropped; without it, the gateway sends neither
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1052,6 +1149,13 @@ func (x *Hello) GetTableMoves() bool {
 	return false
 }
 
+func (x *Hello) GetSignals() bool {
+	if x != nil && x.Signals != nil {
+		return *x.Signals
+	}
+	return false
+}
+
 // Welcome answers Hello.
 type Welcome struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1060,6 +1164,7 @@ type Welcome struct {
 	HeartbeatMs   uint32                 `protobuf:"varint,3,opt,name=heartbeat_ms,json=heartbeatMs,proto3" json:"heartbeat_ms,omitempty"` // send something at least this often
 	IdleMs        uint32                 `protobuf:"varint,4,opt,name=idle_ms,json=idleMs,proto3" json:"idle_ms,omitempty"`                // a silent peer is disconnected after this time
 	MaxFrame      uint32                 `protobuf:"varint,5,opt,name=max_frame,json=maxFrame,proto3" json:"max_frame,omitempty"`          // maximum frame body in bytes, in both directions
+	MaxSignal     *uint32                `protobuf:"varint,6,opt,name=max_signal,json=maxSignal,proto3,oneof" json:"max_signal,omitempty"` // maximum Signal.value in bytes; absent = the client must send no Signal
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1125,6 +1230,13 @@ func (x *Welcome) GetIdleMs() uint32 {
 func (x *Welcome) GetMaxFrame() uint32 {
 	if x != nil {
 		return x.MaxFrame
+	}
+	return 0
+}
+
+func (x *Welcome) GetMaxSignal() uint32 {
+	if x != nil && x.MaxSignal != nil {
+		return *x.MaxSignal
 	}
 	return 0
 }
@@ -1448,6 +1560,158 @@ func (x *Push) GetCoding() Push_Coding {
 	return Push_PLAIN
 }
 
+// Signal is a small message from a seated player to the others whom the rules name. It belongs to the table of the client's latest
+// successful attach. It has no reply, and arrives at most once, in its sender's order, and after the event that allowed it.
+//
+// A kept signal lasts until the hand ends or its sender clears it. After each attach the gateway sends the kept signals that the
+// client may see, including its seat's own, and then the live ones. So the client must skip what it already has: in each hand it
+// remembers the latest series and number of each seat, and ignores a numbered signal that is not later. It also ignores the
+// signals that it has sent itself, whose seat is its own and whose series is not below the epoch of its first login or resume.
+type Signal struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Value         []byte                 `protobuf:"bytes,1,opt,name=value,proto3" json:"value,omitempty"`  // JSON text; empty with clear
+	Clear         bool                   `protobuf:"varint,2,opt,name=clear,proto3" json:"clear,omitempty"` // the sender's kept signals are void; a client that attaches later gets this signal in their place
+	Keep          bool                   `protobuf:"varint,3,opt,name=keep,proto3" json:"keep,omitempty"`
+	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`   // number of the latest event or snapshot that the client has; only those who could hear it then get the signal
+	Seat          uint32                 `protobuf:"varint,5,opt,name=seat,proto3" json:"seat,omitempty"`     // of the sender
+	Number        uint64                 `protobuf:"varint,6,opt,name=number,proto3" json:"number,omitempty"` // of a kept signal or a clear; it rises within a series. 0 = the signal is not kept
+	Series        uint64                 `protobuf:"varint,7,opt,name=series,proto3" json:"series,omitempty"` // with a number: the sender's LoginReply.epoch; 0 = as in this seat's previous numbered signal on this connection
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Signal) Reset() {
+	*x = Signal{}
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Signal) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Signal) ProtoMessage() {}
+
+func (x *Signal) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Signal.ProtoReflect.Descriptor instead.
+func (*Signal) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *Signal) GetValue() []byte {
+	if x != nil {
+		return x.Value
+	}
+	return nil
+}
+
+func (x *Signal) GetClear() bool {
+	if x != nil {
+		return x.Clear
+	}
+	return false
+}
+
+func (x *Signal) GetKeep() bool {
+	if x != nil {
+		return x.Keep
+	}
+	return false
+}
+
+func (x *Signal) GetAfter() uint64 {
+	if x != nil {
+		return x.After
+	}
+	return 0
+}
+
+func (x *Signal) GetSeat() uint32 {
+	if x != nil {
+		return x.Seat
+	}
+	return 0
+}
+
+func (x *Signal) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Signal) GetSeries() uint64 {
+	if x != nil {
+		return x.Series
+	}
+	return 0
+}
+
+// SignalsDropped tells a sender how many of its signals were dropped for one reason since the previous such message.
+type SignalsDropped struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Reason        SignalsDropped_Reason  `protobuf:"varint,1,opt,name=reason,proto3,enum=teahouse.v1.SignalsDropped_Reason" json:"reason,omitempty"`
+	Count         uint32                 `protobuf:"varint,2,opt,name=count,proto3" json:"count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SignalsDropped) Reset() {
+	*x = SignalsDropped{}
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SignalsDropped) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SignalsDropped) ProtoMessage() {}
+
+func (x *SignalsDropped) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SignalsDropped.ProtoReflect.Descriptor instead.
+func (*SignalsDropped) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *SignalsDropped) GetReason() SignalsDropped_Reason {
+	if x != nil {
+		return x.Reason
+	}
+	return SignalsDropped_REASON_UNSPECIFIED
+}
+
+func (x *SignalsDropped) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
 // GoingAway announces a planned Bye. A client that moves to another gateway before then, between two calls,
 // loses nothing and sees no pause.
 type GoingAway struct {
@@ -1459,7 +1723,7 @@ type GoingAway struct {
 
 func (x *GoingAway) Reset() {
 	*x = GoingAway{}
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1471,7 +1735,7 @@ func (x *GoingAway) String() string {
 func (*GoingAway) ProtoMessage() {}
 
 func (x *GoingAway) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1484,7 +1748,7 @@ func (x *GoingAway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GoingAway.ProtoReflect.Descriptor instead.
 func (*GoingAway) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{8}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *GoingAway) GetInMs() uint32 {
@@ -1507,7 +1771,7 @@ type Bye struct {
 
 func (x *Bye) Reset() {
 	*x = Bye{}
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1519,7 +1783,7 @@ func (x *Bye) String() string {
 func (*Bye) ProtoMessage() {}
 
 func (x *Bye) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1532,7 +1796,7 @@ func (x *Bye) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bye.ProtoReflect.Descriptor instead.
 func (*Bye) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{9}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Bye) GetCode() Code {
@@ -1574,7 +1838,7 @@ type Terms struct {
 
 func (x *Terms) Reset() {
 	*x = Terms{}
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1586,7 +1850,7 @@ func (x *Terms) String() string {
 func (*Terms) ProtoMessage() {}
 
 func (x *Terms) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1599,7 +1863,7 @@ func (x *Terms) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Terms.ProtoReflect.Descriptor instead.
 func (*Terms) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{10}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Terms) GetErrors() []Code {
@@ -1633,7 +1897,7 @@ type Handling struct {
 
 func (x *Handling) Reset() {
 	*x = Handling{}
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1645,7 +1909,7 @@ func (x *Handling) String() string {
 func (*Handling) ProtoMessage() {}
 
 func (x *Handling) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1658,7 +1922,7 @@ func (x *Handling) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Handling.ProtoReflect.Descriptor instead.
 func (*Handling) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Handling) GetAdmission() Handling_Admission {
@@ -1715,7 +1979,7 @@ type Http struct {
 
 func (x *Http) Reset() {
 	*x = Http{}
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1727,7 +1991,7 @@ func (x *Http) String() string {
 func (*Http) ProtoMessage() {}
 
 func (x *Http) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_envelope_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1740,7 +2004,7 @@ func (x *Http) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Http.ProtoReflect.Descriptor instead.
 func (*Http) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{12}
+	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Http) GetVerb() isHttp_Verb {
@@ -1904,7 +2168,7 @@ var File_pkg_wire_wirepb_envelope_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\n" +
-	"\x1epkg/wire/wirepb/envelope.proto\x12\vteahouse.v1\x1a google/protobuf/descriptor.proto\"\x9f\x03\n" +
+	"\x1epkg/wire/wirepb/envelope.proto\x12\vteahouse.v1\x1a google/protobuf/descriptor.proto\"\x96\x04\n" +
 	"\bEnvelope\x12*\n" +
 	"\x05hello\x18\x01 \x01(\v2\x12.teahouse.v1.HelloH\x00R\x05hello\x120\n" +
 	"\awelcome\x18\x02 \x01(\v2\x14.teahouse.v1.WelcomeH\x00R\awelcome\x12'\n" +
@@ -1915,8 +2179,11 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\x04push\x18\a \x01(\v2\x11.teahouse.v1.PushH\x00R\x04push\x12$\n" +
 	"\x03bye\x18\b \x01(\v2\x10.teahouse.v1.ByeH\x00R\x03bye\x127\n" +
 	"\n" +
-	"going_away\x18\t \x01(\v2\x16.teahouse.v1.GoingAwayH\x00R\tgoingAwayB\x06\n" +
-	"\x04body\"\x8e\x02\n" +
+	"going_away\x18\t \x01(\v2\x16.teahouse.v1.GoingAwayH\x00R\tgoingAway\x12-\n" +
+	"\x06signal\x18\n" +
+	" \x01(\v2\x13.teahouse.v1.SignalH\x00R\x06signal\x12F\n" +
+	"\x0fsignals_dropped\x18\v \x01(\v2\x1b.teahouse.v1.SignalsDroppedH\x00R\x0esignalsDroppedB\x06\n" +
+	"\x04body\"\xb9\x02\n" +
 	"\x05Hello\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x16\n" +
 	"\x06client\x18\x02 \x01(\tR\x06client\x12$\n" +
@@ -1927,17 +2194,23 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\vopen_tables\x18\x05 \x01(\bH\x02R\n" +
 	"openTables\x88\x01\x01\x12$\n" +
 	"\vtable_moves\x18\x06 \x01(\bH\x03R\n" +
-	"tableMoves\x88\x01\x01B\x0e\n" +
+	"tableMoves\x88\x01\x01\x12\x1d\n" +
+	"\asignals\x18\a \x01(\bH\x04R\asignals\x88\x01\x01B\x0e\n" +
 	"\f_view_deltasB\r\n" +
 	"\v_json_viewsB\x0e\n" +
 	"\f_open_tablesB\x0e\n" +
-	"\f_table_moves\"\x96\x01\n" +
+	"\f_table_movesB\n" +
+	"\n" +
+	"\b_signals\"\xc9\x01\n" +
 	"\aWelcome\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\agateway\x18\x02 \x01(\tR\agateway\x12!\n" +
 	"\fheartbeat_ms\x18\x03 \x01(\rR\vheartbeatMs\x12\x17\n" +
 	"\aidle_ms\x18\x04 \x01(\rR\x06idleMs\x12\x1b\n" +
-	"\tmax_frame\x18\x05 \x01(\rR\bmaxFrame\"\x1c\n" +
+	"\tmax_frame\x18\x05 \x01(\rR\bmaxFrame\x12\"\n" +
+	"\n" +
+	"max_signal\x18\x06 \x01(\rH\x00R\tmaxSignal\x88\x01\x01B\r\n" +
+	"\v_max_signal\"\x1c\n" +
 	"\x04Ping\x12\x14\n" +
 	"\x05nonce\x18\x01 \x01(\x04R\x05nonce\"5\n" +
 	"\x04Pong\x12\x14\n" +
@@ -1970,7 +2243,27 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\x05PLAIN\x10\x00\x12\b\n" +
 	"\x04BASE\x10\x01\x12\t\n" +
 	"\x05DELTA\x10\x02B\t\n" +
-	"\a_coding\" \n" +
+	"\a_coding\"\xa2\x01\n" +
+	"\x06Signal\x12\x14\n" +
+	"\x05value\x18\x01 \x01(\fR\x05value\x12\x14\n" +
+	"\x05clear\x18\x02 \x01(\bR\x05clear\x12\x12\n" +
+	"\x04keep\x18\x03 \x01(\bR\x04keep\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\x04R\x05after\x12\x12\n" +
+	"\x04seat\x18\x05 \x01(\rR\x04seat\x12\x16\n" +
+	"\x06number\x18\x06 \x01(\x04R\x06number\x12\x16\n" +
+	"\x06series\x18\a \x01(\x04R\x06series\"\xea\x01\n" +
+	"\x0eSignalsDropped\x12:\n" +
+	"\x06reason\x18\x01 \x01(\x0e2\".teahouse.v1.SignalsDropped.ReasonR\x06reason\x12\x14\n" +
+	"\x05count\x18\x02 \x01(\rR\x05count\"\x85\x01\n" +
+	"\x06Reason\x12\x16\n" +
+	"\x12REASON_UNSPECIFIED\x10\x00\x12\b\n" +
+	"\x04RATE\x10\x01\x12\b\n" +
+	"\x04SIZE\x10\x02\x12\r\n" +
+	"\tMALFORMED\x10\x03\x12\r\n" +
+	"\tKEPT_FULL\x10\x04\x12\x0f\n" +
+	"\vNOT_ALLOWED\x10\x05\x12\x0f\n" +
+	"\vUNREACHABLE\x10\x06\x12\x0f\n" +
+	"\vSLOW_READER\x10\a\" \n" +
 	"\tGoingAway\x12\x13\n" +
 	"\x05in_ms\x18\x01 \x01(\rR\x04inMs\"}\n" +
 	"\x03Bye\x12%\n" +
@@ -2161,8 +2454,8 @@ func file_pkg_wire_wirepb_envelope_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_envelope_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_pkg_wire_wirepb_envelope_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_pkg_wire_wirepb_envelope_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
+var file_pkg_wire_wirepb_envelope_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_pkg_wire_wirepb_envelope_proto_goTypes = []any{
 	(Code)(0),                             // 0: teahouse.v1.Code
 	(Where)(0),                            // 1: teahouse.v1.Where
@@ -2170,64 +2463,70 @@ var file_pkg_wire_wirepb_envelope_proto_goTypes = []any{
 	(TileField)(0),                        // 3: teahouse.v1.TileField
 	(Push_Kind)(0),                        // 4: teahouse.v1.Push.Kind
 	(Push_Coding)(0),                      // 5: teahouse.v1.Push.Coding
-	(Handling_Admission)(0),               // 6: teahouse.v1.Handling.Admission
-	(Handling_Rate)(0),                    // 7: teahouse.v1.Handling.Rate
-	(Handling_Field)(0),                   // 8: teahouse.v1.Handling.Field
-	(*Envelope)(nil),                      // 9: teahouse.v1.Envelope
-	(*Hello)(nil),                         // 10: teahouse.v1.Hello
-	(*Welcome)(nil),                       // 11: teahouse.v1.Welcome
-	(*Ping)(nil),                          // 12: teahouse.v1.Ping
-	(*Pong)(nil),                          // 13: teahouse.v1.Pong
-	(*Call)(nil),                          // 14: teahouse.v1.Call
-	(*Reply)(nil),                         // 15: teahouse.v1.Reply
-	(*Push)(nil),                          // 16: teahouse.v1.Push
-	(*GoingAway)(nil),                     // 17: teahouse.v1.GoingAway
-	(*Bye)(nil),                           // 18: teahouse.v1.Bye
-	(*Terms)(nil),                         // 19: teahouse.v1.Terms
-	(*Handling)(nil),                      // 20: teahouse.v1.Handling
-	(*Http)(nil),                          // 21: teahouse.v1.Http
-	(*descriptorpb.MethodOptions)(nil),    // 22: google.protobuf.MethodOptions
-	(*descriptorpb.EnumValueOptions)(nil), // 23: google.protobuf.EnumValueOptions
-	(*descriptorpb.FieldOptions)(nil),     // 24: google.protobuf.FieldOptions
+	(SignalsDropped_Reason)(0),            // 6: teahouse.v1.SignalsDropped.Reason
+	(Handling_Admission)(0),               // 7: teahouse.v1.Handling.Admission
+	(Handling_Rate)(0),                    // 8: teahouse.v1.Handling.Rate
+	(Handling_Field)(0),                   // 9: teahouse.v1.Handling.Field
+	(*Envelope)(nil),                      // 10: teahouse.v1.Envelope
+	(*Hello)(nil),                         // 11: teahouse.v1.Hello
+	(*Welcome)(nil),                       // 12: teahouse.v1.Welcome
+	(*Ping)(nil),                          // 13: teahouse.v1.Ping
+	(*Pong)(nil),                          // 14: teahouse.v1.Pong
+	(*Call)(nil),                          // 15: teahouse.v1.Call
+	(*Reply)(nil),                         // 16: teahouse.v1.Reply
+	(*Push)(nil),                          // 17: teahouse.v1.Push
+	(*Signal)(nil),                        // 18: teahouse.v1.Signal
+	(*SignalsDropped)(nil),                // 19: teahouse.v1.SignalsDropped
+	(*GoingAway)(nil),                     // 20: teahouse.v1.GoingAway
+	(*Bye)(nil),                           // 21: teahouse.v1.Bye
+	(*Terms)(nil),                         // 22: teahouse.v1.Terms
+	(*Handling)(nil),                      // 23: teahouse.v1.Handling
+	(*Http)(nil),                          // 24: teahouse.v1.Http
+	(*descriptorpb.MethodOptions)(nil),    // 25: google.protobuf.MethodOptions
+	(*descriptorpb.EnumValueOptions)(nil), // 26: google.protobuf.EnumValueOptions
+	(*descriptorpb.FieldOptions)(nil),     // 27: google.protobuf.FieldOptions
 }
 var file_pkg_wire_wirepb_envelope_proto_depIdxs = []int32{
-	10, // 0: teahouse.v1.Envelope.hello:type_name -> teahouse.v1.Hello
-	11, // 1: teahouse.v1.Envelope.welcome:type_name -> teahouse.v1.Welcome
-	12, // 2: teahouse.v1.Envelope.ping:type_name -> teahouse.v1.Ping
-	13, // 3: teahouse.v1.Envelope.pong:type_name -> teahouse.v1.Pong
-	14, // 4: teahouse.v1.Envelope.call:type_name -> teahouse.v1.Call
-	15, // 5: teahouse.v1.Envelope.reply:type_name -> teahouse.v1.Reply
-	16, // 6: teahouse.v1.Envelope.push:type_name -> teahouse.v1.Push
-	18, // 7: teahouse.v1.Envelope.bye:type_name -> teahouse.v1.Bye
-	17, // 8: teahouse.v1.Envelope.going_away:type_name -> teahouse.v1.GoingAway
-	0,  // 9: teahouse.v1.Reply.code:type_name -> teahouse.v1.Code
-	4,  // 10: teahouse.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
-	5,  // 11: teahouse.v1.Push.coding:type_name -> teahouse.v1.Push.Coding
-	0,  // 12: teahouse.v1.Bye.code:type_name -> teahouse.v1.Code
-	0,  // 13: teahouse.v1.Terms.errors:type_name -> teahouse.v1.Code
-	6,  // 14: teahouse.v1.Handling.admission:type_name -> teahouse.v1.Handling.Admission
-	7,  // 15: teahouse.v1.Handling.rate:type_name -> teahouse.v1.Handling.Rate
-	8,  // 16: teahouse.v1.Handling.attach:type_name -> teahouse.v1.Handling.Field
-	0,  // 17: teahouse.v1.Handling.locate_after:type_name -> teahouse.v1.Code
-	22, // 18: teahouse.v1.scope:extendee -> google.protobuf.MethodOptions
-	22, // 19: teahouse.v1.name:extendee -> google.protobuf.MethodOptions
-	22, // 20: teahouse.v1.login:extendee -> google.protobuf.MethodOptions
-	22, // 21: teahouse.v1.terms:extendee -> google.protobuf.MethodOptions
-	22, // 22: teahouse.v1.http:extendee -> google.protobuf.MethodOptions
-	22, // 23: teahouse.v1.handling:extendee -> google.protobuf.MethodOptions
-	23, // 24: teahouse.v1.where:extendee -> google.protobuf.EnumValueOptions
-	24, // 25: teahouse.v1.tile:extendee -> google.protobuf.FieldOptions
-	2,  // 26: teahouse.v1.scope:type_name -> teahouse.v1.Scope
-	19, // 27: teahouse.v1.terms:type_name -> teahouse.v1.Terms
-	21, // 28: teahouse.v1.http:type_name -> teahouse.v1.Http
-	20, // 29: teahouse.v1.handling:type_name -> teahouse.v1.Handling
-	1,  // 30: teahouse.v1.where:type_name -> teahouse.v1.Where
-	3,  // 31: teahouse.v1.tile:type_name -> teahouse.v1.TileField
-	32, // [32:32] is the sub-list for method output_type
-	32, // [32:32] is the sub-list for method input_type
-	26, // [26:32] is the sub-list for extension type_name
-	18, // [18:26] is the sub-list for extension extendee
-	0,  // [0:18] is the sub-list for field type_name
+	11, // 0: teahouse.v1.Envelope.hello:type_name -> teahouse.v1.Hello
+	12, // 1: teahouse.v1.Envelope.welcome:type_name -> teahouse.v1.Welcome
+	13, // 2: teahouse.v1.Envelope.ping:type_name -> teahouse.v1.Ping
+	14, // 3: teahouse.v1.Envelope.pong:type_name -> teahouse.v1.Pong
+	15, // 4: teahouse.v1.Envelope.call:type_name -> teahouse.v1.Call
+	16, // 5: teahouse.v1.Envelope.reply:type_name -> teahouse.v1.Reply
+	17, // 6: teahouse.v1.Envelope.push:type_name -> teahouse.v1.Push
+	21, // 7: teahouse.v1.Envelope.bye:type_name -> teahouse.v1.Bye
+	20, // 8: teahouse.v1.Envelope.going_away:type_name -> teahouse.v1.GoingAway
+	18, // 9: teahouse.v1.Envelope.signal:type_name -> teahouse.v1.Signal
+	19, // 10: teahouse.v1.Envelope.signals_dropped:type_name -> teahouse.v1.SignalsDropped
+	0,  // 11: teahouse.v1.Reply.code:type_name -> teahouse.v1.Code
+	4,  // 12: teahouse.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
+	5,  // 13: teahouse.v1.Push.coding:type_name -> teahouse.v1.Push.Coding
+	6,  // 14: teahouse.v1.SignalsDropped.reason:type_name -> teahouse.v1.SignalsDropped.Reason
+	0,  // 15: teahouse.v1.Bye.code:type_name -> teahouse.v1.Code
+	0,  // 16: teahouse.v1.Terms.errors:type_name -> teahouse.v1.Code
+	7,  // 17: teahouse.v1.Handling.admission:type_name -> teahouse.v1.Handling.Admission
+	8,  // 18: teahouse.v1.Handling.rate:type_name -> teahouse.v1.Handling.Rate
+	9,  // 19: teahouse.v1.Handling.attach:type_name -> teahouse.v1.Handling.Field
+	0,  // 20: teahouse.v1.Handling.locate_after:type_name -> teahouse.v1.Code
+	25, // 21: teahouse.v1.scope:extendee -> google.protobuf.MethodOptions
+	25, // 22: teahouse.v1.name:extendee -> google.protobuf.MethodOptions
+	25, // 23: teahouse.v1.login:extendee -> google.protobuf.MethodOptions
+	25, // 24: teahouse.v1.terms:extendee -> google.protobuf.MethodOptions
+	25, // 25: teahouse.v1.http:extendee -> google.protobuf.MethodOptions
+	25, // 26: teahouse.v1.handling:extendee -> google.protobuf.MethodOptions
+	26, // 27: teahouse.v1.where:extendee -> google.protobuf.EnumValueOptions
+	27, // 28: teahouse.v1.tile:extendee -> google.protobuf.FieldOptions
+	2,  // 29: teahouse.v1.scope:type_name -> teahouse.v1.Scope
+	22, // 30: teahouse.v1.terms:type_name -> teahouse.v1.Terms
+	24, // 31: teahouse.v1.http:type_name -> teahouse.v1.Http
+	23, // 32: teahouse.v1.handling:type_name -> teahouse.v1.Handling
+	1,  // 33: teahouse.v1.where:type_name -> teahouse.v1.Where
+	3,  // 34: teahouse.v1.tile:type_name -> teahouse.v1.TileField
+	35, // [35:35] is the sub-list for method output_type
+	35, // [35:35] is the sub-list for method input_type
+	29, // [29:35] is the sub-list for extension type_name
+	21, // [21:29] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_envelope_proto_init() }
@@ -2245,10 +2544,13 @@ func file_pkg_wire_wirepb_envelope_proto_init() {
 		(*Envelope_Push)(nil),
 		(*Envelope_Bye)(nil),
 		(*Envelope_GoingAway)(nil),
+		(*Envelope_Signal)(nil),
+		(*Envelope_SignalsDropped)(nil),
 	}
 	file_pkg_wire_wirepb_envelope_proto_msgTypes[1].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_envelope_proto_msgTypes[2].OneofWrappers = []any{}
 	file_pkg_wire_wirepb_envelope_proto_msgTypes[7].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_envelope_proto_msgTypes[12].OneofWrappers = []any{
+	file_pkg_wire_wirepb_envelope_proto_msgTypes[14].OneofWrappers = []any{
 		(*Http_Get)(nil),
 		(*Http_Post)(nil),
 	}
@@ -2257,8 +2559,8 @@ func file_pkg_wire_wirepb_envelope_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_envelope_proto_rawDesc), len(file_pkg_wire_wirepb_envelope_proto_rawDesc)),
-			NumEnums:      9,
-			NumMessages:   13,
+			NumEnums:      10,
+			NumMessages:   15,
 			NumExtensions: 8,
 			NumServices:   0,
 		},

@@ -13,7 +13,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/envelope.proto.
  */
 export const file_pkg_wire_wirepb_envelope: GenFile = /*@__PURE__*/
-  fileDesc("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSLOAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBARIYCgt0YWJsZV9tb3ZlcxgGIAEoCEgDiAEBQg4KDF92aWV3X2RlbHRhc0INCgtfanNvbl92aWV3c0IOCgxfb3Blbl90YWJsZXNCDgoMX3RhYmxlX21vdmVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
+  fileDesc("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIr8DCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SAASJQoGc2lnbmFsGAogASgLMhMudGVhaG91c2UudjEuU2lnbmFsSAASNgoPc2lnbmFsc19kcm9wcGVkGAsgASgLMhsudGVhaG91c2UudjEuU2lnbmFsc0Ryb3BwZWRIAEIGCgRib2R5IvABCgVIZWxsbxIPCgd2ZXJzaW9uGAEgASgNEg4KBmNsaWVudBgCIAEoCRIYCgt2aWV3X2RlbHRhcxgDIAEoCEgAiAEBEhcKCmpzb25fdmlld3MYBCABKAhIAYgBARIYCgtvcGVuX3RhYmxlcxgFIAEoCEgCiAEBEhgKC3RhYmxlX21vdmVzGAYgASgISAOIAQESFAoHc2lnbmFscxgHIAEoCEgEiAEBQg4KDF92aWV3X2RlbHRhc0INCgtfanNvbl92aWV3c0IOCgxfb3Blbl90YWJsZXNCDgoMX3RhYmxlX21vdmVzQgoKCF9zaWduYWxzIo0BCgdXZWxjb21lEg8KB3ZlcnNpb24YASABKA0SDwoHZ2F0ZXdheRgCIAEoCRIUCgxoZWFydGJlYXRfbXMYAyABKA0SDwoHaWRsZV9tcxgEIAEoDRIRCgltYXhfZnJhbWUYBSABKA0SFwoKbWF4X3NpZ25hbBgGIAEoDUgAiAEBQg0KC19tYXhfc2lnbmFsIhUKBFBpbmcSDQoFbm9uY2UYASABKAQiJgoEUG9uZxINCgVub25jZRgBIAEoBBIPCgd0aW1lX21zGAIgASgEIkIKBENhbGwSCgoCaWQYASABKAQSDgoGbWV0aG9kGAIgASgJEg0KBXRhYmxlGAMgASgEEg8KB3BheWxvYWQYBCABKAwiVQoFUmVwbHkSCgoCaWQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAMgASgJEg8KB3BheWxvYWQYBCABKAwilAIKBFB1c2gSJAoEa2luZBgBIAEoDjIWLnRlYWhvdXNlLnYxLlB1c2guS2luZBINCgV0YWJsZRgCIAEoBBIOCgZudW1iZXIYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIPCgd0aW1lX21zGAUgASgEEi0KBmNvZGluZxgGIAEoDjIYLnRlYWhvdXNlLnYxLlB1c2guQ29kaW5nSACIAQEiQQoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCQoFRVZFTlQQARIMCghTTkFQU0hPVBACEgoKBk5PVElDRRADIigKBkNvZGluZxIJCgVQTEFJThAAEggKBEJBU0UQARIJCgVERUxUQRACQgkKB19jb2RpbmcicQoGU2lnbmFsEg0KBXZhbHVlGAEgASgMEg0KBWNsZWFyGAIgASgIEgwKBGtlZXAYAyABKAgSDQoFYWZ0ZXIYBCABKAQSDAoEc2VhdBgFIAEoDRIOCgZudW1iZXIYBiABKAQSDgoGc2VyaWVzGAcgASgEItsBCg5TaWduYWxzRHJvcHBlZBIyCgZyZWFzb24YASABKA4yIi50ZWFob3VzZS52MS5TaWduYWxzRHJvcHBlZC5SZWFzb24SDQoFY291bnQYAiABKA0ihQEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIICgRSQVRFEAESCAoEU0laRRACEg0KCU1BTEZPUk1FRBADEg0KCUtFUFRfRlVMTBAEEg8KC05PVF9BTExPV0VEEAUSDwoLVU5SRUFDSEFCTEUQBhIPCgtTTE9XX1JFQURFUhAHIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
 
 /**
  * Envelope is the message that each frame carries. The gateway treats payloads as opaque, except for logins,
@@ -79,6 +79,18 @@ export type Envelope = Message<"teahouse.v1.Envelope"> & {
      */
     value: GoingAway;
     case: "goingAway";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.Signal signal = 10;
+     */
+    value: Signal;
+    case: "signal";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.SignalsDropped signals_dropped = 11;
+     */
+    value: SignalsDropped;
+    case: "signalsDropped";
   } | { case: undefined; value?: undefined };
 };
 
@@ -136,6 +148,13 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
    * @generated from field: optional bool table_moves = 6;
    */
   tableMoves?: boolean | undefined;
+
+  /**
+   * the client understands Signal and SignalsDropped; without it, the gateway sends neither
+   *
+   * @generated from field: optional bool signals = 7;
+   */
+  signals?: boolean | undefined;
 };
 
 /**
@@ -185,6 +204,13 @@ export type Welcome = Message<"teahouse.v1.Welcome"> & {
    * @generated from field: uint32 max_frame = 5;
    */
   maxFrame: number;
+
+  /**
+   * maximum Signal.value in bytes; absent = the client must send no Signal
+   *
+   * @generated from field: optional uint32 max_signal = 6;
+   */
+  maxSignal?: number | undefined;
 };
 
 /**
@@ -435,6 +461,162 @@ export const Push_CodingSchema: GenEnum<Push_Coding> = /*@__PURE__*/
   enumDesc(file_pkg_wire_wirepb_envelope, 7, 1);
 
 /**
+ * Signal is a small message from a seated player to the others whom the rules name. It belongs to the table of the client's latest
+ * successful attach. It has no reply, and arrives at most once, in its sender's order, and after the event that allowed it.
+ *
+ * A kept signal lasts until the hand ends or its sender clears it. After each attach the gateway sends the kept signals that the
+ * client may see, including its seat's own, and then the live ones. So the client must skip what it already has: in each hand it
+ * remembers the latest series and number of each seat, and ignores a numbered signal that is not later. It also ignores the
+ * signals that it has sent itself, whose seat is its own and whose series is not below the epoch of its first login or resume.
+ *
+ * @generated from message teahouse.v1.Signal
+ */
+export type Signal = Message<"teahouse.v1.Signal"> & {
+  /**
+   * JSON text; empty with clear
+   *
+   * @generated from field: bytes value = 1;
+   */
+  value: Uint8Array;
+
+  /**
+   * the sender's kept signals are void; a client that attaches later gets this signal in their place
+   *
+   * @generated from field: bool clear = 2;
+   */
+  clear: boolean;
+
+  /**
+   * @generated from field: bool keep = 3;
+   */
+  keep: boolean;
+
+  /**
+   * number of the latest event or snapshot that the client has; only those who could hear it then get the signal
+   *
+   * @generated from field: uint64 after = 4;
+   */
+  after: bigint;
+
+  /**
+   * of the sender
+   *
+   * @generated from field: uint32 seat = 5;
+   */
+  seat: number;
+
+  /**
+   * of a kept signal or a clear; it rises within a series. 0 = the signal is not kept
+   *
+   * @generated from field: uint64 number = 6;
+   */
+  number: bigint;
+
+  /**
+   * with a number: the sender's LoginReply.epoch; 0 = as in this seat's previous numbered signal on this connection
+   *
+   * @generated from field: uint64 series = 7;
+   */
+  series: bigint;
+};
+
+/**
+ * Describes the message teahouse.v1.Signal.
+ * Use `create(SignalSchema)` to create a new message.
+ */
+export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_envelope, 8);
+
+/**
+ * SignalsDropped tells a sender how many of its signals were dropped for one reason since the previous such message.
+ *
+ * @generated from message teahouse.v1.SignalsDropped
+ */
+export type SignalsDropped = Message<"teahouse.v1.SignalsDropped"> & {
+  /**
+   * @generated from field: teahouse.v1.SignalsDropped.Reason reason = 1;
+   */
+  reason: SignalsDropped_Reason;
+
+  /**
+   * @generated from field: uint32 count = 2;
+   */
+  count: number;
+};
+
+/**
+ * Describes the message teahouse.v1.SignalsDropped.
+ * Use `create(SignalsDroppedSchema)` to create a new message.
+ */
+export const SignalsDroppedSchema: GenMessage<SignalsDropped> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_envelope, 9);
+
+/**
+ * @generated from enum teahouse.v1.SignalsDropped.Reason
+ */
+export enum SignalsDropped_Reason {
+  /**
+   * @generated from enum value: REASON_UNSPECIFIED = 0;
+   */
+  REASON_UNSPECIFIED = 0,
+
+  /**
+   * the player has sent too many in a second
+   *
+   * @generated from enum value: RATE = 1;
+   */
+  RATE = 1,
+
+  /**
+   * the value is longer than Welcome.max_signal
+   *
+   * @generated from enum value: SIZE = 2;
+   */
+  SIZE = 2,
+
+  /**
+   * the value is not JSON
+   *
+   * @generated from enum value: MALFORMED = 3;
+   */
+  MALFORMED = 3,
+
+  /**
+   * the table has no room to keep the signal
+   *
+   * @generated from enum value: KEPT_FULL = 4;
+   */
+  KEPT_FULL = 4,
+
+  /**
+   * the rules let nobody hear the seat, the hand is over, or the player has no seat
+   *
+   * @generated from enum value: NOT_ALLOWED = 5;
+   */
+  NOT_ALLOWED = 5,
+
+  /**
+   * the table has no leader, or a server or the connection is congested
+   *
+   * @generated from enum value: UNREACHABLE = 6;
+   */
+  UNREACHABLE = 6,
+
+  /**
+   * a listener reads too slowly; the other listeners got the signal
+   *
+   * @generated from enum value: SLOW_READER = 7;
+   */
+  SLOW_READER = 7,
+}
+
+/**
+ * Describes the enum teahouse.v1.SignalsDropped.Reason.
+ */
+export const SignalsDropped_ReasonSchema: GenEnum<SignalsDropped_Reason> = /*@__PURE__*/
+  enumDesc(file_pkg_wire_wirepb_envelope, 9, 0);
+
+/**
  * GoingAway announces a planned Bye. A client that moves to another gateway before then, between two calls,
  * loses nothing and sees no pause.
  *
@@ -454,7 +636,7 @@ export type GoingAway = Message<"teahouse.v1.GoingAway"> & {
  * Use `create(GoingAwaySchema)` to create a new message.
  */
 export const GoingAwaySchema: GenMessage<GoingAway> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_envelope, 8);
+  messageDesc(file_pkg_wire_wirepb_envelope, 10);
 
 /**
  * Bye is the last message before the server closes the connection.
@@ -492,7 +674,7 @@ export type Bye = Message<"teahouse.v1.Bye"> & {
  * Use `create(ByeSchema)` to create a new message.
  */
 export const ByeSchema: GenMessage<Bye> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_envelope, 9);
+  messageDesc(file_pkg_wire_wirepb_envelope, 11);
 
 /**
  * Terms documents a method's errors and limits.
@@ -518,7 +700,7 @@ export type Terms = Message<"teahouse.v1.Terms"> & {
  * Use `create(TermsSchema)` to create a new message.
  */
 export const TermsSchema: GenMessage<Terms> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_envelope, 10);
+  messageDesc(file_pkg_wire_wirepb_envelope, 12);
 
 /**
  * Http makes a method available over HTTP as JSON, authenticated by token and outside any session. Methods
@@ -573,7 +755,7 @@ export type Http = Message<"teahouse.v1.Http"> & {
  * Use `create(HttpSchema)` to create a new message.
  */
 export const HttpSchema: GenMessage<Http> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_envelope, 11);
+  messageDesc(file_pkg_wire_wirepb_envelope, 13);
 
 /**
  * Code is the result of a call, or the reason for a Bye or notice.
