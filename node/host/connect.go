@@ -134,7 +134,13 @@ func (n *node) connect(cfg link.Config) (err error) {
 	n.matches, err = matches.New(matches.Config{
 		Results: n.store.Matches, Store: n.store.Matches, History: n.store.History,
 		Pool: n.talks, Online: n.topics.Here, Tell: n.topics.Tell, Logger: n.log,
-		Chat: matches.Chat{Off: n.off("chat"), Line: n.line, Report: n.chat.ReportNearby, Push: func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) }},
+		Chat: matches.Chat{
+			Off: n.off("chat"), Line: n.line, Report: n.chat.ReportNearby, Push: func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
+			Governed: func(name string) bool {
+				g := n.games[name]
+				return g == nil || game.TraitsOf(g).Policy.HasAudiences()
+			},
+		},
 		Call: func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
 			return n.member.Call(ctx, group, method, 0, req, reply)
 		},

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -12,23 +13,25 @@ import (
 // anyEpoch is the epoch of a player that acts at a match without attaching.
 const anyEpoch = math.MaxUint64
 
-// audience describes the seats of a correspondence match for a message of one of its players.
-func (s *Shard) audience(id game.TableID, player game.PlayerID, epoch uint64) (*linkpb.Audience, error) {
+// audience describes the seats of a correspondence match for a message of one of its players. seen is as in
+// wirepb.TalkRequest.
+func (s *Shard) audience(id game.TableID, player game.PlayerID, epoch, seen uint64) (*linkpb.Audience, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t := s.state.Table(id)
 	if t == nil || !t.Correspondence() {
 		return nil, game.Errorf(wirepb.Code_TABLE_GONE, "the table is over")
 	}
+	a := &linkpb.Audience{Match: uint64(t.MatchID()), Table: uint64(id), Governed: game.TraitsOf(t.Game()).Policy.HasAudiences()}
 	var hearers []game.PlayerID
 	err := s.inspectLocked(t, func() (err error) {
 		_, hearers, err = t.Hearers(player, epoch)
-		return err
+		a.Unheard = t.Unheard(player)
+		return cmp.Or(err, t.CheckSeen(player, seen))
 	})
 	if err != nil {
 		return nil, err
 	}
-	a := &linkpb.Audience{Match: uint64(t.MatchID()), Table: uint64(id)}
 	opened, _ := t.Opened()
 	for _, seat := range opened.GetSeats() {
 		hears := slices.Contains(hearers, game.PlayerID(seat.GetPlayer()))
@@ -43,7 +46,11 @@ func (s *Shard) audience(id game.TableID, player game.PlayerID, epoch uint64) (*
 
 // talkInMatch forwards table.talk at a correspondence match to Config.TalkInMatch, because such chat is stored in the database.
 func (s *Shard) talkInMatch(req *linkpb.Request, reply func(*linkpb.Response)) error {
-	a, err := s.audience(game.TableID(req.GetTable()), game.PlayerID(req.GetPlayer()), req.GetEpoch())
+	var m wirepb.TalkRequest
+	if err := decode(req, &m); err != nil {
+		return err
+	}
+	a, err := s.audience(game.TableID(req.GetTable()), game.PlayerID(req.GetPlayer()), req.GetEpoch(), m.GetSeen())
 	if err == nil {
 		s.cfg.TalkInMatch(req, a, reply)
 	}

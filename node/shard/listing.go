@@ -26,7 +26,7 @@ func (s *Shard) handleReadMatches(req *linkpb.Request, reply func(*linkpb.Respon
 	return refused(s.put(item{answer: answer, after: func(l *leadership) {
 		out := new(linkpb.ReadMatchesReply)
 		if m.GetAudience() && len(m.GetTables()) == 1 { // the error is ignored: the listing below shows whether the player has a seat
-			out.Audience, _ = s.audience(game.TableID(m.GetTables()[0]), game.PlayerID(m.GetPlayer()), anyEpoch)
+			out.Audience, _ = s.audience(game.TableID(m.GetTables()[0]), game.PlayerID(m.GetPlayer()), anyEpoch, 0)
 		}
 		s.mu.Lock()
 		for _, id := range m.GetTables() {

@@ -38,7 +38,7 @@ type Shard struct {
 	output        []outgoing  // replies and pushes of the entry that is being applied
 	pushed        linkpb.Push // the one that flush is sending
 	habits        responseTimes
-	said          chat.Circles[game.TableID]
+	said          chat.Circles[listener]
 	spectatorChat chat.Circles[game.TableID]
 	touched       []game.TableID // tables that may have work for the leader; only while pushing
 

@@ -60,7 +60,7 @@ func (s *Shard) RemoveMessages(player game.PlayerID, until time.Time) {
 func (s *Shard) forgetChat() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.said, s.spectatorChat = chat.Circles[game.TableID]{}, chat.Circles[game.TableID]{}
+	s.said, s.spectatorChat = chat.Circles[listener]{}, chat.Circles[game.TableID]{}
 }
 
 func (s *Shard) postSpectatorChat(id game.TableID, player game.PlayerID, line *wirepb.ChatLine, encode func(*wirepb.ChatLine) ([]byte, error)) ([]byte, error) {

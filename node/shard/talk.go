@@ -1,10 +1,9 @@
 package shard
 
 import (
-	"slices"
-
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
@@ -58,36 +57,69 @@ func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wir
 	}
 	var name string
 	var hearers []game.PlayerID
+	var unheard bool
 	err := s.inspectLocked(t, func() (err error) {
 		name, hearers, err = t.Hearers(player, epoch)
+		unheard = t.Unheard(player)
 		return err
 	})
 	if err != nil {
 		return err
 	}
+	own := listener{id, player}
 	if answer.Line == nil {
-		answer.Lines = s.said.After(id, player, m.After)
+		answer.Lines = s.said.After(own, player, m.After)
 		return nil
 	}
-	hearers = slices.DeleteFunc(hearers, func(p game.PlayerID) bool {
-		block := store.Block{Player: p, Other: player}
-		return s.cfg.HasBlock(block) || s.cfg.HasBlock(block.Reversed())
-	})
-	now := s.cfg.Now()
-	answer.Line.Player, answer.Line.Name, answer.Line.Key, answer.Line.TimeMs = uint64(player), name, m.Key, now.UnixMilli()
-	s.said.Keep(s.state.Counts().Tables+s.state.Counts().Matches, s.state.Has)
-	line, fresh, err := s.said.Say(id, answer.Line, hearers, s.state.Now(), now)
-	if answer.Line = line; err != nil || !fresh {
+	now, line := s.cfg.Now(), answer.Line
+	line.Player, line.Name, line.Key, line.TimeMs, line.Unheard = uint64(player), name, m.Key, now.UnixMilli(), unheard
+	if answer.Line = s.said.Find(own, line); answer.Line != nil {
+		return nil
+	}
+	if err := t.CheckSeen(player, m.Seen); err != nil {
 		return err
 	}
+	s.said.Keep(game.MaxSeats*(s.state.Counts().Tables+s.state.Counts().Matches), s.listensLocked)
+	if answer.Line, _, err = s.said.Say(own, line, []game.PlayerID{player}, s.state.Now(), now); err != nil {
+		return err
+	}
+	attached := t.Attachments()
+	for _, to := range hearers {
+		block := store.Block{Player: to, Other: player}
+		if to == player || s.cfg.HasBlock(block) || s.cfg.HasBlock(block.Reversed()) {
+			continue
+		}
+		if err := s.deliverLocked(listener{id, to}, proto.CloneOf(line), attached); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// listener is a player at a live table. Each has a chat history and numbers of its own, so that a message leaves no trace with those
+// who do not receive it.
+type listener struct {
+	table  game.TableID
+	player game.PlayerID
+}
+
+// listensLocked reports whether a player is still at its table. The caller holds mu.
+func (s *Shard) listensLocked(l listener) bool {
+	t := s.state.Table(l.table)
+	return t != nil && t.Holds(l.player)
+}
+
+// deliverLocked numbers a message and adds it to a player's history, and pushes it if the player is attached. The caller holds mu.
+func (s *Shard) deliverLocked(to listener, line *wirepb.ChatLine, attached []table.Attachment) error {
+	s.said.Add(to, line, []game.PlayerID{to.player}, s.state.Now())
 	payload, err := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Said{
-		Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Table{Table: uint64(id)}},
+		Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Table{Table: uint64(to.table)}},
 	}})
 	if err != nil {
 		return err
 	}
-	for _, a := range t.Attachments() {
-		if a.Player != player && slices.Contains(hearers, a.Player) {
+	for _, a := range attached {
+		if a.Player == to.player {
 			s.cfg.Push(a.Gateway, &linkpb.Push{Session: a.Session, Epoch: a.Epoch, Kind: wirepb.Push_NOTICE, Payload: payload})
 		}
 	}

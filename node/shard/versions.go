@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"fmt"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -9,6 +10,7 @@ import (
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
@@ -25,6 +27,9 @@ const unplayableEvery = 2 * time.Second
 // or "". The rules of a queue or room may come from another version.
 func (c *Config) prepare(g game.Game, create *tablepb.Create) (unknown string) {
 	spec := create.GetSpec()
+	if g != nil && game.TraitsOf(g).Policy.HasAudiences() && !c.allows(versions.Audiences) {
+		return fmt.Sprintf("the rules of %s say who gets signals or table chat, which needs cluster level %d", g.Name(), versions.Audiences.Level())
+	}
 	if create.GetTiming().GetChecked() {
 		if err := table.Pin(g, create); err != nil {
 			return validText(err)

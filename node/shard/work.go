@@ -85,6 +85,9 @@ func (sc *scripts) prepareLocked(m scriptedMove, copies bool) (w work) {
 		w.worker = g.Worker()
 	}
 	w.task, _ = t.Task(c)
+	if w.task != nil {
+		w.task.DropAudiences = !sc.s.cfg.allows(versions.Audiences)
+	}
 	seat, moves := t.Mover(c)
 	if moves {
 		w.share = t.Share(seat)

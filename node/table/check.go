@@ -3,6 +3,7 @@ package table
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -106,7 +107,7 @@ func (t *Table) verify(c *tablepb.Check) {
 }
 
 // checksums covers what the game has computed. outcome covers its results, its open prompts and the number of its events, and
-// sum also its state, which is returned too. Both leave out the events' bytes, which another build may encode differently.
+// sum also its audiences and its state, which is returned too. Both leave out the events' bytes, which another build may encode differently.
 func (t *Table) checksums() (outcome, sum uint64, play []byte) {
 	numbers := []uint64{uint64(t.phase), uint64(t.hand), uint64(t.next)}
 	for _, s := range t.seats {
@@ -127,6 +128,10 @@ func (t *Table) checksums() (outcome, sum uint64, play []byte) {
 	outcome = xxhash.Sum64(state)
 	if t.play != nil {
 		play = t.play.Snapshot()
+	}
+	audiences := t.audiences()
+	for _, a := range slices.Concat(audiences.Signals, audiences.Chat) {
+		state = binary.AppendUvarint(state, uint64(a))
 	}
 	return outcome, xxhash.Sum64(append(state, play...)), play
 }

@@ -146,7 +146,8 @@ func (t *Table) Streaming(player game.PlayerID) (a Attachment, last uint64, ok b
 }
 
 // Hearers returns a player's name and the players that may receive a message from that player now, including the sender. A seat that
-// has left the open hand (game.Leaver) may know hidden state, so only such seats receive its messages. It changes nothing.
+// has left the open hand (game.Leaver) may know hidden state, so only such seats receive its messages. The rules may narrow that further
+// (game.Addresser). It changes nothing.
 func (t *Table) Hearers(player game.PlayerID, epoch uint64) (name string, hearers []game.PlayerID, err error) {
 	seat, s, err := t.member(uint64(player))
 	switch {
@@ -161,8 +162,10 @@ func (t *Table) Hearers(player game.PlayerID, epoch uint64) (name string, hearer
 	if l, leaves := t.play.(game.Leaver); leaves && t.phase == tablepb.Phase_PLAYING {
 		left = func(i int) bool { return i != noSeat && l.Left(i) }
 	}
+	audience := chatAudience(t.audiences().Chat, seat)
 	for i, other := range t.members {
-		if mayHear := left(i) || !left(seat); mayHear && !other.Bot && !other.vacated() {
+		addressed := other == s || audience.Has(i)
+		if mayHear := left(i) || !left(seat); addressed && mayHear && !other.Bot && !other.vacated() {
 			hearers = append(hearers, other.player)
 		}
 	}

@@ -58,6 +58,7 @@ type seat struct {
 
 	turn   turnPrompts
 	offers seatOffers
+	voice  voice
 	stay   *tablepb.Stay // the player's stay at an open table; nil at other tables. It is changed in place, so messages get a copy
 }
 

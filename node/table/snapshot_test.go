@@ -33,6 +33,7 @@ var notStored = map[string]string{
 	"Table.clock.Clock.Continues":      "of the step being applied",
 	"Table.round.seats[].mark":         "of the command being applied",
 	"Table.round.seats[].turn.payload": "the restored hand has it",
+	"Table.round.seats[].voice":        "a restored table assumes that every chat audience has just grown",
 	"Table.round.roster":               "only at an open table; TestOpenTableUnderChurn compares restored replicas",
 	"Table.round.seats[].stay":         "the same",
 

@@ -302,7 +302,10 @@ func (t *Table) apply(e Entry) Output {
 		}
 	})
 	if ok {
-		t.guard(t.nextHand)
+		t.guard(func() {
+			t.nextHand()
+			t.noteVoices()
+		})
 	} else if t.Quarantined() {
 		t.cmd.refuseQuarantined(e.Command)
 	} else if answers(e.Command) && !e.Unheard {

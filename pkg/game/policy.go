@@ -62,7 +62,14 @@ type Policy struct {
 
 	// Inventory, if not nil, gives each player an inventory. Such a game gets no table below cluster level 15.
 	Inventory *Inventory
+
+	// Audiences means that the rules say who gets a seat's signals or table chat; see Addresser. Such a game gets no table below
+	// cluster level 18.
+	Audiences bool
 }
+
+// HasAudiences reports whether Audiences is set. p may be nil.
+func (p *Policy) HasAudiences() bool { return p != nil && p.Audiences }
 
 // MostHands returns the maximum number of hands in a round at a table whose seats do not change.
 func (p *Policy) MostHands() int {

@@ -11,6 +11,8 @@ type MatchLine struct {
 	Match   game.TableID
 	Players []game.PlayerID // by seat; 0 = a bot
 	Hearers []game.PlayerID // the players that the rules allow to receive it; see Leaver
+	// NumberByTime numbers the message by its time, so that no gap between numbers reveals a message that a player has not received.
+	NumberByTime bool
 }
 
 // MatchExit is a player's departure from a correspondence match that continues.

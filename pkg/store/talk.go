@@ -28,6 +28,8 @@ type Line struct {
 	Emote  int32 // id of an emote that is sent instead of a text
 	At     time.Time
 	Key    uint64 // idempotency key; see Talks.Say
+
+	Unheard bool `json:",omitempty"` // in a match: the rules have let no other seat receive it
 }
 
 // Talk is a private conversation, as one of its two players sees it.

@@ -14,7 +14,7 @@ import re
 import sys
 import traceback
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field
 from functools import cached_property
@@ -368,6 +368,20 @@ class Game(ABC, Generic[S, M]):
         """
         raise NotImplementedError
 
+    def signal_to(self, state: S, seat: int) -> Collection[int]:
+        """List the seats that get this seat's signals, and PUBLIC for spectators.
+
+        Without this method, the game has no signals.
+        """
+        raise NotImplementedError
+
+    def chat_to(self, state: S, seat: int) -> Collection[int]:
+        """List the seats that get this seat's table chat during a hand. Default: everybody.
+
+        PUBLIC stands for the players of an open table who are not dealt in.
+        """
+        raise NotImplementedError
+
 
 def serve(game: Game[S, M], *, api: Literal[1, 2, 3] = 2) -> None:
     """Answer the node's requests until it closes the pipe.
@@ -416,9 +430,10 @@ def _own(game: Game[S, M]) -> set[str]:
 
 
 _PHASE = ("phase", "expire")  # they count only together
+_AUDIENCES = ("signal_to", "chat_to")
 _OPTIONAL = (
     *("moves", "bot", "timeout", "resign", "stage", "prompt", *_PHASE, "validate", "unrated"),
-    *("carry", "round_over", "finished", "after_hand"),
+    *("carry", "round_over", "finished", "after_hand", *_AUDIENCES),
 )
 # The types of settings whose names an author may take for a constant. The node checks the others.
 _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
@@ -511,9 +526,11 @@ def _description(game: Game[S, M], found: set[str]) -> str:
     if "after_hand" in found:
         of_round |= {"carries": True, "ends_round": True, "after_hand": True}
     inventory = game.inventory
+    audiences = {name: True for name in _AUDIENCES if name in found}
     return _dumps(
         {
-            "protocol": 3 if inventory else 1,
+            "protocol": 4 if audiences else 3 if inventory else 1,
+            **audiences,
             **({"inventory": _declaration(inventory)} if inventory else {}),
             "check": True,
             **_present(settings),
@@ -821,12 +838,30 @@ def _position(game: Game[S, M], found: set[str], seats: int, state: S) -> str:
     if "moves" in found:
         moves = [list(game.moves(current, s)) if s in active else None for s in range(seats)]
         reply += f',"moves":{_encode("moves", moves)}'
+    for name in _AUDIENCES:
+        if name in found:
+            lists = [_audience(name, getattr(game, name)(current, s), s, seats) for s in range(seats)]
+            reply += f',"{name}":{_dumps(lists)}'
     if "stage" in found:
         stage = game.stage(current)
         if not _is_whole(stage):
             raise TypeError(f"stage must return an int, not {stage!r}")
         reply += f',"stage":{int(stage)}'
     return reply
+
+
+def _audience(name: str, listed: object, sender: int, seats: int) -> list[int]:
+    """Check what signal_to or chat_to has returned for a sender."""
+
+    def is_seat(seat: Any) -> bool:
+        return seat is PUBLIC or (_is_whole(seat) and -1 <= seat < seats)
+
+    if not isinstance(listed, (list, tuple, set, frozenset, range)) or not all(map(is_seat, listed)):
+        raise TypeError(
+            f"{name} must return a list of seats from 0 to {seats - 1}, or PUBLIC,"
+            f" but for seat {sender} it returned {listed!r}"
+        )
+    return sorted(map(int, listed))
 
 
 def _terms(value: Prompt | Phase, kind: type) -> str:

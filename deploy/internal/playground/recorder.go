@@ -83,6 +83,9 @@ func (h *recorder) Finished(seat int) bool {
 	return is && f.Finished(seat)
 }
 
+// Audiences implements game.Addressed.
+func (h *recorder) Audiences(seats int) game.Audiences { return game.AudiencesOf(h.Hand, seats) }
+
 // Lists implements game.Lister.
 func (h *recorder) Lists(prompt, move []byte) bool {
 	l, is := h.Hand.(game.Lister)

@@ -7,6 +7,7 @@ export const PARAMETERS = {
   moves: ["state", "seat"], bot: ["view", "moves", "random"], timeout: ["table", "state", "seat"], resign: ["table", "state", "seat"], stage: ["state"],
   prompt: ["state", "seat"], phase: ["state"], expire: ["table", "state"], validate: ["table"], unrated: ["state"],
   carry: ["table", "state"], roundOver: ["table", "state"], finished: ["state", "seat"], afterHand: ["table", "state", "ending"],
+  signalTo: ["state", "seat"], chatTo: ["state", "seat"],
 };
 type Name = keyof typeof PARAMETERS;
 type Members = Partial<Record<Name | "inventory", unknown>>;

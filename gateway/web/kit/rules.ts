@@ -6,7 +6,7 @@ import { findFunctions, isRecord, PARAMETERS, type Functions } from "./functions
 import { checkReturned, misspelt, refuse, unknownKeys } from "./mistakes";
 import { publicView } from "./publicview";
 
-/** The seat of spectators in Game.view. */
+/** The seat of spectators in Game.view, and in the lists of Game.signalTo and Game.chatTo. */
 export const PUBLIC = -1;
 
 /** Throw this in Game.move, Game.validate or Inventory.change to refuse a move, a setup or a request. The changes are discarded and the player is shown the message. */
@@ -269,6 +269,10 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   roundOver?(table: Table<O, I>, state: S): Awaitable<boolean>;
   /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
   finished?(state: S, seat: number): Awaitable<boolean>;
+  /** Lists the seats that get this seat's signals, and PUBLIC for spectators. Without it, the game has no signals. */
+  signalTo?(state: S, seat: number): Awaitable<readonly number[]>;
+  /** Lists the seats that get this seat's table chat during a hand, and PUBLIC for the players of an open table who are not dealt in. Default: everybody. */
+  chatTo?(state: S, seat: number): Awaitable<readonly number[]>;
 
   /** @internal For adapters: messages to the author, which the node reports at startup. Those added later go with the next move. */
   warnings?: string[];
@@ -351,8 +355,11 @@ export function description<S extends object, M, V extends object, O extends Opt
     ...Object.entries(game.options ?? {}).flatMap(([key, option]) => (isRecord(option) ? unknownKeys(`option "${key}"`, option, OPTION_KEYS) : [])),
     ...inventoryMistakes(game.inventory, found),
   ]);
+  const { signalTo, chatTo } = found.has;
+  let protocol = found.inventory ? 3 : 1;
+  if (signalTo || chatTo) protocol = 4;
   return JSON.stringify({
-    protocol: found.inventory ? 3 : 1, check: true, ...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
+    protocol, signal_to: signalTo, chat_to: chatTo, check: true, ...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
     options: Object.entries(game.options ?? {}).map(([key, option]) => ({ key, ...option })),
     moves: !!game.moves, partial_moves: !!game.partialMoves, bot: !!game.bot, timeout: !!game.timeout, resign: !!game.resign,
     bot_timeout: (typeof game.timeout === "function" && "playsAsBot" in game.timeout) || undefined,
@@ -529,12 +536,29 @@ async function position<S extends object, M, V extends object, O extends Options
   if (phase) reply += `,"phase":${terms("phase", phase, ["key", "limitMs", "keepPrompts"])}`;
   if (prompts.some((prompt) => prompt !== "null")) reply += `,"prompts":[${prompts.join()}]`;
   if (game.moves) reply += `,"moves":[${moves.join()}]`;
+  for (const name of ["signalTo", "chatTo"] as const) {
+    if (found.has[name]) reply += `,"${snakeCase(name)}":${await audiences(name, seats, (seat) => game[name]!(state, seat))}`;
+  }
   if (game.stage) {
     const stage = await game.stage(state);
     if (!Number.isSafeInteger(stage)) throw new TypeError(`stage must return a whole number, not ${inspect(stage)}`);
     reply += `,"stage":${stage}`;
   }
   return reply;
+}
+
+/** Checks and encodes what signalTo or chatTo returns for each seat. */
+async function audiences(name: string, seats: number, listOf: (seat: number) => unknown): Promise<string> {
+  const isSeat = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= PUBLIC && Number(value) < seats;
+  const lists: string[] = [];
+  for (let seat = 0; seat < seats; seat++) {
+    const list: unknown = await listOf(seat);
+    if (!Array.isArray(list) || !Array.from(list).every(isSeat)) {
+      throw new TypeError(`${name} must return an array of seats from 0 to ${seats - 1}, or PUBLIC, but for seat ${seat} it returned ${inspect(list)}`);
+    }
+    lists.push(`[${list.join()}]`);
+  }
+  return `[${lists.join()}]`;
 }
 
 /** Checks and encodes a prompt or a phase. A misspelt key is an error, because it could make a secret prompt public. */

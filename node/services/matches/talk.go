@@ -34,6 +34,8 @@ type Chat struct {
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
 	// Report answers a player's request to report one of lines to the moderators.
 	Report func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
+	// Governed reports whether a game declares audiences (game.Policy.Audiences), or may, because the node lacks it.
+	Governed func(game string) bool
 	// Push sends to a session on a gateway.
 	Push func(gateway string, p *linkpb.Push)
 }
@@ -107,7 +109,21 @@ func (s *Service) audience(ctx context.Context, by speaker, sending bool) (*link
 	if err == nil && seatOf(a, by.player) == nil {
 		err = game.Errorf(wirepb.Code_NOT_FOUND, "you have no seat in match %d", uint64(by.match))
 	}
+	if finished := a.GetTable() == 0; err == nil && finished && sending {
+		a.Governed, err = s.governed(ctx, by)
+	}
 	return a, err
+}
+
+// governed reports whether the game of a finished match declares audiences.
+func (s *Service) governed(ctx context.Context, by speaker) (bool, error) {
+	result, err := s.cfg.Store.PastMatch(ctx, by.player, by.match)
+	if err != nil {
+		return false, err
+	}
+	var summary wirepb.Match
+	err = proto.Unmarshal(result.Summary, &summary)
+	return s.cfg.Chat.Governed(summary.GetGame()), err
 }
 
 func seatOf(a *linkpb.Audience, player game.PlayerID) *linkpb.Audience_Listener {
@@ -177,9 +193,9 @@ func (s *Service) say(ctx context.Context, by speaker, want *wirepb.TalkRequest,
 	if !s.speakers.GetOrCreate(by, func() *rate.Limiter { return rate.NewLimiter(rate.Every(talkEvery), talkBurst) }).Allow() {
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit: a burst of %d messages, then one every %v", talkBurst, talkEvery)
 	}
-	l := store.MatchLine{Match: by.match, Line: store.Line{
+	l := store.MatchLine{Match: by.match, NumberByTime: a.GetGoverned(), Line: store.Line{
 		Player: by.player, Name: seatOf(a, by.player).GetName(), Text: clean.GetText(), Emote: int32(clean.GetEmote()), Key: want.GetKey(),
-		At: time.Now().Truncate(time.Millisecond),
+		At: time.Now().Truncate(time.Millisecond), Unheard: a.GetUnheard(),
 	}}
 	if l.Key == 0 { // otherwise the store would treat all messages without an idempotency key as duplicates
 		l.Key = rand.Uint64()
@@ -237,6 +253,7 @@ func (s *Service) fetch(ctx context.Context, by speaker, after uint64) (lines []
 func shown(l store.Line) *wirepb.ChatLine {
 	return &wirepb.ChatLine{
 		Number: l.Number, Player: uint64(l.Player), Name: l.Name, Text: l.Text, Emote: wirepb.ChatLine_Emote(l.Emote), TimeMs: l.At.UnixMilli(), Key: l.Key,
+		Unheard: l.Unheard,
 	}
 }
 

@@ -34,6 +34,7 @@ type chatRoom struct {
 	noTable, noAudience bool
 	down                game.GroupID // the unreachable group; 0 = none, 9 = the coordinator
 	muted               bool
+	game                string // of the finished match
 
 	lines []store.MatchLine
 	sent  chan string
@@ -53,6 +54,7 @@ func inChatRoom(t *testing.T, r *chatRoom, test func()) {
 				return players
 			},
 			Chat: Chat{
+				Governed: func(name string) bool { return name == "werewolf" },
 				Line: func(_ game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 					return &wirepb.ChatLine{Text: text, Emote: emote}, nil
 				},
@@ -109,6 +111,11 @@ func (r *chatRoom) MatchPlayers(context.Context, game.TableID) ([]*wirepb.Person
 		return nil, nil
 	}
 	return []*wirepb.Person{{Player: 1}, {Player: 4}}, nil
+}
+
+func (r *chatRoom) PastMatch(context.Context, game.PlayerID, game.TableID) (store.MatchResult, error) {
+	summary, err := proto.Marshal(&wirepb.Match{Game: r.game})
+	return store.MatchResult{Summary: summary}, err
 }
 
 func (r *chatRoom) SayInMatch(_ context.Context, l store.MatchLine) (store.Line, []game.PlayerID, error) {
@@ -210,4 +217,16 @@ func TestChatOfAMatchHasLimits(t *testing.T) {
 			}
 		}
 	})
+}
+
+// Consecutive numbers after the end would continue from a message that was withheld.
+func TestFinishedMatchWithAudiencesNumbersByTime(t *testing.T) {
+	for name, want := range map[string]bool{"werewolf": true, "chess": false} {
+		r := &chatRoom{finished: true, game: name}
+		inChatRoom(t, r, func() {
+			if code, _ := r.talk(1, &wirepb.TalkRequest{Text: "good game"}); code != wirepb.Code_OK || r.lines[0].NumberByTime != want {
+				t.Errorf("%s: %v, %+v", name, code, r.lines)
+			}
+		})
+	}
 }

@@ -125,6 +125,14 @@ func (h *hand) Finished(seat int) bool {
 	return is && ask(h, "Finished", func() bool { return f.Finished(seat) })
 }
 
+// Audiences implements game.Addressed.
+func (h *hand) Audiences(seats int) game.Audiences {
+	if _, raw := h.inner.(game.Addresser); !raw && h.hung == nil { // needs no time limit: it runs none of the game's rules
+		return game.AudiencesOf(h.inner, seats)
+	}
+	return ask(h, "SignalTo or ChatTo", func() game.Audiences { return game.AudiencesOf(h.inner, seats) })
+}
+
 // Lists implements game.Lister. A hand without that interface accepts no move for an earlier prompt.
 func (h *hand) Lists(prompt, move []byte) bool {
 	l, is := h.inner.(game.Lister)

@@ -331,7 +331,7 @@ func TestStartErrors(t *testing.T) {
 		"SyntaxError: \x1b[2J": "exit status 3)\n    SyntaxError: \ufffd[2J",
 		"":                     "does the script call serve?",
 		"{":                    "not a description",
-		`{"protocol":4}`:       "protocol 4",
+		`{"protocol":5}`:       "protocol 5",
 		`{"protocol":1,"name":"a b","min_seats":1}`: "1 to 32 letters",
 	} {
 		if _, err := start(t, text, nil); err == nil || !strings.Contains(err.Error(), want) {

@@ -148,6 +148,8 @@ type Behaviour struct {
 	// Shares means that a player's JSON move is checked and recorded in its compact form, and that each seat has a share of the hand's
 	// record and events.
 	Shares bool
+	// Audiences means that the game declares game.Policy.Audiences.
+	Audiences bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -157,6 +159,7 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		Turn: c.GetTurnMs(), BankOnly: c.GetNoTurnLimit(), Reserve: c.GetReserveMs(), Late: c.GetLate(),
 		AutoDelay: t.GetAutoMs(), AutoAfter: cmp.Or(c.GetAutoAfter(), defaultAutoAfter), DesertAfter: t.GetDesertedMs(),
 		Untimed: c.GetUntimed(), Unrated: c.GetUntimed() || c.GetUnrated(), BarsLeavers: !c.GetUntimed(),
+		Audiences: traits.Policy.HasAudiences(),
 	}
 	if c == nil {
 		return b

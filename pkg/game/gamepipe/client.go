@@ -157,13 +157,14 @@ func (h *hand) Timeout(seat int) (game.Step, error)           { return h.step("T
 func (h *hand) Auto(seat int) (game.Step, error)              { return h.step("Auto", seat, nil) }
 func (h *hand) Release() (game.Step, error)                   { return h.step("Release", 0, nil) }
 
-func (h *hand) Prompt(seat int) game.Prompt { return h.now.Prompts[seat] }
-func (h *hand) View(seat int) []byte        { return h.now.Views[seat-game.Public] }
-func (h *hand) Hold() time.Duration         { return h.now.Hold }
-func (h *hand) Opening() []game.Event       { return h.opening }
-func (h *hand) Result() (game.Result, bool) { return h.now.Result, h.now.Over }
-func (h *hand) Snapshot() []byte            { return h.now.Snapshot }
-func (h *hand) Finished(seat int) bool      { return slices.Contains(h.now.Finished, seat) }
+func (h *hand) Prompt(seat int) game.Prompt  { return h.now.Prompts[seat] }
+func (h *hand) View(seat int) []byte         { return h.now.Views[seat-game.Public] }
+func (h *hand) Hold() time.Duration          { return h.now.Hold }
+func (h *hand) Opening() []game.Event        { return h.opening }
+func (h *hand) Result() (game.Result, bool)  { return h.now.Result, h.now.Over }
+func (h *hand) Snapshot() []byte             { return h.now.Snapshot }
+func (h *hand) Audiences(int) game.Audiences { return h.now.Audiences }
+func (h *hand) Finished(seat int) bool       { return slices.Contains(h.now.Finished, seat) }
 
 // Lists implements game.Lister. It is false if the call fails.
 func (h *hand) Lists(prompt, move []byte) bool {

@@ -61,15 +61,16 @@ type description struct {
 
 // observation is all that can be asked of a hand until its next step.
 type observation struct {
-	Snapshot []byte
-	Prompts  []game.Prompt // by seat
-	Views    [][]byte      // the game.Public view first, then one for each seat
-	Conceals []uint32      // by seat; nil = the hand is not a game.Concealer
-	Finished []int         `json:",omitempty"` // the seats that have finished
-	Hold     time.Duration
-	Result   game.Result
-	Over     bool
-	Phase    *game.Phase `json:",omitempty"` // nil = the hand is not a typedHand
+	Snapshot  []byte
+	Prompts   []game.Prompt  // by seat
+	Views     [][]byte       // the game.Public view first, then one for each seat
+	Conceals  []uint32       // by seat; nil = the hand is not a game.Concealer
+	Finished  []int          `json:",omitempty"` // the seats that have finished
+	Audiences game.Audiences `json:",omitzero"`
+	Hold      time.Duration
+	Result    game.Result
+	Over      bool
+	Phase     *game.Phase `json:",omitempty"` // nil = the hand is not a typedHand
 }
 
 // typedHand has the optional methods of a typed game's hand.
@@ -234,6 +235,9 @@ func seatsOf(h game.Hand, most int) int {
 func observe(h game.Hand, seats int) *observation {
 	o := &observation{Snapshot: h.Snapshot(), Views: [][]byte{h.View(game.Public)}, Hold: h.Hold()}
 	o.Result, o.Over = h.Result()
+	if !o.Over {
+		o.Audiences = game.AudiencesOf(h, seats)
+	}
 	if typed, is := h.(typedHand); is {
 		o.Phase = new(typed.Phase())
 	}

@@ -31,7 +31,7 @@ func (d *Description) Check(r *Request, reply *Reply) error {
 	case r.Op == Setup && reply.Result != nil && !r.endings:
 		return errors.New("the hand is over before its first move")
 	}
-	return reply.check(r.Seats, d.scoring())
+	return cmp.Or(reply.check(r.Seats, d.scoring()), d.checkAudiences(&reply.Position, r.Seats))
 }
 
 func (d *Description) scoring() game.Scoring {

@@ -21,6 +21,7 @@ func (p *Position) frame(seats int) turns.Frame {
 	f := turns.Frame{Public: p.Public, Seats: make([]turns.Seat, seats), Stage: p.Stage, Scores: p.Result, Unrated: p.Unrated && p.Result != nil}
 	f.Finished, f.NoIncrement = turns.SeatsOf(p.Finished...), p.NoIncrement
 	f.Release = p.Release
+	f.Audiences, _ = p.audiences(seats) // Description.Check reports the error
 	active := turns.SeatsOf(p.Active...)
 	if p.Result != nil {
 		active = 0
@@ -56,8 +57,8 @@ func duration(ms int64) time.Duration {
 }
 
 // encodeFrame encodes a frame so that replicas parse no JSON. The fields that were added after each of the releases 0.3.0 to 0.7.0
-// form one extension per release. An extension is present only if needed, and is flagged by a bit above those of the active
-// seats. The carried value is not encoded.
+// form one extension per release, as does each kind of audience. An extension is present only if needed, and is flagged by a bit above
+// those of the active seats. The carried value is not encoded.
 func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	var active turns.Seats
 	extended := f.Phase != turns.Phase{} || f.Unrated || f.Forfeits != turns.Forfeits{}
@@ -70,6 +71,7 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	ofRound := f.Finished != 0 || f.NoIncrement || f.EndsRound
 	b := binary.AppendVarint(make([]byte, 0, sizeHint+64), f.Stage)
 	extensions := bit(extended) | bit(ofRound)<<1 | bit(f.Exempt != 0)<<2 | bit(f.Release != 0)<<3 | bit(f.CutShort)<<4
+	extensions |= bit(f.Audiences.Signals != nil)<<5 | bit(f.Audiences.Chat != nil)<<6
 	b = binary.AppendUvarint(b, uint64(active)|extensions<<len(f.Seats))
 	if ofRound {
 		b = appendUints(b, uint64(f.Finished), bit(f.NoIncrement), bit(f.EndsRound))
@@ -87,6 +89,7 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	if f.Release != 0 {
 		b = appendUints(b, f.Release)
 	}
+	b = appendAudiences(appendAudiences(b, f.Audiences.Signals), f.Audiences.Chat)
 	for _, score := range f.Scores { // present if there is neither an active seat nor a phase
 		b = binary.AppendVarint(b, score)
 	}
@@ -104,7 +107,7 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 	r := reader{rest: raw}
 	f := turns.Frame{Seats: make([]turns.Seat, seats), Stage: r.int()}
-	active := r.seats(seats + 5)
+	active := r.seats(seats + 7)
 	f.CutShort = active.Has(seats + 4)
 	active &^= turns.SeatsOf(seats + 4)
 	if active.Has(seats + 1) {
@@ -127,6 +130,13 @@ func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 		active &^= turns.SeatsOf(seats + 3)
 		f.Release = r.uint(math.MaxUint64)
 	}
+	if active.Has(seats + 5) {
+		f.Audiences.Signals = r.audiences(seats)
+	}
+	if active.Has(seats + 6) {
+		f.Audiences.Chat = r.audiences(seats)
+	}
+	active &^= turns.SeatsOf(seats+5, seats+6)
 	if active == 0 && f.Phase.Limit == 0 {
 		for range seats {
 			f.Scores = append(f.Scores, r.int())

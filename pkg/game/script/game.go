@@ -60,10 +60,12 @@ func Decode(encoded []byte) (*Game, error) {
 func build(d Description) (g *Game, err error) {
 	const day = 24 * 60 * 60 * 1000
 	switch {
-	case d.Protocol < 1 || d.Protocol > fillProtocol:
-		return nil, fmt.Errorf("script: the worker speaks protocol %d, and this node speaks 1 to %d", d.Protocol, fillProtocol)
+	case d.Protocol < 1 || d.Protocol > audienceProtocol:
+		return nil, fmt.Errorf("script: the worker speaks protocol %d, and this node speaks 1 to %d", d.Protocol, audienceProtocol)
 	case d.Inventory != nil && d.Protocol < inventoryProtocol:
 		return nil, fmt.Errorf("script: a worker with an inventory must declare protocol %d", inventoryProtocol)
+	case d.hasAudiences() && d.Protocol < audienceProtocol:
+		return nil, fmt.Errorf("script: a worker with signal_to or chat_to must declare protocol %d", audienceProtocol)
 	case d.LimitMS < 0 || d.LimitMS > day || d.ReserveMS < 0 || d.ReserveMS > day:
 		return nil, fmt.Errorf("script: limit_ms is %d and reserve_ms is %d, want at most %d each", d.LimitMS, d.ReserveMS, day)
 	case d.IncrementMS < 0 || d.IncrementMS > day:
@@ -73,7 +75,9 @@ func build(d Description) (g *Game, err error) {
 		return nil, fmt.Errorf("script: move_shape: %w", err)
 	}
 	d.Warnings, d.Checks, d.MoveShape = nil, false, nil
-	d.Protocol = min(d.Protocol, inventoryProtocol) // a replica of release 0.8.0 must be able to decode the description
+	if !d.hasAudiences() {
+		d.Protocol = min(d.Protocol, inventoryProtocol) // a replica of release 0.8.0 must be able to decode the description
+	}
 	type none = struct{}
 	def := typed.Game[none, none, none]{
 		Name: d.Name, Version: d.Version, MinSeats: d.MinSeats, MaxSeats: d.MaxSeats, Scoring: d.scoring(),
@@ -106,6 +110,9 @@ func build(d Description) (g *Game, err error) {
 	}
 	if d.Timeout {
 		def.Timeout = func(typed.Table, *none, int) {}
+	}
+	if d.hasAudiences() {
+		def.ChatTo = func(*none, int) []int { return nil }
 	}
 	if d.Validates {
 		def.Validate = func(typed.Table) error { return nil }

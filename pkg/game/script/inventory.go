@@ -16,9 +16,6 @@ import (
 // worker, instead of dealing without its inventories.
 const inventoryProtocol = 2
 
-// fillProtocol does the same for nodes up to release 0.8.0, which fill no inventory.
-const fillProtocol = 3
-
 // Inventory declares a game's inventories; see typed.Inventory.
 type Inventory struct {
 	Initial       json.RawMessage `json:"initial"`

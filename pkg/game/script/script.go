@@ -116,6 +116,10 @@ type Declaration struct {
 
 	// Inventory needs cluster level 15, and protocol 2.
 	Inventory *Inventory `json:"inventory,omitempty"`
+
+	// SignalTo and ChatTo say that positions have those lists. They need cluster level 18, and protocol 4.
+	SignalTo bool `json:"signal_to,omitempty"`
+	ChatTo   bool `json:"chat_to,omitempty"`
 }
 
 // Option is a rule that queues and rooms can set. The type of Default decides its kind.
@@ -220,6 +224,10 @@ type Position struct {
 
 	Finished    []int `json:"finished_seats"`
 	NoIncrement bool  `json:"no_increment"` // in the reply to Move: the move adds no time to the seat's clock
+
+	// By seat, who gets its signals and its table chat. They are nil if the script lacks the function, or the hand is over.
+	SignalTo [][]int `json:"signal_to"`
+	ChatTo   [][]int `json:"chat_to"`
 
 	// Release is a checksum of the files of the script, which the Worker sets; 0 = unknown.
 	Release uint64 `json:"-"`

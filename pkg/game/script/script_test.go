@@ -64,7 +64,7 @@ func dealt(t testing.TB, setup string) (*canned, *Hand) {
 func TestDescription(t *testing.T) {
 	for fields, want := range map[string]string{
 		`"options":[{"key":"n","default":3,"min":0,"max":5},{"key":"b","default":true},{"key":"c","default":"y","choices":["x","y"]}]`: "",
-		`"protocol":4`: "protocol 4", `"inventory":{"initial":{}}`: "protocol 2", `"name":"a b"`: "Name", `"max_seats":17`: "17 seats", `"scoring":"x"`: "scoring", `"limit_ms":-1`: "limit_ms",
+		`"protocol":5`: "protocol 5", `"inventory":{"initial":{}}`: "protocol 2", `"name":"a b"`: "Name", `"max_seats":17`: "17 seats", `"scoring":"x"`: "scoring", `"limit_ms":-1`: "limit_ms",
 		`"options":[{"key":"n","default":9,"min":0,"max":5}]`: `"n"`, `"options":[{"key":"n","default":1.5,"min":0,"max":5}]`: "whole number",
 		`"options":[{"key":"c","default":"z","choices":["x"]}]`: "choices", `"options":[{"key":"c"}]`: "required",
 	} {

@@ -35,6 +35,8 @@ type Task struct {
 	KeepRelease bool
 	// KeepCutShort stores whether forfeits have ended the hand, for game.Result.Unscored. It needs cluster level 15.
 	KeepCutShort bool
+	// DropAudiences must be set below cluster level 18. Only a table that began before its script had audiences can run there.
+	DropAudiences bool
 	// Forgiving is set by a table, and not by the tools that are to find a script's bugs. See forgive.go.
 	Forgiving bool
 	// MayForfeit means that a seat is to blame if the script fails. It needs Forgiving.
@@ -129,6 +131,9 @@ func (r *run) compute() (Result, error) {
 	f.NoIncrement = f.NoIncrement && move != nil
 	if !r.KeepRelease {
 		f.Release = 0
+	}
+	if r.DropAudiences {
+		f.Audiences = game.Audiences{}
 	}
 	if err := r.conclude(&f); err != nil {
 		return Result{}, err
@@ -279,7 +284,11 @@ func (r *run) call(request Request) (*Reply, error) {
 		ctx, cancel = context.WithTimeout(ctx, trialWait)
 		defer cancel()
 	}
-	return r.w.Call(ctx, r.seeded(request))
+	reply, err := r.w.Call(ctx, r.seeded(request))
+	if err == nil && r.opensChat(reply) {
+		return nil, errChatOpened
+	}
+	return reply, err
 }
 
 // seeded returns a request with a new seed.

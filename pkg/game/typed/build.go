@@ -35,6 +35,7 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 			UntimedRooms: def.UntimedRooms, HiddenClocks: def.HiddenClocks, NoSpectators: def.NoSpectators, TakesData: def.Validate != nil,
 			Carries: def.Carry != nil || concludes, EndsRound: def.RoundOver != nil || concludes, Concludes: concludes,
 			OpenSeats: def.OpenSeats, DrawOffers: def.DrawOffers, PerfectInformation: def.PerfectInformation, OpenReplays: def.OpenReplays,
+			Audiences: def.SignalTo != nil || def.ChatTo != nil,
 		},
 	}
 	if def.BotStrength != 0 {

@@ -185,8 +185,30 @@ func (f functions[S, M, V]) show(seats int, state json.RawMessage) (turns.Frame,
 			}
 		}
 	}
-	out.Public, err = f.view(state, game.Public)
+	if out.Public, err = f.view(state, game.Public); err != nil || over {
+		return out, err
+	}
+	if out.Audiences.Signals, err = audiences("SignalTo", f.def.SignalTo, s, seats); err != nil {
+		return out, err
+	}
+	out.Audiences.Chat, err = audiences("ChatTo", f.def.ChatTo, s, seats)
 	return out, err
+}
+
+// audiences calls the named function, which may be nil, for each seat.
+func audiences[S any](name string, list func(*S, int) []int, s *S, seats int) ([]game.Audience, error) {
+	if list == nil {
+		return nil, nil
+	}
+	lists := make([][]int, seats)
+	for seat := range lists {
+		lists[seat] = list(s, seat)
+	}
+	bySeat, err := turns.ReadAudiences(name, lists, seats)
+	if err != nil {
+		return nil, fmt.Errorf("typed: %w", err)
+	}
+	return bySeat, nil
 }
 
 // encodeMoves returns a JSON array, which may be empty. It encodes pointers, so that a []byte does not become a base64 string.

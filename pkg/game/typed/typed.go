@@ -110,6 +110,11 @@ type Game[S, M, V any] struct {
 	// Finished reports whether a seat has no part in the rest of the round, so that its player may leave. All seats learn it, and it
 	// must stay true in later hands. At an open table the player loses the chair instead.
 	Finished func(s *S, seat int) bool
+	// SignalTo lists the seats that get a seat's signals, and game.Public for spectators. Without it, the game has no signals.
+	SignalTo func(s *S, seat int) []int
+	// ChatTo lists the seats that get a seat's table chat during a hand, and game.Public for the players of an open table who are not
+	// dealt in. Default: everybody.
+	ChatTo func(s *S, seat int) []int
 }
 
 // Outcome is what the end of a hand means for its round.

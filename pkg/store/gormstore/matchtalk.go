@@ -62,7 +62,10 @@ func (s *MatchStore) sayInMatch(tx *gorm.DB, l store.MatchLine) (said store.Line
 	if err != nil {
 		return said, nil, err
 	}
-	place := chatLine{Low: int64(l.Match), High: inMatch}
+	place := chatLine{Low: int64(l.Match), High: inMatch, Hidden: l.Unheard}
+	if l.NumberByTime {
+		place.Number = numberFloor(uint64(l.At.UnixMilli()))
+	}
 	for _, m := range members {
 		switch player := game.PlayerID(m.Player); {
 		case player == l.Player:

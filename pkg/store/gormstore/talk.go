@@ -34,7 +34,7 @@ type chatLine struct {
 	Emote  int32
 	AtMs   int64
 	SayKey int64
-	Hidden bool // hidden from the recipient, who has blocked the sender
+	Hidden bool // hidden from the recipient, who has blocked the sender; in a match, store.Line.Unheard
 
 	Withheld uint32 // in a match: bit set of the seats that do not receive it
 }
@@ -136,7 +136,7 @@ func (s *ChatStore) Whisper(ctx context.Context, l store.Line) (said store.Line,
 
 // keep numbers and stores the messages of one conversation, except those of muted and banned players. It locks the conversation's
 // row, so that numbers become visible in order. fresh reports whether any message is new. place has the conversation's key, and
-// says who receives the messages.
+// says who receives the messages. Their numbers are above place.Number.
 func (s *ChatStore) keep(tx *gorm.DB, place chatLine, lines []store.Line) (fresh bool, err error) {
 	low, high := place.Low, place.High
 	row := chatTalk{Player: low, Other: high, AtMs: lines[0].At.UnixMilli()}
@@ -154,7 +154,7 @@ func (s *ChatStore) keep(tx *gorm.DB, place chatLine, lines []store.Line) (fresh
 	if err != nil {
 		return false, err
 	}
-	row.Given = max(row.Given, floor)
+	row.Given = max(row.Given, floor, place.Number)
 	speakers, keys := make([]game.PlayerID, len(lines)), make([]int64, len(lines))
 	for i, l := range lines {
 		speakers[i], keys[i] = l.Player, int64(l.Key)
@@ -209,14 +209,14 @@ func (s *ChatStore) keep(tx *gorm.DB, place chatLine, lines []store.Line) (fresh
 
 // shownLines selects the columns that value uses, with the name as players see it.
 func shownLines(db *gorm.DB) *gorm.DB {
-	return db.Select("low, high, number, player, text, emote, at_ms, say_key, COALESCE(" + pendingName(renameInMessages, "chat_lines") + ", name) AS name")
+	return db.Select("low, high, number, player, text, emote, at_ms, say_key, hidden, COALESCE(" + pendingName(renameInMessages, "chat_lines") + ", name) AS name")
 }
 
 // value converts the row to a store.Line.
 func (r chatLine) value(player game.PlayerID) store.Line {
 	l := store.Line{
 		Number: uint64(r.Number), Player: game.PlayerID(r.Player), Name: r.Name, Text: r.Text, Emote: r.Emote,
-		At: time.UnixMilli(r.AtMs).UTC(), Key: uint64(r.SayKey),
+		At: time.UnixMilli(r.AtMs).UTC(), Key: uint64(r.SayKey), Unheard: r.High == inMatch && r.Hidden,
 	}
 	if r.High > 0 {
 		l.To = game.PlayerID(r.Low + r.High - r.Player)

@@ -38,19 +38,10 @@ type heard struct {
 // higher, so a rising least keeps the numbers rising when another node takes over the chat. For a client's retry, Say returns the
 // original message and fresh is false. It returns TOO_OFTEN if the sender exceeds the rate limit.
 func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, least uint64, now time.Time) (_ *wirepb.ChatLine, fresh bool, err error) {
-	at := c.all[in]
-	if at == nil {
-		if c.all == nil {
-			c.all = make(map[K]*circle)
-		}
-		at = &circle{often: make(map[game.PlayerID]*rate.Limiter)}
-		c.all[in] = at
+	if before := c.Find(in, line); before != nil {
+		return before, false, nil
 	}
-	for _, before := range at.lines {
-		if line.Key != 0 && before.line.Key == line.Key && before.line.Player == line.Player {
-			return before.line, false, nil
-		}
-	}
+	at := c.open(in)
 	player := game.PlayerID(line.Player)
 	if at.often[player] == nil {
 		if len(at.often) >= circleMany {
@@ -61,6 +52,36 @@ func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, l
 	if !at.often[player].AllowN(now, 1) {
 		return nil, false, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit: a burst of %d messages, then one every %v", circleBurst, circleEvery)
 	}
+	c.Add(in, line, hearers, least)
+	return line, true, nil
+}
+
+// open returns a circle, which it makes if necessary.
+func (c *Circles[K]) open(in K) *circle {
+	if c.all == nil {
+		c.all = make(map[K]*circle)
+	}
+	if c.all[in] == nil {
+		c.all[in] = &circle{often: make(map[game.PlayerID]*rate.Limiter)}
+	}
+	return c.all[in]
+}
+
+// Find returns the retained message that line repeats, or nil.
+func (c *Circles[K]) Find(in K, line *wirepb.ChatLine) *wirepb.ChatLine {
+	if at := c.all[in]; at != nil && line.Key != 0 {
+		for _, before := range at.lines {
+			if before.line.Key == line.Key && before.line.Player == line.Player {
+				return before.line
+			}
+		}
+	}
+	return nil
+}
+
+// Add numbers and records a message like Say, but checks neither for a retry nor the rate.
+func (c *Circles[K]) Add(in K, line *wirepb.ChatLine, hearers []game.PlayerID, least uint64) {
+	at := c.open(in)
 	line.Number = max(1, least)
 	if n := len(at.lines); n > 0 {
 		line.Number = max(line.Number, at.lines[n-1].line.Number+1)
@@ -69,7 +90,6 @@ func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, l
 	if len(at.lines) > CircleLines {
 		at.lines = slices.Delete(at.lines, 0, 1)
 	}
-	return line, true, nil
 }
 
 // After returns the messages above number that player is a recipient of.

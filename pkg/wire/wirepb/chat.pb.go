@@ -87,14 +87,17 @@ func (ChatLine_Emote) EnumDescriptor() ([]byte, []int) {
 
 // ChatLine is one chat message. Its text is plain, and clients must not interpret it as markup.
 type ChatLine struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // consecutive within its conversation, except for a jump after a restore; 0 = not stored, so it cannot be fetched
-	Player        uint64                 `protobuf:"varint,2,opt,name=player,proto3" json:"player,omitempty"`
-	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
-	Text          string                 `protobuf:"bytes,4,opt,name=text,proto3" json:"text,omitempty"` // empty for an emote
-	Emote         ChatLine_Emote         `protobuf:"varint,5,opt,name=emote,proto3,enum=teahouse.v1.ChatLine_Emote" json:"emote,omitempty"`
-	TimeMs        int64                  `protobuf:"varint,6,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"` // Unix time in milliseconds
-	Key           uint64                 `protobuf:"fixed64,7,opt,name=key,proto3" json:"key,omitempty"`                    // chosen by the sender's client; with player, it identifies an unnumbered message
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Rises within its conversation; 0 = not stored, so it cannot be fetched. It is consecutive, except at live tables, in the
+	// matches of a game with chatTo or signalTo, and after a restore. At a live table, two players may know one message by different numbers.
+	Number        uint64         `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Player        uint64         `protobuf:"varint,2,opt,name=player,proto3" json:"player,omitempty"`
+	Name          string         `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	Text          string         `protobuf:"bytes,4,opt,name=text,proto3" json:"text,omitempty"` // empty for an emote
+	Emote         ChatLine_Emote `protobuf:"varint,5,opt,name=emote,proto3,enum=teahouse.v1.ChatLine_Emote" json:"emote,omitempty"`
+	TimeMs        int64          `protobuf:"varint,6,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"` // Unix time in milliseconds
+	Key           uint64         `protobuf:"fixed64,7,opt,name=key,proto3" json:"key,omitempty"`                    // chosen by the sender's client; with player, it identifies an unnumbered message
+	Unheard       bool           `protobuf:"varint,8,opt,name=unheard,proto3" json:"unheard,omitempty"`             // the game's rules have let nobody but the sender receive it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -176,6 +179,13 @@ func (x *ChatLine) GetKey() uint64 {
 		return x.Key
 	}
 	return 0
+}
+
+func (x *ChatLine) GetUnheard() bool {
+	if x != nil {
+		return x.Unheard
+	}
+	return false
 }
 
 // Said delivers a chat message, and may be lost. Stored messages are numbered: after a gap, fetch those that
@@ -304,13 +314,16 @@ func (*Said_Room) isSaid_Place() {}
 
 // TalkRequest sends a message to a table or room, fetches its recent messages, or reports one.
 type TalkRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"` // set either text or emote
-	Emote         ChatLine_Emote         `protobuf:"varint,2,opt,name=emote,proto3,enum=teahouse.v1.ChatLine_Emote" json:"emote,omitempty"`
-	Key           uint64                 `protobuf:"fixed64,3,opt,name=key,proto3" json:"key,omitempty"`      // random idempotency key: a retry is posted only once
-	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`   // when fetching: number of the last message that the client has
-	Report        uint64                 `protobuf:"varint,5,opt,name=report,proto3" json:"report,omitempty"` // number of another player's recent message to report to the moderators; NOT_FOUND if there is none
-	Reason        string                 `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`  // for the report, at most 500 characters; may be empty
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Text   string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"` // set either text or emote
+	Emote  ChatLine_Emote         `protobuf:"varint,2,opt,name=emote,proto3,enum=teahouse.v1.ChatLine_Emote" json:"emote,omitempty"`
+	Key    uint64                 `protobuf:"fixed64,3,opt,name=key,proto3" json:"key,omitempty"`      // random idempotency key: a retry is posted only once
+	After  uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`   // when fetching: number of the last message that the client has
+	Report uint64                 `protobuf:"varint,5,opt,name=report,proto3" json:"report,omitempty"` // number of another player's recent message to report to the moderators; NOT_FOUND if there is none
+	Reason string                 `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`  // for the report, at most 500 characters; may be empty
+	// For a message to a table: the number of the last event that the sender has, or 0. If the rules have let others hear the sender since
+	// then, the message is refused with PROMPT_GONE. So a secret that is delayed on its way stays one.
+	Seen          uint64 `protobuf:"varint,7,opt,name=seen,proto3" json:"seen,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -387,6 +400,13 @@ func (x *TalkRequest) GetReason() string {
 	return ""
 }
 
+func (x *TalkRequest) GetSeen() uint64 {
+	if x != nil {
+		return x.Seen
+	}
+	return 0
+}
+
 type TalkReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Line          *ChatLine              `protobuf:"bytes,1,opt,name=line,proto3" json:"line,omitempty"`          // the message as others see it
@@ -451,7 +471,7 @@ var File_pkg_wire_wirepb_chat_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_chat_proto_rawDesc = "" +
 	"\n" +
-	"\x1apkg/wire/wirepb/chat.proto\x12\vteahouse.v1\"\xa1\x02\n" +
+	"\x1apkg/wire/wirepb/chat.proto\x12\vteahouse.v1\"\xbb\x02\n" +
 	"\bChatLine\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06player\x18\x02 \x01(\x04R\x06player\x12\x12\n" +
@@ -459,7 +479,8 @@ const file_pkg_wire_wirepb_chat_proto_rawDesc = "" +
 	"\x04text\x18\x04 \x01(\tR\x04text\x121\n" +
 	"\x05emote\x18\x05 \x01(\x0e2\x1b.teahouse.v1.ChatLine.EmoteR\x05emote\x12\x17\n" +
 	"\atime_ms\x18\x06 \x01(\x03R\x06timeMs\x12\x10\n" +
-	"\x03key\x18\a \x01(\x06R\x03key\"_\n" +
+	"\x03key\x18\a \x01(\x06R\x03key\x12\x18\n" +
+	"\aunheard\x18\b \x01(\bR\aunheard\"_\n" +
 	"\x05Emote\x12\x15\n" +
 	"\x11EMOTE_UNSPECIFIED\x10\x00\x12\n" +
 	"\n" +
@@ -476,14 +497,15 @@ const file_pkg_wire_wirepb_chat_proto_rawDesc = "" +
 	"\aprivate\x18\x03 \x01(\x04H\x00R\aprivate\x12\x16\n" +
 	"\x05table\x18\x04 \x01(\x04H\x00R\x05table\x12\x14\n" +
 	"\x04room\x18\x05 \x01(\rH\x00R\x04roomB\a\n" +
-	"\x05place\"\xac\x01\n" +
+	"\x05place\"\xc0\x01\n" +
 	"\vTalkRequest\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x121\n" +
 	"\x05emote\x18\x02 \x01(\x0e2\x1b.teahouse.v1.ChatLine.EmoteR\x05emote\x12\x10\n" +
 	"\x03key\x18\x03 \x01(\x06R\x03key\x12\x14\n" +
 	"\x05after\x18\x04 \x01(\x04R\x05after\x12\x16\n" +
 	"\x06report\x18\x05 \x01(\x04R\x06report\x12\x16\n" +
-	"\x06reason\x18\x06 \x01(\tR\x06reason\"\x7f\n" +
+	"\x06reason\x18\x06 \x01(\tR\x06reason\x12\x12\n" +
+	"\x04seen\x18\a \x01(\x04R\x04seen\"\x7f\n" +
 	"\tTalkReply\x12)\n" +
 	"\x04line\x18\x01 \x01(\v2\x15.teahouse.v1.ChatLineR\x04line\x12+\n" +
 	"\x05lines\x18\x02 \x03(\v2\x15.teahouse.v1.ChatLineR\x05lines\x12\x1a\n" +

@@ -5532,7 +5532,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x02\x1a!\x12GNone. The gateway polls the binding for its clients and pushes changes.\x90\x02\x01\x12\xa7\x01\n" +
 	"\x04List\x12\x18.teahouse.v1.ListRequest\x1a\x16.teahouse.v1.ListReply\"m\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"queue.list\xa2\xb5\x18>\x12<None. The counts are computed once a second for all callers.\xaa\xb5\x18\x12(\x01\n" +
-	"\x0e/api/v1/queues\x90\x02\x012\xbe\x10\n" +
+	"\x0e/api/v1/queues\x90\x02\x012\xd9\x10\n" +
 	"\x05Table\x12\xf0\x01\n" +
 	"\x06Attach\x12\x1a.teahouse.v1.AttachRequest\x1a\x18.teahouse.v1.AttachReply\"\xaf\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.attach\xa2\xb5\x18\x86\x01\n" +
 	"\x05\x1a<=>D\x12}A burst of 16 attaches, then one every 500 ms. A session has one stream, so attaching to another table ends the previous one.\xb2\xb5\x18\t\x10\x03\x1a\x01\x03\"\x02<=\x90\x02\x02\x12\x99\x01\n" +
@@ -5543,10 +5543,10 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x05Hints\x12\x19.teahouse.v1.HintsRequest\x1a\x17.teahouse.v1.HintsReply\"\xa1\x01\x88\xb5\x18\x02\x92\xb5\x18\vtable.hints\xa2\xb5\x18}\n" +
 	"\b\x1a<=>MBC \x12qOnly at an untimed table with one human. A burst of 8, then one every 500 ms. NOT_FOUND if the game has no hints.\xb2\xb5\x18\x06\x10\x04\"\x02<=\x90\x02\x01\x12\xd5\x01\n" +
 	"\x06Report\x12\x1a.teahouse.v1.ReportRequest\x1a\x18.teahouse.v1.ReportReply\"\x94\x01\x88\xb5\x18\x02\x92\xb5\x18\ftable.report\xa2\xb5\x18q\n" +
-	"\x04<=>!\x12iThe text has 1 to 500 characters. Only the latest report per reporter, reported player and table is kept.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12\x93\x02\n" +
-	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"\xd8\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
-	"table.talk\xa2\xb5\x18\xb6\x01\n" +
-	"\x06\x1a<=>Z!\x12\xab\x01At most 200 characters. A burst of 5 messages, then one every 2 s. The last 20 are kept until the table changes leader. A correspondence match stores them: see match.talk.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12\xc7\x02\n" +
+	"\x04<=>!\x12iThe text has 1 to 500 characters. Only the latest report per reporter, reported player and table is kept.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12\xae\x02\n" +
+	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"\xf3\x01\x88\xb5\x18\x02\x92\xb5\x18\n" +
+	"table.talk\xa2\xb5\x18\xd1\x01\n" +
+	"\a\x1a<=>CZ!\x12\xc5\x01At most 200 characters. A burst of 5 messages, then one every 2 s. The last 20 that each player received are kept until the table changes leader. A correspondence match stores them: see match.talk.\xb2\xb5\x18\x04\"\x02<=\x90\x02\x02\x12\xc7\x02\n" +
 	"\x05Watch\x12\x19.teahouse.v1.WatchRequest\x1a\x17.teahouse.v1.WatchReply\"\x89\x02\x88\xb5\x18\x02\x92\xb5\x18\vtable.watch\xa2\xb5\x18\xe6\x01\n" +
 	"\x04<=>!\x12\xdd\x01One table per connection, with the rate limit of table.attach. The players are not notified. Practice cannot be watched, nor can the table of a room, a challenge or a backend unless its creator has opened it (NOT_SEATED).\xb2\xb5\x18\x04\x10\x03(\x01\x90\x02\x02\x12\xa4\x01\n" +
 	"\x05Cheer\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"i\x88\xb5\x18\x02\x92\xb5\x18\vtable.cheer\xa2\xb5\x18G\n" +

@@ -477,6 +477,8 @@ type Audience struct {
 	Match         uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`
 	Table         uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"`
 	Seats         []*Audience_Listener   `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"`
+	Unheard       bool                   `protobuf:"varint,4,opt,name=unheard,proto3" json:"unheard,omitempty"`   // the rules let no other seat receive the message
+	Governed      bool                   `protobuf:"varint,5,opt,name=governed,proto3" json:"governed,omitempty"` // the game declares audiences
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -530,6 +532,20 @@ func (x *Audience) GetSeats() []*Audience_Listener {
 		return x.Seats
 	}
 	return nil
+}
+
+func (x *Audience) GetUnheard() bool {
+	if x != nil {
+		return x.Unheard
+	}
+	return false
+}
+
+func (x *Audience) GetGoverned() bool {
+	if x != nil {
+		return x.Governed
+	}
+	return false
 }
 
 // Forfeit is cluster.forfeit: it resigns a banned or deleted player at Request.table. It is idempotent. Codes: OK, TABLE_GONE,
@@ -1367,11 +1383,13 @@ const file_pkg_cluster_link_linkpb_correspondence_proto_rawDesc = "" +
 	"\baudience\x18\x03 \x01(\bR\baudience\"x\n" +
 	"\x10ReadMatchesReply\x12,\n" +
 	"\amatches\x18\x01 \x03(\v2\x12.teahouse.v1.MatchR\amatches\x126\n" +
-	"\baudience\x18\x02 \x01(\v2\x1a.teahouse.link.v1.AudienceR\baudience\"\x8a\x02\n" +
+	"\baudience\x18\x02 \x01(\v2\x1a.teahouse.link.v1.AudienceR\baudience\"\xc0\x02\n" +
 	"\bAudience\x12\x14\n" +
 	"\x05match\x18\x01 \x01(\x04R\x05match\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x129\n" +
-	"\x05seats\x18\x03 \x03(\v2#.teahouse.link.v1.Audience.ListenerR\x05seats\x1a\x96\x01\n" +
+	"\x05seats\x18\x03 \x03(\v2#.teahouse.link.v1.Audience.ListenerR\x05seats\x12\x18\n" +
+	"\aunheard\x18\x04 \x01(\bR\aunheard\x12\x1a\n" +
+	"\bgoverned\x18\x05 \x01(\bR\bgoverned\x1a\x96\x01\n" +
 	"\bListener\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +

@@ -33,6 +33,8 @@ type Frame struct {
 	Unrated bool
 	Forfeits
 
+	Audiences game.Audiences
+
 	Finished    Seats
 	NoIncrement bool // the move that has led to this frame earns no time
 	CutShort    bool // forfeits have ended the hand, so the rules have no result for its state

@@ -62,6 +62,8 @@ func (m *Mode) SetTraits(t game.Traits) {
 // needs returns the feature with the highest level that the mode or its game uses.
 func (m Mode) needs() versions.Feature {
 	switch {
+	case m.declared.audiences:
+		return versions.Audiences
 	case m.RatingPool != "":
 		return versions.Liveness
 	case m.declared.needsRounds:

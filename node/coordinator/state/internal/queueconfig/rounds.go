@@ -15,7 +15,7 @@ import (
 
 // declared is the part of a game.Policy that decides about a mode's rounds.
 type declared struct {
-	needsRounds, openSeats, endsRound, teams bool
+	needsRounds, openSeats, endsRound, teams, audiences bool
 	// defaultHands means that Mode.Hands comes from the game, and not from the operator.
 	defaultHands bool
 }
@@ -24,7 +24,7 @@ func declaredBy(p *game.Policy) declared {
 	if p == nil {
 		return declared{defaultHands: true}
 	}
-	return declared{policy.NeedsRounds(p), p.OpenSeats, p.EndsRound, len(p.Teams) > 0, true}
+	return declared{policy.NeedsRounds(p), p.OpenSeats, p.EndsRound, len(p.Teams) > 0, p.Audiences, true}
 }
 
 // closedBy names a setting of the queue that is incompatible with open tables, or returns "".

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/chat.proto.
  */
 export const file_pkg_wire_wirepb_chat: GenFile = /*@__PURE__*/
-  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
+  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEiggIKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYSDwoHdW5oZWFyZBgIIAEoCCJfCgVFbW90ZRIVChFFTU9URV9VTlNQRUNJRklFRBAAEgoKBlBSQUlTRRABEgoKBlRIQU5LUxACEgkKBUhVUlJZEAMSBwoDVEVBEAQSCQoFTEFVR0gQBRIICgRQSVRZEAYieQoEU2FpZBIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDwoFbG9iYnkYAiABKAhIABIRCgdwcml2YXRlGAMgASgESAASDwoFdGFibGUYBCABKARIABIOCgRyb29tGAUgASgNSABCBwoFcGxhY2UikQEKC1RhbGtSZXF1ZXN0EgwKBHRleHQYASABKAkSKgoFZW1vdGUYAiABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYAyABKAYSDQoFYWZ0ZXIYBCABKAQSDgoGcmVwb3J0GAUgASgEEg4KBnJlYXNvbhgGIAEoCRIMCgRzZWVuGAcgASgEImgKCVRhbGtSZXBseRIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSJAoFbGluZXMYAiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIQCghyZXBvcnRlZBgDIAEoCEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM");
 
 /**
  * ChatLine is one chat message. Its text is plain, and clients must not interpret it as markup.
@@ -21,7 +21,8 @@ export const file_pkg_wire_wirepb_chat: GenFile = /*@__PURE__*/
  */
 export type ChatLine = Message<"teahouse.v1.ChatLine"> & {
   /**
-   * consecutive within its conversation, except for a jump after a restore; 0 = not stored, so it cannot be fetched
+   * Rises within its conversation; 0 = not stored, so it cannot be fetched. It is consecutive, except at live tables, in the
+   * matches of a game with chatTo or signalTo, and after a restore. At a live table, two players may know one message by different numbers.
    *
    * @generated from field: uint64 number = 1;
    */
@@ -62,6 +63,13 @@ export type ChatLine = Message<"teahouse.v1.ChatLine"> & {
    * @generated from field: fixed64 key = 7;
    */
   key: bigint;
+
+  /**
+   * the game's rules have let nobody but the sender receive it
+   *
+   * @generated from field: bool unheard = 8;
+   */
+  unheard: boolean;
 };
 
 /**
@@ -229,6 +237,14 @@ export type TalkRequest = Message<"teahouse.v1.TalkRequest"> & {
    * @generated from field: string reason = 6;
    */
   reason: string;
+
+  /**
+   * For a message to a table: the number of the last event that the sender has, or 0. If the rules have let others hear the sender since
+   * then, the message is refused with PROMPT_GONE. So a secret that is delayed on its way stays one.
+   *
+   * @generated from field: uint64 seen = 7;
+   */
+  seen: bigint;
 };
 
 /**
