@@ -1,1 +1,1 @@
-export { n as PUBLIC, r as Reject, t as serve } from "./worker-BcqBR7D5.js";
+export { n as PUBLIC, r as Reject, t as serve } from "./worker-BznNCEx2.js";

@@ -14,6 +14,8 @@ export declare const PARAMETERS: {
     roundOver: string[];
     finished: string[];
     afterHand: string[];
+    signalTo: string[];
+    chatTo: string[];
 };
 type Name = keyof typeof PARAMETERS;
 type Members = Partial<Record<Name | "inventory", unknown>>;

@@ -1,5 +1,5 @@
 import { type Functions } from "./functions.js";
-/** The seat of spectators in Game.view. */
+/** The seat of spectators in Game.view, and in the lists of Game.signalTo and Game.chatTo. */
 export declare const PUBLIC = -1;
 /** Throw this in Game.move, Game.validate or Inventory.change to refuse a move, a setup or a request. The changes are discarded and the player is shown the message. */
 export declare class Reject extends Error {
@@ -261,6 +261,10 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     roundOver?(table: Table<O, I>, state: S): Awaitable<boolean>;
     /** Reports whether a seat has no part in the rest of the round, so that its player may leave. It is public, and must stay true in later hands. */
     finished?(state: S, seat: number): Awaitable<boolean>;
+    /** Lists the seats that get this seat's signals, and PUBLIC for spectators. Without it, the game has no signals. */
+    signalTo?(state: S, seat: number): Awaitable<readonly number[]>;
+    /** Lists the seats that get this seat's table chat during a hand, and PUBLIC for the players of an open table who are not dealt in. Default: everybody. */
+    chatTo?(state: S, seat: number): Awaitable<readonly number[]>;
     /** @internal For adapters: messages to the author, which the node reports at startup. Those added later go with the next move. */
     warnings?: string[];
     /** @internal For adapters: returns the state and the views as JSON texts, in place of view, or undefined. */

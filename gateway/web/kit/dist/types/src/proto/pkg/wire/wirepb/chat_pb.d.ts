@@ -11,7 +11,8 @@ export declare const file_pkg_wire_wirepb_chat: GenFile;
  */
 export type ChatLine = Message<"teahouse.v1.ChatLine"> & {
     /**
-     * consecutive within its conversation, except for a jump after a restore; 0 = not stored, so it cannot be fetched
+     * Rises within its conversation; 0 = not stored, so it cannot be fetched. It is consecutive, except at live tables, in the
+     * matches of a game with chatTo or signalTo, and after a restore. At a live table, two players may know one message by different numbers.
      *
      * @generated from field: uint64 number = 1;
      */
@@ -46,6 +47,12 @@ export type ChatLine = Message<"teahouse.v1.ChatLine"> & {
      * @generated from field: fixed64 key = 7;
      */
     key: bigint;
+    /**
+     * the game's rules have let nobody but the sender receive it
+     *
+     * @generated from field: bool unheard = 8;
+     */
+    unheard: boolean;
 };
 /**
  * Describes the message teahouse.v1.ChatLine.
@@ -195,6 +202,13 @@ export type TalkRequest = Message<"teahouse.v1.TalkRequest"> & {
      * @generated from field: string reason = 6;
      */
     reason: string;
+    /**
+     * For a message to a table: the number of the last event that the sender has, or 0. If the rules have let others hear the sender since
+     * then, the message is refused with PROMPT_GONE. So a secret that is delayed on its way stays one.
+     *
+     * @generated from field: uint64 seen = 7;
+     */
+    seen: bigint;
 };
 /**
  * Describes the message teahouse.v1.TalkRequest.

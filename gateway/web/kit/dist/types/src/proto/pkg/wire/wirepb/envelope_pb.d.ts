@@ -69,6 +69,18 @@ export type Envelope = Message<"teahouse.v1.Envelope"> & {
         value: GoingAway;
         case: "goingAway";
     } | {
+        /**
+         * @generated from field: teahouse.v1.Signal signal = 10;
+         */
+        value: Signal;
+        case: "signal";
+    } | {
+        /**
+         * @generated from field: teahouse.v1.SignalsDropped signals_dropped = 11;
+         */
+        value: SignalsDropped;
+        case: "signalsDropped";
+    } | {
         case: undefined;
         value?: undefined;
     };
@@ -120,6 +132,12 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
      * @generated from field: optional bool table_moves = 6;
      */
     tableMoves?: boolean | undefined;
+    /**
+     * the client understands Signal and SignalsDropped; without it, the gateway sends neither
+     *
+     * @generated from field: optional bool signals = 7;
+     */
+    signals?: boolean | undefined;
 };
 /**
  * Describes the message teahouse.v1.Hello.
@@ -162,6 +180,12 @@ export type Welcome = Message<"teahouse.v1.Welcome"> & {
      * @generated from field: uint32 max_frame = 5;
      */
     maxFrame: number;
+    /**
+     * maximum Signal.value in bytes; absent = the client must send no Signal
+     *
+     * @generated from field: optional uint32 max_signal = 6;
+     */
+    maxSignal?: number | undefined;
 };
 /**
  * Describes the message teahouse.v1.Welcome.
@@ -370,6 +394,139 @@ export declare enum Push_Coding {
  * Describes the enum teahouse.v1.Push.Coding.
  */
 export declare const Push_CodingSchema: GenEnum<Push_Coding>;
+/**
+ * Signal is a small message from a seated player to the others whom the rules name. It belongs to the table of the client's latest
+ * successful attach. It has no reply, and arrives at most once, in its sender's order, and after the event that allowed it.
+ *
+ * A kept signal lasts until the hand ends or its sender clears it. After each attach the gateway sends the kept signals that the
+ * client may see, including its seat's own, and then the live ones. So the client must skip what it already has: in each hand it
+ * remembers the latest series and number of each seat, and ignores a numbered signal that is not later. It also ignores the
+ * signals that it has sent itself, whose seat is its own and whose series is not below the epoch of its first login or resume.
+ *
+ * @generated from message teahouse.v1.Signal
+ */
+export type Signal = Message<"teahouse.v1.Signal"> & {
+    /**
+     * JSON text; empty with clear
+     *
+     * @generated from field: bytes value = 1;
+     */
+    value: Uint8Array;
+    /**
+     * the sender's kept signals are void; a client that attaches later gets this signal in their place
+     *
+     * @generated from field: bool clear = 2;
+     */
+    clear: boolean;
+    /**
+     * @generated from field: bool keep = 3;
+     */
+    keep: boolean;
+    /**
+     * number of the latest event or snapshot that the client has; only those who could hear it then get the signal
+     *
+     * @generated from field: uint64 after = 4;
+     */
+    after: bigint;
+    /**
+     * of the sender
+     *
+     * @generated from field: uint32 seat = 5;
+     */
+    seat: number;
+    /**
+     * of a kept signal or a clear; it rises within a series. 0 = the signal is not kept
+     *
+     * @generated from field: uint64 number = 6;
+     */
+    number: bigint;
+    /**
+     * with a number: the sender's LoginReply.epoch; 0 = as in this seat's previous numbered signal on this connection
+     *
+     * @generated from field: uint64 series = 7;
+     */
+    series: bigint;
+};
+/**
+ * Describes the message teahouse.v1.Signal.
+ * Use `create(SignalSchema)` to create a new message.
+ */
+export declare const SignalSchema: GenMessage<Signal>;
+/**
+ * SignalsDropped tells a sender how many of its signals were dropped for one reason since the previous such message.
+ *
+ * @generated from message teahouse.v1.SignalsDropped
+ */
+export type SignalsDropped = Message<"teahouse.v1.SignalsDropped"> & {
+    /**
+     * @generated from field: teahouse.v1.SignalsDropped.Reason reason = 1;
+     */
+    reason: SignalsDropped_Reason;
+    /**
+     * @generated from field: uint32 count = 2;
+     */
+    count: number;
+};
+/**
+ * Describes the message teahouse.v1.SignalsDropped.
+ * Use `create(SignalsDroppedSchema)` to create a new message.
+ */
+export declare const SignalsDroppedSchema: GenMessage<SignalsDropped>;
+/**
+ * @generated from enum teahouse.v1.SignalsDropped.Reason
+ */
+export declare enum SignalsDropped_Reason {
+    /**
+     * @generated from enum value: REASON_UNSPECIFIED = 0;
+     */
+    REASON_UNSPECIFIED = 0,
+    /**
+     * the player has sent too many in a second
+     *
+     * @generated from enum value: RATE = 1;
+     */
+    RATE = 1,
+    /**
+     * the value is longer than Welcome.max_signal
+     *
+     * @generated from enum value: SIZE = 2;
+     */
+    SIZE = 2,
+    /**
+     * the value is not JSON
+     *
+     * @generated from enum value: MALFORMED = 3;
+     */
+    MALFORMED = 3,
+    /**
+     * the table has no room to keep the signal
+     *
+     * @generated from enum value: KEPT_FULL = 4;
+     */
+    KEPT_FULL = 4,
+    /**
+     * the rules let nobody hear the seat, the hand is over, or the player has no seat
+     *
+     * @generated from enum value: NOT_ALLOWED = 5;
+     */
+    NOT_ALLOWED = 5,
+    /**
+     * the table has no leader, or a server or the connection is congested
+     *
+     * @generated from enum value: UNREACHABLE = 6;
+     */
+    UNREACHABLE = 6,
+    /**
+     * a listener reads too slowly; the other listeners got the signal
+     *
+     * @generated from enum value: SLOW_READER = 7;
+     */
+    SLOW_READER = 7
+}
+/**
+ * Describes the enum teahouse.v1.SignalsDropped.Reason.
+ */
+export declare const SignalsDropped_ReasonSchema: GenEnum<SignalsDropped_Reason>;
 /**
  * GoingAway announces a planned Bye. A client that moves to another gateway before then, between two calls,
  * loses nothing and sees no pause.

@@ -101,7 +101,9 @@ var PARAMETERS = {
 		"table",
 		"state",
 		"ending"
-	]
+	],
+	signalTo: ["state", "seat"],
+	chatTo: ["state", "seat"]
 };
 var NAMES = Object.keys(PARAMETERS);
 var isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
@@ -196,7 +198,7 @@ async function publicView(view, seats) {
 		};
 	}
 }
-/** The seat of spectators in Game.view. */
+/** The seat of spectators in Game.view, and in the lists of Game.signalTo and Game.chatTo. */
 var PUBLIC = -1;
 /** Throw this in Game.move, Game.validate or Inventory.change to refuse a move, a setup or a request. The changes are discarded and the player is shown the message. */
 var Reject = class extends Error {
@@ -292,8 +294,13 @@ function description(game, found = findFunctions(game)) {
 		...Object.entries(game.options ?? {}).flatMap(([key, option]) => isRecord(option) ? unknownKeys(`option "${key}"`, option, OPTION_KEYS) : []),
 		...inventoryMistakes(game.inventory, found)
 	]);
+	const { signalTo, chatTo } = found.has;
+	let protocol = found.inventory ? 3 : 1;
+	if (signalTo || chatTo) protocol = 4;
 	return JSON.stringify({
-		protocol: found.inventory ? 3 : 1,
+		protocol,
+		signal_to: signalTo,
+		chat_to: chatTo,
 		check: true,
 		...Object.fromEntries(SETTINGS.map((name) => [snakeCase(name), game[name]])),
 		options: Object.entries(game.options ?? {}).map(([key, option]) => ({
@@ -527,12 +534,24 @@ async function position(game, found, seats, state, replacer) {
 	])}`;
 	if (prompts.some((prompt) => prompt !== "null")) reply += `,"prompts":[${prompts.join()}]`;
 	if (game.moves) reply += `,"moves":[${moves.join()}]`;
+	for (const name of ["signalTo", "chatTo"]) if (found.has[name]) reply += `,"${snakeCase(name)}":${await audiences(name, seats, (seat) => game[name](state, seat))}`;
 	if (game.stage) {
 		const stage = await game.stage(state);
 		if (!Number.isSafeInteger(stage)) throw new TypeError(`stage must return a whole number, not ${inspect(stage)}`);
 		reply += `,"stage":${stage}`;
 	}
 	return reply;
+}
+/** Checks and encodes what signalTo or chatTo returns for each seat. */
+async function audiences(name, seats, listOf) {
+	const isSeat = (value) => Number.isInteger(value) && Number(value) >= -1 && Number(value) < seats;
+	const lists = [];
+	for (let seat = 0; seat < seats; seat++) {
+		const list = await listOf(seat);
+		if (!Array.isArray(list) || !Array.from(list).every(isSeat)) throw new TypeError(`${name} must return an array of seats from 0 to ${seats - 1}, or PUBLIC, but for seat ${seat} it returned ${inspect(list)}`);
+		lists.push(`[${list.join()}]`);
+	}
+	return `[${lists.join()}]`;
 }
 /** Checks and encodes a prompt or a phase. A misspelt key is an error, because it could make a secret prompt public. */
 function terms(name, value, keys) {
