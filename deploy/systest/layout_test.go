@@ -20,8 +20,8 @@ const module = "teahouse/"
 // may import any. A new package belongs in one of them.
 var layers = map[string][]string{
 	"pkg":     {"base", "game", "wire", "gomoku", "mahjong", "client", "cluster", "store", "process", "admin"},
-	"node":    {"app", "runtime", "table", "shard", "coordinator", "storage", "membership", "services", "host", "program"},
-	"gateway": {"conn", "upstream", "session", "front", "fleet", "dashboard", "web", "edge"},
+	"node":    {"app", "relay", "runtime", "table", "shard", "coordinator", "storage", "membership", "services", "host", "program"},
+	"gateway": {"conn", "upstream", "relay", "session", "front", "fleet", "dashboard", "web", "edge"},
 	"bench":   {"harness", "report", "games", "audit", "load", "chaos", "commands"},
 }
 
@@ -31,6 +31,8 @@ func layer(dir string) (top string, position int) {
 	switch {
 	case dir == "pkg/wire/wirepb": // generated, and imported by game
 		dir = "pkg/base"
+	case dir == "gateway/session/imagepb": // generated, and imported by relay
+		dir = "gateway/conn"
 	case under(dir, "pkg/gamecase"): // its path is documented
 		dir = "pkg/game"
 	}

@@ -133,7 +133,7 @@ func (a *assembly) makeSessions(context.Context) (err error) {
 	e.hub, err = session.NewHub(session.Config{
 		Gateway: name, Verifier: a.verifier, Keys: cfg.Verifier.IDs, Limits: cfg.Limits,
 		Calls: cfg.Calls, Frames: cfg.Frames, MaxOutbound: cfg.MaxOutbound, Loops: e.loop, Framer: websocket.Restore, Nodes: a.late, Logger: cfg.Logger,
-		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2), Drained: e.drained, Availability: &e.state,
+		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2), Drained: e.drained, Availability: &e.state, Signals: cfg.Signals, Leaders: a.late,
 	}, a.gated)
 	return err
 }
@@ -194,6 +194,7 @@ func (a *assembly) makeUpstream(context.Context) (err error) {
 	nodes := upstream.Config{
 		Link:     link.Config{Transport: cfg.Transport, FlushWindow: cfg.FlushWindow},
 		Registry: cfg.Registry, MaxParked: cfg.MaxParked, Timeout: cfg.CallTimeout, Tracer: e.tracer, Request: e.answerNode, Logger: cfg.Logger,
+		Signals: e.hub,
 	}
 	if e.loop != nil {
 		nodes.Filled, nodes.Drained = e.loop.Hold, e.loop.Flush

@@ -15,6 +15,7 @@ import (
 	"teahouse/gateway/edge/handover"
 	"teahouse/gateway/front/certs"
 	"teahouse/gateway/front/httpapi"
+	"teahouse/gateway/relay"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/game/budget"
@@ -75,6 +76,8 @@ type Config struct {
 	// except that a frame can hold the largest view (budget.Frame).
 	Limits        wire.Limits
 	Calls, Frames limit.Rate
+	// Signals limits the signals of one client.
+	Signals relay.Limits
 	// MaxOutbound bounds the bytes pending for a slow client; beyond it the client gets Bye
 	// TOO_SLOW. Default 256 KiB.
 	MaxOutbound int
@@ -97,7 +100,7 @@ type Config struct {
 
 	// Reload triggers an immediate reload of the certificates for clients, which are otherwise polled for changes. May be nil.
 	Reload <-chan struct{}
-	// Adjusted delivers new values of Addresses, Trust, Calls and Frames. May be nil.
+	// Adjusted delivers new values of Addresses, Trust, Calls, Frames and the rate of Signals. May be nil.
 	Adjusted <-chan Bounds
 	// Restart triggers a hot restart: a new process of the program on disk takes over this one's clients. May be nil.
 	Restart <-chan struct{}
@@ -139,6 +142,7 @@ type Bounds struct {
 	Addresses     limit.Limits
 	Trust         []netip.Prefix
 	Calls, Frames limit.Rate
+	Signals       limit.Rate
 }
 
 // Admin configures the admin API, through which operators reach the cluster. Listen is its address, TokenFile holds the operators'

@@ -235,7 +235,7 @@ func (e *Edge) adjust(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case b := <-e.cfg.Adjusted:
-			if err := errors.Join(e.door.SetLimits(b.Addresses, b.Trust), e.hub.SetRates(b.Calls, b.Frames)); err != nil {
+			if err := errors.Join(e.door.SetLimits(b.Addresses, b.Trust), e.hub.SetRates(b.Calls, b.Frames, b.Signals)); err != nil {
 				e.cfg.Logger.Error("cannot apply the new rate limits; correct the settings", "err", err)
 			}
 		}

@@ -145,8 +145,9 @@ func (f *Flags) addLimits(fs *pflag.FlagSet) {
 		{&cfg.Addresses.Logins, "address-logins", "rate limit for logins and registrations per address, without resumes: `RATE:BURST` (default 20:200, of which 30 at once and then one every 2 s may use a password; a value that you set applies to all)"},
 		{&cfg.Addresses.Resumes, "address-resumes", "rate limit for session resumes per address: `RATE:BURST` (default 50:1024)"},
 		{&cfg.Addresses.Requests, "address-requests", "rate limit for HTTP requests per address: `RATE:BURST` (default 100:1000)"},
-		{&cfg.Frames, "client-frames", "rate limit for messages per connection: `RATE:BURST` (default 50:200)"},
+		{&cfg.Frames, "client-frames", "rate limit for messages per connection, apart from signals: `RATE:BURST` (default 50:200)"},
 		{&cfg.Calls, "client-calls", "rate limit for calls to nodes per connection: `RATE:BURST` (default 20:100)"},
+		{&cfg.Signals.Rate, "client-signals", "rate limit for signals per connection, also from a --trust network; the excess is dropped: `RATE:BURST` (default 120:600)"},
 	} {
 		fs.Var(r.rate, r.name, r.usage)
 	}
@@ -155,6 +156,7 @@ func (f *Flags) addLimits(fs *pflag.FlagSet) {
 	fs.DurationVar(&limits.Frame, "frame-timeout", 0, "`TIME` allowed from the first byte of a message to its last; a large one after the login gets 1s more for every 3000 bytes (default 10s)")
 	fs.DurationVar(&cfg.HTTPIdleTimeout, "http-idle-timeout", 0, "`TIME` that an HTTP connection may wait for its next request; set it above a load balancer's idle timeout (default 15s)")
 	fs.IntVar(&limits.MaxEarlyFrame, "max-early-frame", 0, "maximum message size before login, in `BYTES` (default 4096)")
+	fs.IntVar(&cfg.Signals.Bytes, "max-signal", 0, "maximum size of a signal's value, in `BYTES`, up to 16384 (default 1024)")
 	fs.IntVar(&cfg.MaxUnread, "max-unread", 0, "maximum `BYTES` buffered for incomplete messages, handshakes and HTTP requests of all clients (default 64 MiB)")
 }
 
@@ -163,7 +165,7 @@ func (f *Flags) Adjust(now *pflag.FlagSet) ([]string, error) {
 	var next Flags
 	all := pflag.NewFlagSet("", pflag.ContinueOnError)
 	next.addLimits(all)
-	live := []string{"address-conns", "address-new", "address-logins", "address-resumes", "address-requests", "trust", "client-frames", "client-calls"}
+	live := []string{"address-conns", "address-new", "address-logins", "address-resumes", "address-requests", "trust", "client-frames", "client-calls", "client-signals"}
 	for _, name := range live {
 		text := now.Lookup(name).Value.String()
 		if text == "" {
@@ -179,7 +181,7 @@ func (f *Flags) Adjust(now *pflag.FlagSet) ([]string, error) {
 	case <-f.adjusted: // discard an unread value
 	default:
 	}
-	f.adjusted <- Bounds{Addresses: next.cfg.Addresses, Trust: next.cfg.Trust, Calls: next.cfg.Calls, Frames: next.cfg.Frames}
+	f.adjusted <- Bounds{Addresses: next.cfg.Addresses, Trust: next.cfg.Trust, Calls: next.cfg.Calls, Frames: next.cfg.Frames, Signals: next.cfg.Signals.Rate}
 	return live, nil
 }
 

@@ -31,6 +31,9 @@ func (s *session) describeLocked(now time.Time) access.Session {
 	if s.pinged != 0 {
 		d.Unanswered = max(0, s.pinged.since(at))
 	}
+	if s.caller != nil && s.signals != nil {
+		d.Signals = s.signals.Counts()
+	}
 	return d
 }
 

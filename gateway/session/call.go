@@ -217,6 +217,9 @@ func (s *session) applyReplyLocked(c *wirepb.Call, reply protoreflect.MessageDes
 			s.waitingLocked(game.TableID(c.Table), true, now)
 		}
 		if attaches(r.Code) && s.stream.table == game.TableID(c.Table) {
+			if s.signals != nil {
+				s.signals.Attached()
+			}
 			m := &wirepb.AttachReply{}
 			s.stream.correspondence = proto.Unmarshal(r.Payload, m) == nil && m.Match != 0
 			// A client that reconnects while it shows the result resumes a table that its login reply did not name. That table has

@@ -19,6 +19,7 @@ import (
 	"teahouse/gateway/conn/availability"
 	"teahouse/gateway/conn/engine"
 	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/relay"
 	"teahouse/gateway/session/witness"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/token"
@@ -70,8 +71,12 @@ type Config struct {
 	Hints limit.Rate
 	// Calls limits the rate of all calls of a client. Excess calls get TOO_OFTEN. Default 20 per second, burst 100.
 	Calls limit.Rate
-	// Frames limits the rate of all frames from a client. Exceeding it causes Bye TOO_OFTEN. Default 50 per second, burst 200.
+	// Frames limits the rate of all frames from a client but signals. Exceeding it causes Bye TOO_OFTEN. Default 50 per second, burst 200.
 	Frames limit.Rate
+	// Signals limits the signals of a client. Those beyond the limits are dropped.
+	Signals relay.Limits
+	// Leaders gets the signals of the clients. Default: clients have no signals.
+	Leaders Leaders
 	// RenewAfter is the age of a client's token at which it gets a new one. Default half of token.Lifetime.
 	RenewAfter time.Duration
 	// SweepEvery is how often deadlines, heartbeats and tickets are checked. Default 250 ms.
@@ -114,6 +119,9 @@ func (c Config) withDefaults() (Config, error) {
 	c.Hints = c.Hints.Or(limit.Rate{PerSecond: 2, Burst: 8})
 	c.Calls = c.Calls.Or(limit.Rate{PerSecond: 20, Burst: 100})
 	c.Frames = c.Frames.Or(limit.Rate{PerSecond: 50, Burst: 200})
+	if c.Signals, err = c.Signals.WithDefaults(); err != nil {
+		return c, fmt.Errorf("session: %w", err)
+	}
 	if c.RenewAfter == 0 {
 		c.RenewAfter = token.Lifetime / 2
 	}
@@ -193,15 +201,18 @@ func (anybody) Resumed(bool)       {}
 func (anybody) Hold(int) bool      { return true }
 func (anybody) Leave()             {}
 
-// rates holds Config.Calls and Config.Frames, which may change while the Hub runs.
-type rates struct{ calls, frames limit.Rate }
+// rates holds Config.Calls, Config.Frames and Config.Signals, whose rates may change while the Hub runs.
+type rates struct {
+	calls, frames limit.Rate
+	signals       relay.Limits
+}
 
-// SetRates changes Config.Calls and Config.Frames for all clients; a zero Rate means the default.
-func (h *Hub) SetRates(calls, frames limit.Rate) error {
-	c := Config{Calls: calls, Frames: frames, Verifier: h.cfg.Verifier}
+// SetRates changes Config.Calls, Config.Frames and the rate of Config.Signals for all clients; a zero Rate means the default.
+func (h *Hub) SetRates(calls, frames, signals limit.Rate) error {
+	c := Config{Calls: calls, Frames: frames, Signals: relay.Limits{Rate: signals, Bytes: h.cfg.Signals.Bytes}, Verifier: h.cfg.Verifier}
 	c, err := c.withDefaults()
 	if err == nil {
-		h.rates.Store(&rates{c.Calls, c.Frames})
+		h.rates.Store(&rates{c.Calls, c.Frames, c.Signals})
 	}
 	return err
 }
@@ -276,7 +287,7 @@ func NewHub(cfg Config, up Upstream) (*Hub, error) {
 	if cfg.VerifyWorkers > 0 {
 		h.unverified.ready = make(chan struct{}, maxUnverified)
 	}
-	h.rates.Store(&rates{cfg.Calls, cfg.Frames})
+	h.rates.Store(&rates{cfg.Calls, cfg.Frames, cfg.Signals})
 	h.topics = newTopics(func() uint64 { return h.unguessable() })
 	h.spectators = newSpectators()
 	h.inbounds.New = func() any { return &inbound{buffers: &h.input} }
@@ -437,9 +448,7 @@ func (h *Hub) Push(p *linkpb.Push) {
 		h.started.Add(p.Payload)
 		return
 	}
-	h.mu.RLock()
-	s := h.sessions[p.Session]
-	h.mu.RUnlock()
+	s := h.session(p.Session)
 	if s == nil {
 		h.stats.pushesDropped.Add(1)
 		return

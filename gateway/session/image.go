@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/gateway/conn/limit"
+	"teahouse/gateway/relay"
 	"teahouse/gateway/session/imagepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
@@ -27,7 +28,7 @@ func (s *session) busyLocked() bool { return s.caller != nil && s.calls > 0 }
 func (s *session) imageLocked(now time.Time) (*imagepb.Session, error) {
 	m := &imagepb.Session{
 		Version: ImageVersion, Id: s.id, Token: s.token, Origin: s.origin, Greeted: s.state != fresh, Frames: int64(s.frames.Left(now)),
-		ViewDeltas: s.deltas, OpenTables: s.openTables, TableMoves: s.tableMoves,
+		ViewDeltas: s.deltas, OpenTables: s.openTables, TableMoves: s.tableMoves, Signals: s.takesSignals,
 	}
 	if s.framer != (wire.Framer)(wire.Binary{}) {
 		f, ok := s.framer.(encoding.BinaryMarshaler)
@@ -77,6 +78,9 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 	if c.deferred.of(c.stream.table) { // step back one event, so that the next process fetches the deferred Released again
 		m.Stream.Last--
 	}
+	if c.signals != nil {
+		m.Signals = c.signals.Image()
+	}
 	if c.lag.asked > 0 {
 		m.Lag.Sent = int64(now.Sub(c.lag.sent))
 	}
@@ -109,7 +113,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 	}
 	s := newSession(h, from, via, nil)
 	s.id, s.origin, s.deltas, s.openTables = m.Id, m.Origin, m.ViewDeltas, m.OpenTables
-	s.tableMoves = m.TableMoves
+	s.tableMoves, s.takesSignals = m.TableMoves, m.Signals && h.cfg.Leaders != nil
 	s.frames = limit.Used(time.Duration(m.Frames), now)
 	at := h.moment(now)
 	before := func(ago int64) moment { return at - moment(ago) }
@@ -154,6 +158,9 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 	}
 	for i, trip := range m.Lag.GetTrips()[:min(len(m.Lag.GetTrips()), lagSamples)] {
 		c.lag.trips[i] = time.Duration(trip)
+	}
+	if m.Signals != nil && s.takesSignals {
+		c.signals = &signals{Session: relay.Adopt(m.Signals)}
 	}
 	s.caller = c
 	if m.Player != 0 {

@@ -77,6 +77,7 @@ func (s *session) Output(c engine.Conn) {
 			return
 		}
 		if n == 0 {
+			s.out.blocked = true
 			return // the socket is full; the loop calls Output again when there is room
 		}
 		s.record.Sent(n)

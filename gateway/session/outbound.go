@@ -38,6 +38,7 @@ type outbound struct {
 	extra   int32   // bytes that large messages may take beyond MaxOutbound, until all is written
 	skipped uint8   // large views skipped since the last write
 	lazy    bool    // the message being added waits for the next write instead of causing one
+	blocked bool    // the socket is full, as far as the driver can tell
 	closing bool    // nothing more will be added
 }
 
@@ -135,7 +136,7 @@ func (s *session) wroteLocked(n int) {
 		s.recycle(o.begun)
 		o.begun, o.sent = nil, 0
 		if o.size() == 0 {
-			o.extra = 0
+			o.extra, o.blocked = 0, false
 		}
 	}
 }

@@ -33,6 +33,7 @@ func (h *Hub) reattachAll(group game.GroupID) {
 		if m := s.led(group); m != nil {
 			steady = append(steady, listed{s, m})
 		}
+		s.signalsLed(group)
 	}
 	for part := range slices.Chunk(steady, maxReattached) {
 		m := &linkpb.Reattach{Sessions: make([]*linkpb.Reattach_Session, len(part))}

@@ -92,6 +92,11 @@ func (s *session) dueLocked() moment {
 	if s.holdsLocked().anything() && !s.binding.asking {
 		due = min(due, h.deadline(s.binding.next))
 	}
+	if s.signals != nil {
+		if at, some := s.signals.Due(); some {
+			due = min(due, h.deadline(at))
+		}
+	}
 	if s.deferred != nil {
 		due = min(due, h.deadline(s.deferred.check))
 	}

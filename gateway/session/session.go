@@ -30,21 +30,22 @@ const (
 // The drivers are goroutines (blocking.go), event loops (looped.go) and simulations (Steps).
 type session struct {
 	// immutable
-	hub        *Hub
-	line       driver
-	framer     wire.Framer
-	visitor    Visitor
-	record     *access.Conn  // the connection's access log record; nil = the Visitor has none
-	origin     uint64        // the client's network (see Origin); 0 = trusted or unknown
-	token      string        // from a cookie, never sent to the client; empty = the client has its own
-	id         uint64        // session id; 0 = the Hub never admitted the session
-	epoch      atomic.Uint64 // set once, by the login; atomic because Hub.claim reads it
-	lobby      atomic.Bool   // the client follows the lobby's chat
-	deltas     bool          // Hello.view_deltas; guarded by mu
-	secure     bool          // over TLS
-	openTables bool          // Hello.open_tables; guarded by mu
-	tableMoves bool          // Hello.table_moves, or the client has asked to change tables; guarded by mu
-	bucket     atomic.Int64  // its bucket in the schedule; 0 = none
+	hub          *Hub
+	line         driver
+	framer       wire.Framer
+	visitor      Visitor
+	record       *access.Conn  // the connection's access log record; nil = the Visitor has none
+	origin       uint64        // the client's network (see Origin); 0 = trusted or unknown
+	token        string        // from a cookie, never sent to the client; empty = the client has its own
+	id           uint64        // session id; 0 = the Hub never admitted the session
+	epoch        atomic.Uint64 // set once, by the login; atomic because Hub.claim reads it
+	lobby        atomic.Bool   // the client follows the lobby's chat
+	deltas       bool          // Hello.view_deltas; guarded by mu
+	secure       bool          // over TLS
+	openTables   bool          // Hello.open_tables; guarded by mu
+	tableMoves   bool          // Hello.table_moves, or the client has asked to change tables; guarded by mu
+	takesSignals bool          // Hello.signals, if the gateway has Config.Leaders; guarded by mu
+	bucket       atomic.Int64  // its bucket in the schedule; 0 = none
 
 	watches atomic.Uint64 // the table that the client watches as a spectator; 0 = none. Changed under Hub.spectators.mu
 
@@ -86,6 +87,7 @@ type caller struct {
 	lag        lag
 	family     family
 	friends    friendList
+	signals    *signals    // nil = the client has had none
 	told       activity    // as last reported to the nodes
 	refusal    wirepb.Code // of the last login; OK = none was refused, or a later one has succeeded
 }
@@ -120,17 +122,28 @@ func newSession(h *Hub, from Visitor, via Via, addr net.Addr) *session {
 	return s
 }
 
-// frame handles one frame. Every kind of frame counts toward the rate limit.
+// frame handles one frame. Every kind of frame counts toward the rate limit, except a signal, which has its own.
 func (s *session) frame(f wire.Frame) {
 	s.hub.stats.framesIn.Add(1)
 	s.hub.stats.bytesIn.Add(uint64(f.Len))
 	now := s.hub.cfg.Now()
+	var e *wirepb.Envelope
+	if f.Kind == wire.Message {
+		var err error
+		if e, err = s.framer.Parse(f.Body); err != nil { // this is where untrusted bytes become an Envelope
+			s.bye(wirepb.Code_BAD_FRAME, "not an Envelope")
+			return
+		}
+	}
+	if m := e.GetSignal(); m != nil && s.signal(m, now) {
+		return
+	}
 	if !s.visitor.Trusted() && !s.frames.Take(s.hub.rates.Load().frames, now) {
 		s.bye(wirepb.Code_TOO_OFTEN, "too many messages")
 		return
 	}
 	if f.Kind == wire.Message {
-		s.message(f.Body, now)
+		s.message(e, now)
 		return
 	}
 	s.mu.Lock()
@@ -147,16 +160,11 @@ func (s *session) frame(f wire.Frame) {
 	}
 }
 
-// message handles one message. This is where untrusted bytes become an Envelope.
-func (s *session) message(body []byte, now time.Time) {
-	e, err := s.framer.Parse(body)
-	if err != nil {
-		s.bye(wirepb.Code_BAD_FRAME, "not an Envelope")
-		return
-	}
+// message handles one message.
+func (s *session) message(e *wirepb.Envelope, now time.Time) {
 	s.mu.Lock()
 	s.heard = s.hub.moment(now)
-	greeted := s.state != fresh
+	greeted, takesSignals := s.state != fresh, s.takesSignals
 	s.mu.Unlock()
 	hello := e.GetHello()
 	switch b := e.Body.(type) {
@@ -177,6 +185,10 @@ func (s *session) message(body []byte, now time.Time) {
 	case *wirepb.Envelope_Pong:
 		if greeted {
 			s.pong(b.Pong, now)
+			return
+		}
+	case *wirepb.Envelope_Signal:
+		if takesSignals { // the client is not logged in
 			return
 		}
 	case *wirepb.Envelope_Call:
@@ -203,13 +215,18 @@ func (s *session) hello(h *wirepb.Hello, now time.Time) {
 	s.mu.Lock()
 	defer s.unlock()
 	s.state, s.deltas, s.openTables = greeted, h.GetViewDeltas(), h.GetOpenTables()
-	s.tableMoves = h.GetTableMoves()
+	s.tableMoves, s.takesSignals = h.GetTableMoves(), h.GetSignals() && s.hub.cfg.Leaders != nil
+	var maxSignal *uint32
+	if s.takesSignals {
+		maxSignal = new(uint32(s.hub.cfg.Signals.Bytes))
+	}
 	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: &wirepb.Welcome{
 		Version:     min(h.Version, wire.Version),
 		Gateway:     s.hub.cfg.Gateway,
 		HeartbeatMs: uint32(limits.Heartbeat.Milliseconds()),
 		IdleMs:      uint32(limits.Idle.Milliseconds()),
 		MaxFrame:    uint32(limits.MaxFrame),
+		MaxSignal:   maxSignal,
 	}}}, now)
 	s.goAwayLocked(now)
 }
@@ -409,6 +426,7 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 		held.ticket = 0
 	}
 	s.reattach()
+	s.tendSignals()
 	return held
 }
 

@@ -3,6 +3,7 @@ package session
 import (
 	"sync/atomic"
 
+	"teahouse/gateway/relay"
 	"teahouse/pkg/base/latency"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -19,6 +20,8 @@ type counters struct {
 	renewed, revoked, departed, adopted              atomic.Uint64
 	bytesIn, bytesOut                                atomic.Uint64
 	watchersBehind                                   atomic.Uint64
+	signalsIn, signalsOut                            atomic.Uint64
+	signalsDropped                                   [relay.Reasons]atomic.Uint64
 	byes                                             [byeCodes]atomic.Uint64
 	lag                                              latency.Histogram
 }
@@ -64,6 +67,10 @@ type Stats struct {
 	Connections   map[string]int         `metric:"label=transport"` // open sessions by transport: tcp, tls, ws or wss
 	Lag           latency.Snapshot       // durations of the RoundTrips
 
+	SignalsIn      uint64                  `help:"Signals received from clients, including the dropped ones."`
+	SignalsOut     uint64                  `help:"Signals delivered to players."`
+	SignalsDropped map[relay.Reason]uint64 `metric:"label=reason" help:"Signals that the gateway has dropped. SLOW_READER counts each listener."`
+
 	Unverified int              `help:"Logins that are waiting for the verification of their token."`
 	VerifyWait latency.Snapshot `help:"Time that logins waited for the verification of their token, in seconds."`
 }
@@ -81,6 +88,12 @@ func (h *Hub) Stats() Stats {
 		Renewed: c.renewed.Load(), Revoked: c.revoked.Load(), Departed: c.departed.Load(), Adopted: c.adopted.Load(), Unseen: c.watchersBehind.Load(),
 		Pings: c.pings.Load(), Heartbeats: c.heartbeats.Load(), Byes: map[wirepb.Code]uint64{}, Lag: c.lag.Snapshot(),
 		Unverified: len(h.unverified.ready), VerifyWait: h.unverified.waited.Snapshot(),
+		SignalsIn: c.signalsIn.Load(), SignalsOut: c.signalsOut.Load(), SignalsDropped: map[relay.Reason]uint64{},
+	}
+	for reason := range c.signalsDropped {
+		if n := c.signalsDropped[reason].Load(); n > 0 {
+			s.SignalsDropped[relay.Reason(reason)] = n
+		}
 	}
 	for code := range c.byes {
 		if n := c.byes[code].Load(); n > 0 {

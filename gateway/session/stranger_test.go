@@ -397,10 +397,10 @@ func TestRatesChange(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
 		c := d.from(&place{}).login(9, 4)
-		if err := d.hub.SetRates(limit.Rate{PerSecond: 1, Burst: 3}, limit.Rate{}); err != nil {
+		if err := d.hub.SetRates(limit.Rate{PerSecond: 1, Burst: 3}, limit.Rate{}, limit.Rate{}); err != nil {
 			t.Fatal(err)
 		}
-		if err := d.hub.SetRates(limit.Rate{PerSecond: -1, Burst: 3}, limit.Rate{}); err == nil {
+		if err := d.hub.SetRates(limit.Rate{PerSecond: -1, Burst: 3}, limit.Rate{}, limit.Rate{}); err == nil {
 			t.Error("a rate below zero")
 		}
 		for i := range 5 {

@@ -39,6 +39,7 @@ type watchedTable struct {
 	asking  bool
 	said    uint64   // the number of the last chat message that the table has sent, even if it is not cached any more
 	players []uint64 // the players at the table, who get none of its spectator chat; written only by Hub.show
+	signals watchedSignals
 }
 
 // current returns the cached hand, with the age of its turn brought up to date.
@@ -104,6 +105,7 @@ func (h *Hub) answerWatch(st *watchedTable, to waiter) {
 	}
 	to.s.finishCall(to.c, 0, &linkpb.Response{Payload: payload})
 	to.s.notePages(h.cfg.Now(), notices(all[1:]))
+	h.showKept(st, to.s)
 }
 
 // viewer is a spectator that was adopted in a hot restart.
@@ -173,6 +175,7 @@ func (h *Hub) catchUp(st *watchedTable, v viewer) {
 	if len(news.Items) > 0 || news.Over {
 		h.tellWatchers(st, []*session{v.s}, news)
 	}
+	h.showKept(st, v.s)
 }
 
 func (w *spectators) watchedTableLocked(id game.TableID) *watchedTable {
@@ -226,7 +229,7 @@ func (h *Hub) askTable(st *watchedTable) {
 	}
 	st.asking = true
 	table := st.table
-	ask := &linkpb.Watch{Hand: st.seen.GetWatched().GetHand(), From: uint32(len(st.seen.GetWatched().GetItems())), Said: st.said}
+	ask := &linkpb.Watch{Hand: st.seen.GetWatched().GetHand(), From: uint32(len(st.seen.GetWatched().GetItems())), Said: st.said, Release: st.signals.release}
 	w.mu.Unlock()
 	payload, err := proto.Marshal(ask)
 	if err != nil {
@@ -289,8 +292,10 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 	} else if r.Code == wirepb.Code_OK {
 		st.turnAt = time.Time{}
 	}
+	var signals []*wirepb.Signal
 	if r.Code == wirepb.Code_OK {
 		st.followChat(answer)
+		signals = st.signals.follow(answer)
 	}
 	clients := slices.Collect(maps.Keys(st.clients))
 	news := &wirepb.Watched{}
@@ -311,7 +316,7 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 				f.s.finishCall(f.c, 0, r)
 			}
 		}
-		st.first = nil
+		st.first, signals = nil, nil
 		h.returned(st, r.Code)
 	} else {
 		news = st.learn(r.Code, m)
@@ -323,6 +328,7 @@ func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 	if hasNews(news) {
 		h.tellWatchers(st, clients, news)
 	}
+	h.showSignals(st, clients, signals)
 	if r.Code == wirepb.Code_OK { // poll again at once; after an error, the periodic Hub.sweep retries instead
 		h.askTable(st)
 	}

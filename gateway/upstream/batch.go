@@ -16,6 +16,7 @@ type inbox struct {
 	mu      sync.Mutex // taken after Upstream.mu, and held for a few instructions
 	holders int
 	calls   []heldCall
+	links   heldLinks  // those that have got signals
 	spare   []heldCall // guarded by Upstream.mu
 }
 
@@ -33,6 +34,15 @@ func (in *inbox) add(c heldCall) bool {
 	return in.holders > 0
 }
 
+// holdLink makes a pending Flush, if there is one, write what is sent on a link until then.
+func (in *inbox) holdLink(conn *link.Conn) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if in.holders > 0 {
+		in.links.hold(conn)
+	}
+}
+
 // Hold starts a batch of calls. The caller must call Flush without blocking in between. Several goroutines may hold at once.
 func (u *Upstream) Hold() {
 	u.inbox.mu.Lock()
@@ -45,10 +55,13 @@ func (u *Upstream) Flush() {
 	u.inbox.mu.Lock()
 	u.inbox.holders--
 	some := len(u.inbox.calls) > 0
+	links := u.inbox.links
+	u.inbox.links = heldLinks{}
 	u.inbox.mu.Unlock()
 	if some {
 		u.dispatch()
 	}
+	links.flush()
 }
 
 func (u *Upstream) dispatch() {

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"teahouse/gateway/upstream/route"
@@ -39,6 +40,8 @@ type Config struct {
 	Filled, Drained func()
 	// Request answers the requests of nodes, as in link.Handler. Default: UNKNOWN_METHOD.
 	Request func(*link.Conn, *linkpb.Request)
+	// Signals gets the signals for this gateway's sessions. Default: they are dropped.
+	Signals Signals
 	// Tracer begins the traces of calls; nil = none.
 	Tracer *tracing.Tracer
 	// Logger receives messages for the operator. Default: no logging.
@@ -101,6 +104,7 @@ type Upstream struct {
 	begun    chan struct{} // closed when the first link is up
 	begin    func()        // closes begun, once
 
+	routes  atomic.Pointer[route.Snapshot] // the dispatcher's, as of the last unlock
 	inbox   inbox
 	answers sync.Map // maps a *link.Conn to its *[]heldAnswer; see answersOf
 
@@ -150,15 +154,18 @@ func New(cfg Config, sink Sink) (*Upstream, error) {
 	u.begin = sync.OnceFunc(func() { close(u.begun) })
 	cfg.Link.Contacts, cfg.Link.Level = u.contacts, versions.Levels().Max
 	u.dispatcher = NewDispatcher(links{u}, cfg.MaxParked, cfg.Timeout)
+	u.routes.Store(u.dispatcher.snapshot)
 	u.pool, err = link.NewPool(link.PoolConfig{Link: cfg.Link, Handler: link.Handler{
-		Up:       u.linkUp,
-		Down:     u.linkDown,
-		Push:     func(conn *link.Conn, p *linkpb.Push) { u.deliver(conn); sink.Push(p) },
-		Announce: u.announced,
-		Request:  cfg.Request,
-		Members:  u.memberList,
-		Filled:   cfg.Filled,
-		Drained:  func(conn *link.Conn) { u.deliver(conn); cfg.Drained() },
+		Up:           u.linkUp,
+		Down:         u.linkDown,
+		Push:         func(conn *link.Conn, p *linkpb.Push) { u.deliver(conn); sink.Push(p) },
+		Signal:       u.signalled,
+		SignalNotice: u.signalNoticed,
+		Announce:     u.announced,
+		Request:      cfg.Request,
+		Members:      u.memberList,
+		Filled:       cfg.Filled,
+		Drained:      func(conn *link.Conn) { u.deliver(conn); cfg.Drained() },
 	}})
 	if err != nil {
 		return nil, fmt.Errorf("upstream: %w", err)
@@ -424,6 +431,7 @@ func (u *Upstream) unlock() {
 	answer := u.dispatcher.Answer()
 	sending := u.sending
 	u.sending = heldLinks{}
+	u.routes.Store(u.dispatcher.snapshot)
 	u.mu.Unlock()
 	sending.flush()
 	answer()

@@ -17,6 +17,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/host/address"
 	"teahouse/node/membership/autoscale"
+	"teahouse/node/relay"
 	"teahouse/node/runtime/workers"
 	"teahouse/node/services/backend"
 	"teahouse/node/services/login"
@@ -140,6 +141,8 @@ type Config struct {
 	Holds string
 	// WatchDelay is how far spectators lag behind a table; default 3 min.
 	WatchDelay time.Duration
+	// KeptSignals limits the bytes of a table's kept signals; default 256 KiB.
+	KeptSignals int
 	// DesertedAfter is how long a table must be without players before the rest of its round is played at once; default 2 min.
 	DesertedAfter time.Duration
 
@@ -261,6 +264,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.MinFree < 0 {
 		return c, fmt.Errorf("host: --min-free %d: must not be negative", c.MinFree)
+	}
+	if c.KeptSignals < 0 || c.KeptSignals > relay.MaxTableBytes {
+		return c, fmt.Errorf("host: --max-kept-signals %d: must be between 1 and %d", c.KeptSignals, relay.MaxTableBytes)
 	}
 	if c.BotStrength == "" {
 		c.BotStrength = game.Strong.String()

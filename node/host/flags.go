@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/membership/autoscale"
+	"teahouse/node/relay"
 	"teahouse/pkg/base/setting"
 )
 
@@ -71,6 +72,7 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Holds, "holds", holdsConceal, "timing padding after a discard that no player can claim: conceal (timing reveals nothing; hands take about a seventh longer) or short; a queue's \"conceal\" overrides it")
 	f.DurationVar(&c.DesertedAfter, "deserted-after", 2*time.Minute, "time with no player connected after which the rest of a table's round is auto-played at once; a queue's \"deserted_after\" overrides it")
 	f.DurationVar(&c.WatchDelay, "watch-delay", 3*time.Minute, "delay with which spectators see a table")
+	f.IntVar(&c.KeptSignals, "max-kept-signals", relay.DefaultTableBytes, "maximum `BYTES` of kept signals per table, up to 1048576; each seat has an equal share even of a full table")
 	f.DurationVar(&c.GiveUpAfter, "give-up-after", defaultGiveUpAfter, "time without a response after which a node is evicted, once its replicas have been rebuilt elsewhere")
 	f.DurationVar(&c.StopWait, "stop-wait", DefaultStopWait, "longest time after SIGTERM for which a node keeps serving because a quorum or an object needs it; 0 = none. A second signal ends the wait")
 	f.Var((*shrinkAfter)(&c.ShrinkAfter), "shrink-after", "`TIME` for which the players must have needed fewer nodes before the metric teahouse_nodes_wanted falls")

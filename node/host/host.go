@@ -14,6 +14,7 @@ import (
 	"teahouse/node/membership"
 	"teahouse/node/membership/roster"
 	"teahouse/node/membership/traffic"
+	"teahouse/node/relay"
 	"teahouse/node/runtime/duty"
 	"teahouse/node/runtime/ingress"
 	"teahouse/node/runtime/remote"
@@ -134,6 +135,7 @@ type node struct {
 	space     *diskspace.Monitor
 	db        *dbmonitor.Monitor // says whether the node may use store
 	meter     *usage.Meter
+	signals   *relay.Node
 
 	settlements, scriptCalls workwatch.Watch
 

@@ -81,6 +81,8 @@ func (n *node) newShard(id game.GroupID) (*shard.Shard, error) {
 		Results: n.cached.results, Inventories: n.store.Inventories, Spends: n.spends, Reports: n.store.Moderation,
 		Unsettled: n.cfg.Unsettled, WatchDelay: n.cfg.WatchDelay, Ended: n.ended, Pool: n.pool, Tell: n.matches.Tell,
 		Push:          func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
+		Outlet:        n.in.Outlet(),
+		Signals:       n.signals,
 		Silent:        func() map[string]time.Duration { return n.in.Silent() },
 		Announce:      func(term uint64, withdrawn bool) { n.member.Announce(id, term, !withdrawn) },
 		Voters:        func() []shard.Voter { return n.member.OtherVoters(id) },

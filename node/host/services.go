@@ -126,7 +126,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 			Name: "database monitor", Run: n.db.Run, Methods: service.Methods{link.MethodBeacon: service.Typed(n.db.Handle)},
 			Status: func(s *Status) { s.DatabaseBehind = n.db.Behind() },
 		},
-		{Name: "usage", Run: n.meter.Run, Status: func(s *Status) { s.Load = n.load() }},
+		{Name: "usage", Run: n.meter.Run, Status: func(s *Status) { s.Load, s.Signals = n.load(), n.signals.Stats() }},
 		{Name: "settlement watch", Run: n.settlements.Run},
 		{Name: "script watch", Run: n.scriptCalls.Run},
 		{Name: "retention settings", Run: n.keep.Run},

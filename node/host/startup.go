@@ -12,6 +12,7 @@ import (
 	"teahouse/node/host/address"
 	"teahouse/node/host/diskspace"
 	"teahouse/node/membership"
+	"teahouse/node/relay"
 	"teahouse/node/runtime/workers"
 	"teahouse/node/storage/dbmonitor"
 	"teahouse/node/storage/objects"
@@ -111,7 +112,7 @@ func (s *startup) loadGames(ctx context.Context) (err error) {
 
 func (s *startup) newMembership(context.Context) error {
 	n, cfg := s.node, &s.cfg
-	n.meter = n.newMeter()
+	n.meter, n.signals = n.newMeter(), relay.NewNode(cfg.KeptSignals)
 	n.member = membership.New(membership.Config{
 		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: n.disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
 		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,

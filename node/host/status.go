@@ -9,6 +9,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/membership"
 	"teahouse/node/membership/traffic"
+	"teahouse/node/relay"
 	"teahouse/node/services/archive"
 	"teahouse/node/services/backend"
 	"teahouse/node/services/chat"
@@ -81,6 +82,7 @@ type Status struct {
 	Backend   backend.Stats    `json:"backend"`
 	Boards    rank.Stats       `json:"boards"`
 	Chat      chat.Stats       `json:"chat"`
+	Signals   relay.Stats      `json:"signals"`
 	Topics    topic.Stats      `json:"topics"`
 	Database  gormstore.Stats  `json:"database"`
 	Redis     redisstore.Stats `json:"redis"`

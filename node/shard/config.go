@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"teahouse/node/relay"
 	"teahouse/node/runtime/usage"
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -74,6 +75,10 @@ type Config struct {
 	// Push sends to the session on a gateway. Called in order, while the state is locked: it
 	// must neither block nor call the Shard, nor keep p.
 	Push func(gateway string, p *linkpb.Push)
+	// Outlet sends the messages about signals that no signal has caused. Default: tables have no signals.
+	Outlet relay.Outlet
+	// Signals holds the limits and counters of the node's signals; required with Outlet.
+	Signals *relay.Node
 	// Silent returns for how long each gateway has been silent whose link is open but overdue. It must not block. Optional.
 	Silent func() map[string]time.Duration
 	// Announce reports that this node leads the group in term or, if withdrawn is set, that it no longer does.

@@ -94,6 +94,7 @@ func (l *leadership) End() {
 	l.endDepartures()
 	l.endShows()
 	l.s.forgetChat()
+	l.s.endSignals()
 	l.scripts.end()
 }
 

@@ -72,6 +72,7 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 			}
 		case s.runtime.Announce(e.Term):
 			s.pushing, s.touched = e.Term, nil
+			s.beginSignals(e.Term)
 			if !took.GetDeferred() {
 				s.touched = s.state.Live()
 			}
@@ -115,6 +116,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 		out.Reply.Code != wirepb.Code_OK && out.Reply.Code != wirepb.Code_PROMPT_GONE {
 		s.cfg.Logger.Error("bot's move was rejected", "table", t.ID().String(), "code", out.Reply.Code)
 	}
+	s.stepSignals(t, c.GetAttach(), out.Pushes)
 	for _, p := range out.Pushes {
 		s.send(outgoing{table: t.ID(), push: p})
 	}

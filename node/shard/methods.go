@@ -48,6 +48,7 @@ var methods = map[string]method{
 	link.MethodTransfer:    {handle: anyPeer((*Shard).handleTransfer), duringTransfer: true},
 	link.MethodReadMatches: {handle: anyPeer((*Shard).handleReadMatches), duringTransfer: true},
 	link.MethodCensus:      {handle: anyPeer((*Shard).handleCensus), duringTransfer: true},
+	link.MethodSignals:     {handle: (*Shard).handleSignals, duringTransfer: true},
 	link.MethodReattach:    {handle: (*Shard).handleReattach, duringTransfer: true},
 }
 

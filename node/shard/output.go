@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"teahouse/node/relay"
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -9,7 +10,7 @@ import (
 // maxOutput is how many messages of a long entry are sent together.
 const maxOutput = 256
 
-// outgoing is a reply or a push. Those of one entry are sent in one burst after it is applied, so that they share a write on the link
+// outgoing is a reply, a push or a step for the relay. Those of one entry are sent in one burst after it is applied, so that they share a write on the link
 // and a wake-up of the gateway.
 type outgoing struct {
 	reply  func(*table.Reply)
@@ -17,6 +18,8 @@ type outgoing struct {
 
 	table game.TableID
 	push  table.Push
+
+	step *relay.Step
 }
 
 // send queues a message. The caller holds mu, and calls flush before it unlocks.
@@ -27,7 +30,18 @@ func (s *Shard) send(o outgoing) {
 }
 
 func (s *Shard) flush() {
+	if s.signals.steps {
+		s.signals.steps = false
+		s.signals.mu.Lock()
+		defer s.signals.mu.Unlock()
+	}
 	for _, o := range s.output {
+		if o.step != nil {
+			if r := s.signals.relay; r != nil {
+				r.Step(*o.step, s.cfg.Outlet)
+			}
+			continue
+		}
 		if o.reply != nil {
 			o.reply(o.answer)
 			continue

@@ -10,6 +10,7 @@ import (
 func (s *Shard) OnState(leading bool, term uint64) {
 	if !leading {
 		term = 0
+		s.signals.replace(nil) // at once, even if a game holds up the leader's loop
 	}
 	s.runtime.Lead(term)
 }

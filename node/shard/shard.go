@@ -43,6 +43,7 @@ type Shard struct {
 	touched       []game.TableID // tables that may have work for the leader; only while pushing
 
 	creations creationQueue
+	signals   signals
 	faultLog  faultLog
 
 	runtime  *leader.Runtime[item]

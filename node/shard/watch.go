@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/relay"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/panics"
@@ -35,6 +36,10 @@ type show struct {
 	asks  []watchAsk   // long polls without a reply
 	asked uint64       // log time of the last request
 	delay time.Duration
+
+	// As of the recordings that the show has:
+	openHand     uint32        // the hand in play; 0 = none
+	signalsUntil time.Duration // the signals of that hand that have arrived by then are old enough
 }
 
 type watchAsk struct {
@@ -94,6 +99,7 @@ func (l *leadership) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkp
 		}
 		sh = &show{show: made, table: t, delay: cmp.Or(t.Delay(), l.s.cfg.WatchDelay)}
 		l.shows[id] = sh
+		l.s.signals.use(func(r *relay.Relay) { r.Watch(id) })
 		l.after(0, func() { l.playOn(id, sh) })
 	}
 	sh.asked = l.now()
@@ -112,6 +118,10 @@ func (l *leadership) playOn(id game.TableID, sh *show) {
 	l.s.mu.Lock()
 	ended, open := sh.table.Watch()
 	now -= l.behind(sh.table)
+	sh.openHand, sh.signalsUntil = 0, l.s.cfg.Now().Sub(l.s.started)-sh.delay
+	if sh.table.Phase() == tablepb.Phase_PLAYING {
+		_, sh.openHand = sh.table.Opened()
+	}
 	var last *wirepb.TableView
 	err := l.s.inspectLocked(sh.table, func() error {
 		if sh.table.Phase() >= tablepb.Phase_ENDED {
@@ -151,17 +161,21 @@ func (l *leadership) playOn(id game.TableID, sh *show) {
 // tellWatchers answers the long polls that have new items or messages, or have timed out.
 func (l *leadership) tellWatchers(id game.TableID, sh *show) {
 	lines, chat := l.s.readSpectatorChat(id, sh.table)
+	release := l.s.releaseSignals(id, sh)
 	waiting := sh.asks[:0]
 	for _, a := range sh.asks {
 		m := sh.show.After(a.ask.GetHand(), a.ask.GetFrom())
 		m.Said = slices.DeleteFunc(slices.Clone(lines), func(line *wirepb.ChatLine) bool { return line.Number <= a.ask.GetSaid() })
-		if len(m.Items) == 0 && len(m.Said) == 0 && !m.Over && l.now() < a.until {
+		var signals []*wirepb.Signal
+		l.s.signals.use(func(r *relay.Relay) { signals = r.Released(id, a.ask.GetRelease()) })
+		if len(m.Items) == 0 && len(m.Said) == 0 && len(signals) == 0 && !m.Over && l.now() < a.until {
 			waiting = append(waiting, a)
 			continue
 		}
 		m.Table = uint64(id)
 		m = link.ThinWatched(m, sh.show.After(m.Hand, 0).Items)
-		payload, err := proto.Marshal(&linkpb.WatchAnswer{Watched: m, DelayMs: uint32(sh.delay / time.Millisecond), Chat: chat})
+		m.Signals = signals
+		payload, err := proto.Marshal(&linkpb.WatchAnswer{Watched: m, DelayMs: uint32(sh.delay / time.Millisecond), Chat: chat, Release: release})
 		if err != nil {
 			replyIfError(err, a.reply)
 			continue
@@ -178,6 +192,7 @@ func (l *leadership) endShow(id game.TableID, sh *show, why error) {
 	}
 	sh.asks = nil
 	delete(l.shows, id)
+	l.s.signals.use(func(r *relay.Relay) { r.Unwatch(id) })
 	l.s.mu.Lock()
 	sh.table.Unwatch()
 	l.s.rest(id)

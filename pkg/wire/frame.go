@@ -94,6 +94,9 @@ func ParseEnvelope(body []byte) (*wirepb.Envelope, error) {
 	if e := parseHeartbeat(body); e != nil {
 		return e, nil
 	}
+	if e := parseSignal(body); e != nil {
+		return e, nil
+	}
 	if e := parseCall(body); e != nil {
 		return e, nil
 	}

@@ -21,6 +21,8 @@ type Framer interface {
 	AppendPush(dst []byte, p Push) ([]byte, error)
 	// AppendReply is Append for a reply that fits into a frame.
 	AppendReply(dst []byte, r Reply) ([]byte, error)
+	// AppendSignal is Append for a signal to a client. Its value must be valid JSON.
+	AppendSignal(dst []byte, s Signal) []byte
 	// AppendEnd appends any bytes that the framing requires after the Bye.
 	AppendEnd(dst []byte, bye *wirepb.Bye) []byte
 }
@@ -65,6 +67,10 @@ func (Binary) AppendPush(dst []byte, p Push) ([]byte, error) { return AppendPush
 
 func (Binary) AppendReply(dst []byte, r Reply) ([]byte, error) {
 	return r.Append(binary.BigEndian.AppendUint32(dst, uint32(r.Size()))), nil
+}
+
+func (Binary) AppendSignal(dst []byte, s Signal) []byte {
+	return s.Append(binary.BigEndian.AppendUint32(dst, uint32(s.Size())))
 }
 
 func (Binary) AppendEnd(dst []byte, _ *wirepb.Bye) []byte { return dst }

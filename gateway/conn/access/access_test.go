@@ -186,7 +186,7 @@ func TestAcrossProcesses(t *testing.T) {
 		var c Conn
 		c.Resume(&linkpb.ClientConnection{Client: "2001:db8::1", Transport: "wss", DurationMs: 500, BytesIn: 1, BytesOut: 2, Calls: 3, Partial: true})
 		time.Sleep(time.Second)
-		c.EndSession(Cause{"why", Reset, true}, Session{7, "Ada", 4e6, 5e6, 6e6})
+		c.EndSession(Cause{"why", Reset, true}, Session{7, "Ada", 4e6, 5e6, 6e6, nil})
 		old.Record(&c)
 		next.Import(old.Export(reported))
 		want := &linkpb.GatewayConnections{Connections: []*linkpb.ClientConnection{{

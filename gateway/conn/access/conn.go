@@ -42,6 +42,13 @@ type Session struct {
 	Silent     time.Duration // since the client's last message
 	Idle       time.Duration // since the last message in either direction
 	Unanswered time.Duration // since the first Ping after the client's last Pong; 0 = no Ping is unanswered
+	Signals    *Signals      // nil = the client has had none
+}
+
+// Signals counts the signals of a session.
+type Signals struct {
+	Sent, Received uint64
+	Dropped        map[string]uint64 // of those sent, by reason
 }
 
 // processStart is the origin of monotonic times, which are a third of the size of a time.Time.

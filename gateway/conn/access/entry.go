@@ -36,6 +36,9 @@ func (e *entry) message() *linkpb.ClientConnection {
 		BytesIn: e.in, BytesOut: e.out, Calls: e.calls, Partial: e.partial,
 		SilentMs: e.Silent.Milliseconds(), IdleMs: e.Idle.Milliseconds(), UnansweredMs: e.Unanswered.Milliseconds(),
 	}
+	if s := e.Signals; s != nil {
+		m.SignalsSent, m.SignalsReceived, m.SignalsDropped = s.Sent, s.Received, s.Dropped
+	}
 	if e.closed != 0 {
 		m.ClosedUnixMs = e.closed / int64(time.Millisecond)
 		m.ClosedBy, m.Reason, m.Detail = e.closedBy(), e.Reason.String(), e.Detail
@@ -51,9 +54,13 @@ func entryOf(m *linkpb.ClientConnection) entry {
 		client = netip.AddrPortFrom(addr, 0)
 	}
 	ms := func(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
+	var signals *Signals
+	if m.GetSignalsSent()+m.GetSignalsReceived() > 0 {
+		signals = &Signals{m.SignalsSent, m.SignalsReceived, m.SignalsDropped}
+	}
 	return entry{
 		Cause:   Cause{Reason: reasonNamed(m.GetReason()), ByPeer: m.GetClosedBy() == byPeer, Detail: shorten(m.GetDetail())},
-		Session: Session{Player: m.GetPlayer(), Silent: ms(m.GetSilentMs()), Idle: ms(m.GetIdleMs()), Unanswered: ms(m.GetUnansweredMs())},
+		Session: Session{Player: m.GetPlayer(), Silent: ms(m.GetSilentMs()), Idle: ms(m.GetIdleMs()), Unanswered: ms(m.GetUnansweredMs()), Signals: signals},
 		client:  client, closed: int64(ms(m.GetClosedUnixMs())), duration: ms(m.GetDurationMs()), in: m.GetBytesIn(), out: m.GetBytesOut(), calls: m.GetCalls(),
 		transport: Transport(max(0, slices.Index(transportNames, m.GetTransport()))), partial: m.GetPartial(),
 	}

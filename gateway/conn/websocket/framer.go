@@ -198,6 +198,16 @@ func (f *framer) AppendReply(dst []byte, r wire.Reply) ([]byte, error) {
 	return f.split(r.Append(appendHeader(dst, binaryData, size)), len(dst), size), nil
 }
 
+func (f *framer) AppendSignal(dst []byte, s wire.Signal) []byte {
+	if f.data == text {
+		var scratch [256]byte
+		b := f.calls.appendSignal(scratch[:0], s)
+		return f.split(append(appendHeader(dst, text, len(b)), b...), len(dst), len(b))
+	}
+	size := s.Size()
+	return f.split(s.Append(appendHeader(dst, binaryData, size)), len(dst), size)
+}
+
 // AppendEnd appends a close frame, with the name of the Bye's code as the reason.
 func (f *framer) AppendEnd(dst []byte, bye *wirepb.Bye) []byte {
 	status := uint16(f.fault.Load())

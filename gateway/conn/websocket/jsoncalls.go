@@ -45,6 +45,9 @@ type openCall struct {
 const optionsID = math.MaxUint64
 
 func (c *jsonCalls) parse(message []byte) (*wirepb.Envelope, error) {
+	if e := c.parseSignal(message); e != nil {
+		return e, nil
+	}
 	e := new(wirepb.Envelope)
 	decode := protojson.UnmarshalOptions{DiscardUnknown: true}.Unmarshal // as in protobuf, fields of later versions are ignored
 	var payload json.RawMessage

@@ -26,12 +26,13 @@ func embedsJSON(f protoreflect.FieldDescriptor) bool {
 	case "json":
 		return f.Kind() == protoreflect.StringKind
 	}
-	return f.FullName() == moveField || f.FullName() == dataField || isFinalView(f)
+	return f.FullName() == moveField || f.FullName() == dataField || f.FullName() == signalField || isFinalView(f)
 }
 
 const (
-	moveField = "teahouse.v1.MoveRequest.move"
-	dataField = "teahouse.v1.RoomPlay.data"
+	moveField   = "teahouse.v1.MoveRequest.move"
+	dataField   = "teahouse.v1.RoomPlay.data"
+	signalField = "teahouse.v1.Signal.value"
 )
 
 func isFinalView(f protoreflect.FieldDescriptor) bool {
@@ -135,7 +136,7 @@ func unquote(f protoreflect.FieldDescriptor, o object) error {
 	switch {
 	case len(value) == 0:
 		o[key] = json.RawMessage("null")
-	case (isText || value[0] == '{') && utf8.Valid(value) && json.Valid(value):
+	case (isText || value[0] == '{' || f.FullName() == signalField) && utf8.Valid(value) && json.Valid(value):
 		o[key] = value
 	}
 	return nil

@@ -45,6 +45,7 @@ type Session struct {
 	ViewDeltas    bool                   `protobuf:"varint,15,opt,name=view_deltas,json=viewDeltas,proto3" json:"view_deltas,omitempty"` // as in Hello; the next process starts with a new base
 	OpenTables    bool                   `protobuf:"varint,16,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Hello
 	TableMoves    bool                   `protobuf:"varint,17,opt,name=table_moves,json=tableMoves,proto3" json:"table_moves,omitempty"` // as in Hello
+	Signals       bool                   `protobuf:"varint,18,opt,name=signals,proto3" json:"signals,omitempty"`                         // as in Hello
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -198,6 +199,13 @@ func (x *Session) GetTableMoves() bool {
 	return false
 }
 
+func (x *Session) GetSignals() bool {
+	if x != nil {
+		return x.Signals
+	}
+	return false
+}
+
 // Caller is the state that a session has only after its first call.
 type Caller struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -219,6 +227,7 @@ type Caller struct {
 	AliasName     uint64                 `protobuf:"varint,16,opt,name=alias_name,json=aliasName,proto3" json:"alias_name,omitempty"` // the match id by which the client knows alias_table; 0 = none
 	AliasTable    uint64                 `protobuf:"varint,17,opt,name=alias_table,json=aliasTable,proto3" json:"alias_table,omitempty"`
 	Challenges    int64                  `protobuf:"varint,160,opt,name=challenges,proto3" json:"challenges,omitempty"` // a token bucket, like hints
+	Signals       *Signals               `protobuf:"bytes,18,opt,name=signals,proto3" json:"signals,omitempty"`         // absent = the client has not been at a table with signals
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -379,6 +388,90 @@ func (x *Caller) GetChallenges() int64 {
 	return 0
 }
 
+func (x *Caller) GetSignals() *Signals {
+	if x != nil {
+		return x.Signals
+	}
+	return nil
+}
+
+// Signals is what a session has sent and received in the current hand.
+type Signals struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"` // of the session's last kept signal or clear
+	Grants        []*linkpb.SignalGrant  `protobuf:"bytes,3,rep,name=grants,proto3" json:"grants,omitempty"`  // oldest first
+	Marks         []*linkpb.SignalMark   `protobuf:"bytes,4,rep,name=marks,proto3" json:"marks,omitempty"`    // by seat: the last kept signal that the client has
+	Kept          []*linkpb.Signal       `protobuf:"bytes,5,rep,name=kept,proto3" json:"kept,omitempty"`      // those of the client's seat
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Signals) Reset() {
+	*x = Signals{}
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Signals) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Signals) ProtoMessage() {}
+
+func (x *Signals) ProtoReflect() protoreflect.Message {
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Signals.ProtoReflect.Descriptor instead.
+func (*Signals) Descriptor() ([]byte, []int) {
+	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Signals) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *Signals) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Signals) GetGrants() []*linkpb.SignalGrant {
+	if x != nil {
+		return x.Grants
+	}
+	return nil
+}
+
+func (x *Signals) GetMarks() []*linkpb.SignalMark {
+	if x != nil {
+		return x.Marks
+	}
+	return nil
+}
+
+func (x *Signals) GetKept() []*linkpb.Signal {
+	if x != nil {
+		return x.Kept
+	}
+	return nil
+}
+
 // Watching is a spectator's position in the table that it watches.
 type Watching struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -391,7 +484,7 @@ type Watching struct {
 
 func (x *Watching) Reset() {
 	*x = Watching{}
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[2]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -403,7 +496,7 @@ func (x *Watching) String() string {
 func (*Watching) ProtoMessage() {}
 
 func (x *Watching) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[2]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -416,7 +509,7 @@ func (x *Watching) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watching.ProtoReflect.Descriptor instead.
 func (*Watching) Descriptor() ([]byte, []int) {
-	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{2}
+	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Watching) GetTable() uint64 {
@@ -455,7 +548,7 @@ type Stream struct {
 
 func (x *Stream) Reset() {
 	*x = Stream{}
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[3]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -467,7 +560,7 @@ func (x *Stream) String() string {
 func (*Stream) ProtoMessage() {}
 
 func (x *Stream) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[3]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -480,7 +573,7 @@ func (x *Stream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stream.ProtoReflect.Descriptor instead.
 func (*Stream) Descriptor() ([]byte, []int) {
-	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{3}
+	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Stream) GetTable() uint64 {
@@ -538,7 +631,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[4]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -550,7 +643,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[4]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -563,7 +656,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{4}
+	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Binding) GetTicket() uint64 {
@@ -606,7 +699,7 @@ type Reading struct {
 
 func (x *Reading) Reset() {
 	*x = Reading{}
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[5]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -618,7 +711,7 @@ func (x *Reading) String() string {
 func (*Reading) ProtoMessage() {}
 
 func (x *Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[5]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -631,7 +724,7 @@ func (x *Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reading.ProtoReflect.Descriptor instead.
 func (*Reading) Descriptor() ([]byte, []int) {
-	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{5}
+	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Reading) GetUnread() uint32 {
@@ -669,7 +762,7 @@ type Lag struct {
 
 func (x *Lag) Reset() {
 	*x = Lag{}
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[6]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -681,7 +774,7 @@ func (x *Lag) String() string {
 func (*Lag) ProtoMessage() {}
 
 func (x *Lag) ProtoReflect() protoreflect.Message {
-	mi := &file_gateway_session_imagepb_image_proto_msgTypes[6]
+	mi := &file_gateway_session_imagepb_image_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -694,7 +787,7 @@ func (x *Lag) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lag.ProtoReflect.Descriptor instead.
 func (*Lag) Descriptor() ([]byte, []int) {
-	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{6}
+	return file_gateway_session_imagepb_image_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Lag) GetAsked() uint64 {
@@ -736,7 +829,7 @@ var File_gateway_session_imagepb_image_proto protoreflect.FileDescriptor
 
 const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\n" +
-	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\"pkg/cluster/link/linkpb/link.proto\"\xc5\x03\n" +
+	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\"pkg/cluster/link/linkpb/link.proto\x1a%pkg/cluster/link/linkpb/signals.proto\"\xdf\x03\n" +
 	"\aSession\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
@@ -758,7 +851,8 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\vopen_tables\x18\x10 \x01(\bR\n" +
 	"openTables\x12\x1f\n" +
 	"\vtable_moves\x18\x11 \x01(\bR\n" +
-	"tableMoves\"\x82\x05\n" +
+	"tableMoves\x12\x18\n" +
+	"\asignals\x18\x12 \x01(\bR\asignals\"\xba\x05\n" +
 	"\x06Caller\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x14\n" +
@@ -782,7 +876,14 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"aliasTable\x12\x1f\n" +
 	"\n" +
 	"challenges\x18\xa0\x01 \x01(\x03R\n" +
-	"challenges\"J\n" +
+	"challenges\x126\n" +
+	"\asignals\x18\x12 \x01(\v2\x1c.teahouse.session.v1.SignalsR\asignals\"\xd0\x01\n" +
+	"\aSignals\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
+	"\x06number\x18\x02 \x01(\x04R\x06number\x125\n" +
+	"\x06grants\x18\x03 \x03(\v2\x1d.teahouse.link.v1.SignalGrantR\x06grants\x122\n" +
+	"\x05marks\x18\x04 \x03(\v2\x1c.teahouse.link.v1.SignalMarkR\x05marks\x12,\n" +
+	"\x04kept\x18\x05 \x03(\v2\x18.teahouse.link.v1.SignalR\x04kept\"J\n" +
 	"\bWatching\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x14\n" +
@@ -822,30 +923,38 @@ func file_gateway_session_imagepb_image_proto_rawDescGZIP() []byte {
 	return file_gateway_session_imagepb_image_proto_rawDescData
 }
 
-var file_gateway_session_imagepb_image_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_gateway_session_imagepb_image_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_gateway_session_imagepb_image_proto_goTypes = []any{
-	(*Session)(nil),       // 0: teahouse.session.v1.Session
-	(*Caller)(nil),        // 1: teahouse.session.v1.Caller
-	(*Watching)(nil),      // 2: teahouse.session.v1.Watching
-	(*Stream)(nil),        // 3: teahouse.session.v1.Stream
-	(*Binding)(nil),       // 4: teahouse.session.v1.Binding
-	(*Reading)(nil),       // 5: teahouse.session.v1.Reading
-	(*Lag)(nil),           // 6: teahouse.session.v1.Lag
-	(*linkpb.Family)(nil), // 7: teahouse.link.v1.Family
+	(*Session)(nil),            // 0: teahouse.session.v1.Session
+	(*Caller)(nil),             // 1: teahouse.session.v1.Caller
+	(*Signals)(nil),            // 2: teahouse.session.v1.Signals
+	(*Watching)(nil),           // 3: teahouse.session.v1.Watching
+	(*Stream)(nil),             // 4: teahouse.session.v1.Stream
+	(*Binding)(nil),            // 5: teahouse.session.v1.Binding
+	(*Reading)(nil),            // 6: teahouse.session.v1.Reading
+	(*Lag)(nil),                // 7: teahouse.session.v1.Lag
+	(*linkpb.Family)(nil),      // 8: teahouse.link.v1.Family
+	(*linkpb.SignalGrant)(nil), // 9: teahouse.link.v1.SignalGrant
+	(*linkpb.SignalMark)(nil),  // 10: teahouse.link.v1.SignalMark
+	(*linkpb.Signal)(nil),      // 11: teahouse.link.v1.Signal
 }
 var file_gateway_session_imagepb_image_proto_depIdxs = []int32{
-	1, // 0: teahouse.session.v1.Session.caller:type_name -> teahouse.session.v1.Caller
-	3, // 1: teahouse.session.v1.Caller.stream:type_name -> teahouse.session.v1.Stream
-	4, // 2: teahouse.session.v1.Caller.binding:type_name -> teahouse.session.v1.Binding
-	5, // 3: teahouse.session.v1.Caller.reading:type_name -> teahouse.session.v1.Reading
-	6, // 4: teahouse.session.v1.Caller.lag:type_name -> teahouse.session.v1.Lag
-	7, // 5: teahouse.session.v1.Caller.family:type_name -> teahouse.link.v1.Family
-	2, // 6: teahouse.session.v1.Caller.watching:type_name -> teahouse.session.v1.Watching
-	7, // [7:7] is the sub-list for method output_type
-	7, // [7:7] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	1,  // 0: teahouse.session.v1.Session.caller:type_name -> teahouse.session.v1.Caller
+	4,  // 1: teahouse.session.v1.Caller.stream:type_name -> teahouse.session.v1.Stream
+	5,  // 2: teahouse.session.v1.Caller.binding:type_name -> teahouse.session.v1.Binding
+	6,  // 3: teahouse.session.v1.Caller.reading:type_name -> teahouse.session.v1.Reading
+	7,  // 4: teahouse.session.v1.Caller.lag:type_name -> teahouse.session.v1.Lag
+	8,  // 5: teahouse.session.v1.Caller.family:type_name -> teahouse.link.v1.Family
+	3,  // 6: teahouse.session.v1.Caller.watching:type_name -> teahouse.session.v1.Watching
+	2,  // 7: teahouse.session.v1.Caller.signals:type_name -> teahouse.session.v1.Signals
+	9,  // 8: teahouse.session.v1.Signals.grants:type_name -> teahouse.link.v1.SignalGrant
+	10, // 9: teahouse.session.v1.Signals.marks:type_name -> teahouse.link.v1.SignalMark
+	11, // 10: teahouse.session.v1.Signals.kept:type_name -> teahouse.link.v1.Signal
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_gateway_session_imagepb_image_proto_init() }
@@ -859,7 +968,7 @@ func file_gateway_session_imagepb_image_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_gateway_session_imagepb_image_proto_rawDesc), len(file_gateway_session_imagepb_image_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -105,6 +105,8 @@ func (in *Ingress) Serve(ctx context.Context, port *peer.Port) error {
 		Up:            in.up,
 		Request:       in.request,
 		SessionClosed: in.sessionClosed,
+		Signal:        in.signal,
+		SignalNotice:  in.signalsMissed,
 		Down:          in.down,
 	})
 }
@@ -154,7 +156,7 @@ func punctual(c *link.Conn) bool { return !c.Overdue() }
 // Push sends m to a gateway. It returns false if the gateway has no link, or a full one, which is then closed: the client will
 // ask for what it missed. During a hot restart both processes of the gateway get m, and the one that has the session forwards it.
 func (in *Ingress) Push(gateway string, m *linkpb.Push) bool {
-	links := (*in.peers.Load())[peer.Identity{Cluster: in.self.Cluster, Role: peer.RoleGateway, Name: gateway}]
+	links := in.linksOf(gateway)
 	if len(links) == 0 {
 		in.counts.pushesUnlinked.Add(1)
 		return false
@@ -167,6 +169,10 @@ func (in *Ingress) Push(gateway string, m *linkpb.Push) bool {
 		in.counts.pushes.Add(1)
 	}
 	return all
+}
+
+func (in *Ingress) linksOf(gateway string) []*link.Conn {
+	return (*in.peers.Load())[peer.Identity{Cluster: in.self.Cluster, Role: peer.RoleGateway, Name: gateway}]
 }
 
 // Broadcast is Push to every linked gateway.

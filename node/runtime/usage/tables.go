@@ -45,6 +45,13 @@ func (m *Meter) Played(id game.TableID, took time.Duration, move bool) {
 	m.work.book("", id, took, move)
 }
 
+// Relayed records that a table's leader has spent time on its signals.
+func (m *Meter) Relayed(id game.TableID, took time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.work.book("", id, took/replicas, false) // unlike a move, a signal costs the other replicas nothing
+}
+
 // Called records a call of a scripted game for a table, without the wait for a worker.
 func (m *Meter) Called(name string, id game.TableID, took time.Duration, move bool) {
 	m.mu.Lock()

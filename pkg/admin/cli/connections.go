@@ -3,6 +3,8 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -35,6 +37,7 @@ func connectionsText(c *operator.Connections) string {
 			span(r.DurationMS), span(r.SilentMS), span(r.IdleMS), cell(r.ClosedBy), cell(reason))
 	}
 	table.Flush()
+	text.WriteString(signalsText(c.Recent))
 	for _, hint := range c.Hints {
 		fmt.Fprintln(&text, "hint:", inert(hint))
 	}
@@ -42,4 +45,24 @@ func connectionsText(c *operator.Connections) string {
 		fmt.Fprintln(&text, "incomplete:", inert(missing))
 	}
 	return text.String()
+}
+
+// signalsText sums up the signals of a player's connections, or returns "" if they have had none.
+func signalsText(connections []operator.Connection) string {
+	var sent, received uint64
+	dropped := make(map[string]uint64)
+	for _, c := range connections {
+		sent, received = sent+c.SignalsSent, received+c.SignalsReceived
+		for reason, n := range c.SignalsDropped {
+			dropped[reason] += n
+		}
+	}
+	if sent+received == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("signals: %d sent, %d received", sent, received)
+	for _, reason := range slices.Sorted(maps.Keys(dropped)) {
+		text += fmt.Sprintf(", %d dropped for %s", dropped[reason], inert(reason))
+	}
+	return text + "\n"
 }

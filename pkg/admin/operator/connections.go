@@ -26,7 +26,7 @@ type Connections struct {
 	Hints []string `json:"hints,omitempty"`
 }
 
-// Connection has the fields of a line of the access log.
+// Connection has the fields of a line of the access log, and the counts of its signals.
 type Connection struct {
 	Closed       time.Time `json:"closed,omitzero"` // zero = open
 	Gateway      string    `json:"gateway"`
@@ -43,6 +43,10 @@ type Connection struct {
 	IdleMS       int64     `json:"idle_ms"`
 	UnansweredMS int64     `json:"unanswered_ms"`
 	Partial      bool      `json:"partial,omitempty"`
+
+	SignalsSent     uint64            `json:"signals_sent,omitempty"`
+	SignalsReceived uint64            `json:"signals_received,omitempty"`
+	SignalsDropped  map[string]uint64 `json:"signals_dropped,omitempty"` // of those sent, by reason
 }
 
 // maxRecent limits Connections.Recent.
@@ -165,6 +169,7 @@ func newConnection(gateway string, m *linkpb.ClientConnection) Connection {
 		Gateway: gateway, Client: m.Client, Transport: m.Transport, DurationMS: m.DurationMs,
 		BytesIn: m.BytesIn, BytesOut: m.BytesOut, Calls: m.Calls, Partial: m.Partial, ClosedBy: m.ClosedBy, Reason: m.Reason, Detail: m.Detail,
 		SilentMS: m.SilentMs, IdleMS: m.IdleMs, UnansweredMS: m.UnansweredMs,
+		SignalsSent: m.SignalsSent, SignalsReceived: m.SignalsReceived, SignalsDropped: m.SignalsDropped,
 	}
 	if m.ClosedUnixMs != 0 {
 		c.Closed = time.UnixMilli(m.ClosedUnixMs).UTC()

@@ -30,6 +30,8 @@ type Handler struct {
 	Announce      func(*Conn, *linkpb.Announce)
 	Members       func(*Conn, *linkpb.Members)
 	SessionClosed func(*Conn, *linkpb.SessionClosed)
+	Signal        func(*Conn, *linkpb.Signal) // the message and its slices are valid only during the call
+	SignalNotice  func(*Conn, *linkpb.SignalNotice)
 	Down          func(*Conn, error) // why the link ended; its open calls have already failed
 	// Filled and Drained are called before and after the frames of one read, so that their effects can be flushed together.
 	// Set both or neither.
@@ -45,10 +47,12 @@ type Conn struct {
 	nc      *peer.Conn
 	peer    peer.Peer
 	handler Handler
-	dialed  bool         // this end dialed the connection
-	born    time.Time    // when the handshake completed
-	in      *wire.Reader // owned by read
-	filled  bool         // owned by read; the frames of a read are being handled
+	dialed  bool          // this end dialed the connection
+	born    time.Time     // when the handshake completed
+	in      *wire.Reader  // owned by read
+	filled  bool          // owned by read; the frames of a read are being handled
+	signal  linkpb.Signal // owned by read; reused for each signal
+	relayed []*Conn       // owned by read; the links that hold frames for Relay
 	out     *queue
 	calls   *calls
 
@@ -417,6 +421,7 @@ func (c *Conn) drained() {
 		return
 	}
 	c.filled = false
+	c.flushRelayed()
 	if c.handler.Filled != nil {
 		c.handler.Drained(c)
 	}

@@ -26,6 +26,8 @@ const (
 	kindAnnounce      protowire.Number = 8
 	kindMembers       protowire.Number = 9
 	kindSessionClosed protowire.Number = 10
+	kindSignal        protowire.Number = 11
+	kindSignalNotice  protowire.Number = 12
 )
 
 // dispatch decodes one frame and passes it on. An error ends the link.
@@ -34,6 +36,10 @@ func (c *Conn) dispatch(body []byte) error {
 	if err != nil {
 		return err
 	}
+	if kind == kindSignal {
+		return c.receiveSignal(inner)
+	}
+	c.flushRelayed() // handling another frame may take long
 	switch kind {
 	case kindPing:
 		if len(inner) == 0 {
@@ -56,6 +62,8 @@ func (c *Conn) dispatch(body []byte) error {
 		return handle(c, inner, new(linkpb.Members), c.handler.Members)
 	case kindSessionClosed:
 		return handle(c, inner, new(linkpb.SessionClosed), c.handler.SessionClosed)
+	case kindSignalNotice:
+		return handle(c, inner, new(linkpb.SignalNotice), c.handler.SignalNotice)
 	}
 	c.ignored.Add(1) // from a newer peer
 	return nil

@@ -58,6 +58,8 @@ func marshal(b []byte, message proto.Message) ([]byte, error) {
 		b = flat.AppendBytes(b, 6, m.Payload)
 		b = flat.AppendUint(b, 7, m.SupersededBy)
 		return flat.AppendUint(b, 8, m.AgeMs), nil
+	case *linkpb.Signal:
+		return appendSignal(b, m), nil
 	}
 	return proto.MarshalOptions{}.MarshalAppend(b, message)
 }

@@ -36,6 +36,7 @@ const (
 	MethodConnections = "cluster.connections" // ListConnections, to any node, which relays it to the gateways
 
 	MethodReattach = "cluster.reattach" // Reattach, from a gateway to the leader of the shard of Request.table
+	MethodSignals  = "cluster.signals"  // SyncSignals, likewise
 
 	MethodPresent = "cluster.present" // Present, from a gateway to any node
 	MethodUnled   = "cluster.unled"   // Unled, from a gateway to any node
@@ -177,6 +178,7 @@ var methods = []Method{
 	{Name: MethodReportMatches, Caller: peer.RoleGateway, Target: ToCoordinator, Mutates: true},
 	{Name: MethodWatch, Caller: peer.RoleGateway, Target: ToShard},
 	{Name: MethodReattach, Caller: peer.RoleGateway, Target: ToShard, Mutates: true},
+	{Name: MethodSignals, Caller: peer.RoleGateway, Target: ToShard},
 	{Name: MethodRenew, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodUnled, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodFollow, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},

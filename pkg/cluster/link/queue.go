@@ -176,6 +176,13 @@ func (q *queue) congested() bool {
 	return 2*len(q.buf) > q.maxBytes
 }
 
+// spare reports whether the queue is short enough for a frame that may be dropped.
+func (q *queue) spare() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.buf) < min(spareBytes, q.maxBytes/4) && 4*q.frames < q.maxFrames
+}
+
 // awaitRoom waits while the queue is more than half full. The other half is for the answers to requests already read.
 func (q *queue) awaitRoom() {
 	q.mu.Lock()

@@ -1248,6 +1248,7 @@ type Watched struct {
 	Over          bool                   `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                              // the table has ended and nothing follows
 	Said          []*ChatLine            `protobuf:"bytes,6,rep,name=said,proto3" json:"said,omitempty"`                               // spectator chat, which the table's players do not get; numbered separately, and may be repeated
 	TurnAgeMs     uint32                 `protobuf:"varint,7,opt,name=turn_age_ms,json=turnAgeMs,proto3" json:"turn_age_ms,omitempty"` // how long the hand's latest Turn has been running, in the spectators' delayed time; 0 = unknown
+	Signals       []*Signal              `protobuf:"bytes,8,rep,name=signals,proto3" json:"signals,omitempty"`                         // the hand's public signals, as delayed as the items; only after Hello.signals. The reply to table.watch starts the kept ones afresh
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1329,6 +1330,13 @@ func (x *Watched) GetTurnAgeMs() uint32 {
 		return x.TurnAgeMs
 	}
 	return 0
+}
+
+func (x *Watched) GetSignals() []*Signal {
+	if x != nil {
+		return x.Signals
+	}
+	return nil
 }
 
 // WatchedItem is public information about a hand. It contains no hidden tiles.
@@ -4961,7 +4969,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x0fRematchDeclined\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06player\x18\x02 \x01(\x04R\x06player\x12\x12\n" +
-	"\x04left\x18\x03 \x01(\bR\x04left\"\xd6\x01\n" +
+	"\x04left\x18\x03 \x01(\bR\x04left\"\x85\x02\n" +
 	"\aWatched\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
@@ -4969,7 +4977,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05items\x18\x04 \x03(\v2\x18.teahouse.v1.WatchedItemR\x05items\x12\x12\n" +
 	"\x04over\x18\x05 \x01(\bR\x04over\x12)\n" +
 	"\x04said\x18\x06 \x03(\v2\x15.teahouse.v1.ChatLineR\x04said\x12\x1e\n" +
-	"\vturn_age_ms\x18\a \x01(\rR\tturnAgeMs\"t\n" +
+	"\vturn_age_ms\x18\a \x01(\rR\tturnAgeMs\x12-\n" +
+	"\asignals\x18\b \x03(\v2\x13.teahouse.v1.SignalR\asignals\"t\n" +
 	"\vWatchedItem\x12,\n" +
 	"\x04view\x18\x01 \x01(\v2\x16.teahouse.v1.TableViewH\x00R\x04view\x12/\n" +
 	"\x05event\x18\x02 \x01(\v2\x17.teahouse.v1.TableEventH\x00R\x05eventB\x06\n" +
@@ -5366,6 +5375,7 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Code)(0),                   // 66: teahouse.v1.Code
 	(*ChatLine)(nil),            // 67: teahouse.v1.ChatLine
 	(*Person)(nil),              // 68: teahouse.v1.Person
+	(*Signal)(nil),              // 69: teahouse.v1.Signal
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	21, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
@@ -5404,65 +5414,66 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	68, // 33: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
 	13, // 34: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
 	67, // 35: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	54, // 36: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
-	24, // 37: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	66, // 38: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	66, // 39: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
-	25, // 40: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	43, // 41: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	44, // 42: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	45, // 43: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	46, // 44: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	47, // 45: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	48, // 46: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	52, // 47: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
-	40, // 48: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
-	41, // 49: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
-	28, // 50: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
-	33, // 51: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
-	39, // 52: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
-	36, // 53: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
-	34, // 54: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
-	35, // 55: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
-	29, // 56: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
-	31, // 57: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
-	32, // 58: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
-	42, // 59: teahouse.v1.TableEvent.end_delayed:type_name -> teahouse.v1.EndDelayed
-	37, // 60: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	27, // 61: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	26, // 62: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	27, // 63: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
-	30, // 64: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
-	27, // 65: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
-	38, // 66: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	66, // 67: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	4,  // 68: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	51, // 69: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	1,  // 70: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
-	49, // 71: teahouse.v1.RoundEnded.seat_results:type_name -> teahouse.v1.SeatResult
-	50, // 72: teahouse.v1.SeatResult.rating:type_name -> teahouse.v1.RatingChange
-	25, // 73: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	56, // 74: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	40, // 75: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	51, // 76: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	41, // 77: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	37, // 78: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	1,  // 79: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
-	29, // 80: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
-	31, // 81: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
-	32, // 82: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
-	57, // 83: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
-	52, // 84: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
-	55, // 85: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
-	49, // 86: teahouse.v1.TableView.seat_results:type_name -> teahouse.v1.SeatResult
-	46, // 87: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
-	44, // 88: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	46, // 89: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
-	90, // [90:90] is the sub-list for method output_type
-	90, // [90:90] is the sub-list for method input_type
-	90, // [90:90] is the sub-list for extension type_name
-	90, // [90:90] is the sub-list for extension extendee
-	0,  // [0:90] is the sub-list for field type_name
+	69, // 36: teahouse.v1.Watched.signals:type_name -> teahouse.v1.Signal
+	54, // 37: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	24, // 38: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
+	66, // 39: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	66, // 40: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	25, // 41: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
+	43, // 42: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	44, // 43: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	45, // 44: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	46, // 45: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	47, // 46: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	48, // 47: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	52, // 48: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	40, // 49: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
+	41, // 50: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
+	28, // 51: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
+	33, // 52: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
+	39, // 53: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
+	36, // 54: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
+	34, // 55: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
+	35, // 56: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
+	29, // 57: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
+	31, // 58: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
+	32, // 59: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
+	42, // 60: teahouse.v1.TableEvent.end_delayed:type_name -> teahouse.v1.EndDelayed
+	37, // 61: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	27, // 62: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	26, // 63: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	27, // 64: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
+	30, // 65: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
+	27, // 66: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
+	38, // 67: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
+	66, // 68: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	4,  // 69: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	51, // 70: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	1,  // 71: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
+	49, // 72: teahouse.v1.RoundEnded.seat_results:type_name -> teahouse.v1.SeatResult
+	50, // 73: teahouse.v1.SeatResult.rating:type_name -> teahouse.v1.RatingChange
+	25, // 74: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	56, // 75: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	40, // 76: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	51, // 77: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	41, // 78: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	37, // 79: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	1,  // 80: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
+	29, // 81: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
+	31, // 82: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
+	32, // 83: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
+	57, // 84: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	52, // 85: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
+	55, // 86: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
+	49, // 87: teahouse.v1.TableView.seat_results:type_name -> teahouse.v1.SeatResult
+	46, // 88: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
+	44, // 89: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	46, // 90: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	91, // [91:91] is the sub-list for method output_type
+	91, // [91:91] is the sub-list for method input_type
+	91, // [91:91] is the sub-list for extension type_name
+	91, // [91:91] is the sub-list for extension extendee
+	0,  // [0:91] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }

@@ -250,9 +250,10 @@ func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
 // a few seconds. The reply is a WatchAnswer with the next items of the caller's hand, or the first items of another hand.
 type Watch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"` // the newest hand that the caller knows; 0 = none
-	From          uint32                 `protobuf:"varint,2,opt,name=from,proto3" json:"from,omitempty"` // how many items of that hand the caller has
-	Said          uint64                 `protobuf:"varint,3,opt,name=said,proto3" json:"said,omitempty"` // number of the last spectator chat message that the caller has
+	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`       // the newest hand that the caller knows; 0 = none
+	From          uint32                 `protobuf:"varint,2,opt,name=from,proto3" json:"from,omitempty"`       // how many items of that hand the caller has
+	Said          uint64                 `protobuf:"varint,3,opt,name=said,proto3" json:"said,omitempty"`       // number of the last spectator chat message that the caller has
+	Release       uint64                 `protobuf:"varint,4,opt,name=release,proto3" json:"release,omitempty"` // WatchAnswer.release of the last answer; 0 = the caller wants only the kept signals
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -308,12 +309,20 @@ func (x *Watch) GetSaid() uint64 {
 	return 0
 }
 
+func (x *Watch) GetRelease() uint64 {
+	if x != nil {
+		return x.Release
+	}
+	return 0
+}
+
 // WatchAnswer extends teahouse.v1.WatchReply with what only the gateway needs.
 type WatchAnswer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Watched       *wirepb.Watched        `protobuf:"bytes,1,opt,name=watched,proto3" json:"watched,omitempty"`
 	DelayMs       uint32                 `protobuf:"varint,2,opt,name=delay_ms,json=delayMs,proto3" json:"delay_ms,omitempty"`
 	Chat          *SpectatorChat         `protobuf:"bytes,15,opt,name=chat,proto3" json:"chat,omitempty"`
+	Release       uint64                 `protobuf:"varint,16,opt,name=release,proto3" json:"release,omitempty"` // number of the latest release of signals to spectators, which the answer includes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -367,6 +376,13 @@ func (x *WatchAnswer) GetChat() *SpectatorChat {
 		return x.Chat
 	}
 	return nil
+}
+
+func (x *WatchAnswer) GetRelease() uint64 {
+	if x != nil {
+		return x.Release
+	}
+	return 0
 }
 
 // SpectatorChat describes a table's spectator chat at the moment when the answer's messages were read.
@@ -7907,15 +7923,17 @@ var File_pkg_cluster_link_linkpb_cluster_proto protoreflect.FileDescriptor
 
 const file_pkg_cluster_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
-	"%pkg/cluster/link/linkpb/cluster.proto\x12\x10teahouse.link.v1\x1a,pkg/cluster/link/linkpb/correspondence.proto\x1a\"pkg/cluster/link/linkpb/link.proto\x1a\"pkg/cluster/link/linkpb/load.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1bpkg/wire/wirepb/table.proto\"C\n" +
+	"%pkg/cluster/link/linkpb/cluster.proto\x12\x10teahouse.link.v1\x1a,pkg/cluster/link/linkpb/correspondence.proto\x1a\"pkg/cluster/link/linkpb/link.proto\x1a\"pkg/cluster/link/linkpb/load.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1bpkg/wire/wirepb/table.proto\"]\n" +
 	"\x05Watch\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\rR\x04from\x12\x12\n" +
-	"\x04said\x18\x03 \x01(\x04R\x04said\"\x8d\x01\n" +
+	"\x04said\x18\x03 \x01(\x04R\x04said\x12\x18\n" +
+	"\arelease\x18\x04 \x01(\x04R\arelease\"\xa7\x01\n" +
 	"\vWatchAnswer\x12.\n" +
 	"\awatched\x18\x01 \x01(\v2\x14.teahouse.v1.WatchedR\awatched\x12\x19\n" +
 	"\bdelay_ms\x18\x02 \x01(\rR\adelayMs\x123\n" +
-	"\x04chat\x18\x0f \x01(\v2\x1f.teahouse.link.v1.SpectatorChatR\x04chat\"C\n" +
+	"\x04chat\x18\x0f \x01(\v2\x1f.teahouse.link.v1.SpectatorChatR\x04chat\x12\x18\n" +
+	"\arelease\x18\x10 \x01(\x04R\arelease\"C\n" +
 	"\rSpectatorChat\x12\x18\n" +
 	"\aplayers\x18\x01 \x03(\x04R\aplayers\x12\x18\n" +
 	"\anumbers\x18\x02 \x03(\x04R\anumbers\"\xd3\x01\n" +

@@ -207,24 +207,27 @@ func (x *GatewayConnections) GetMaxClients() uint32 {
 
 // ClientConnection has the fields of a line of the access log.
 type ClientConnection struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Client        string                 `protobuf:"bytes,2,opt,name=client,proto3" json:"client,omitempty"`
-	Transport     string                 `protobuf:"bytes,3,opt,name=transport,proto3" json:"transport,omitempty"`
-	DurationMs    int64                  `protobuf:"varint,4,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
-	BytesIn       uint64                 `protobuf:"varint,5,opt,name=bytes_in,json=bytesIn,proto3" json:"bytes_in,omitempty"`
-	BytesOut      uint64                 `protobuf:"varint,6,opt,name=bytes_out,json=bytesOut,proto3" json:"bytes_out,omitempty"`
-	Calls         uint64                 `protobuf:"varint,7,opt,name=calls,proto3" json:"calls,omitempty"`
-	Partial       bool                   `protobuf:"varint,8,opt,name=partial,proto3" json:"partial,omitempty"`
-	ClosedUnixMs  int64                  `protobuf:"varint,9,opt,name=closed_unix_ms,json=closedUnixMs,proto3" json:"closed_unix_ms,omitempty"` // 0 = open
-	ClosedBy      string                 `protobuf:"bytes,10,opt,name=closed_by,json=closedBy,proto3" json:"closed_by,omitempty"`
-	Reason        string                 `protobuf:"bytes,11,opt,name=reason,proto3" json:"reason,omitempty"`
-	Detail        string                 `protobuf:"bytes,12,opt,name=detail,proto3" json:"detail,omitempty"`
-	SilentMs      int64                  `protobuf:"varint,13,opt,name=silent_ms,json=silentMs,proto3" json:"silent_ms,omitempty"`
-	IdleMs        int64                  `protobuf:"varint,14,opt,name=idle_ms,json=idleMs,proto3" json:"idle_ms,omitempty"`
-	UnansweredMs  int64                  `protobuf:"varint,15,opt,name=unanswered_ms,json=unansweredMs,proto3" json:"unanswered_ms,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Player          uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Client          string                 `protobuf:"bytes,2,opt,name=client,proto3" json:"client,omitempty"`
+	Transport       string                 `protobuf:"bytes,3,opt,name=transport,proto3" json:"transport,omitempty"`
+	DurationMs      int64                  `protobuf:"varint,4,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
+	BytesIn         uint64                 `protobuf:"varint,5,opt,name=bytes_in,json=bytesIn,proto3" json:"bytes_in,omitempty"`
+	BytesOut        uint64                 `protobuf:"varint,6,opt,name=bytes_out,json=bytesOut,proto3" json:"bytes_out,omitempty"`
+	Calls           uint64                 `protobuf:"varint,7,opt,name=calls,proto3" json:"calls,omitempty"`
+	Partial         bool                   `protobuf:"varint,8,opt,name=partial,proto3" json:"partial,omitempty"`
+	ClosedUnixMs    int64                  `protobuf:"varint,9,opt,name=closed_unix_ms,json=closedUnixMs,proto3" json:"closed_unix_ms,omitempty"` // 0 = open
+	ClosedBy        string                 `protobuf:"bytes,10,opt,name=closed_by,json=closedBy,proto3" json:"closed_by,omitempty"`
+	Reason          string                 `protobuf:"bytes,11,opt,name=reason,proto3" json:"reason,omitempty"`
+	Detail          string                 `protobuf:"bytes,12,opt,name=detail,proto3" json:"detail,omitempty"`
+	SilentMs        int64                  `protobuf:"varint,13,opt,name=silent_ms,json=silentMs,proto3" json:"silent_ms,omitempty"`
+	IdleMs          int64                  `protobuf:"varint,14,opt,name=idle_ms,json=idleMs,proto3" json:"idle_ms,omitempty"`
+	UnansweredMs    int64                  `protobuf:"varint,15,opt,name=unanswered_ms,json=unansweredMs,proto3" json:"unanswered_ms,omitempty"`
+	SignalsSent     uint64                 `protobuf:"varint,16,opt,name=signals_sent,json=signalsSent,proto3" json:"signals_sent,omitempty"`
+	SignalsReceived uint64                 `protobuf:"varint,17,opt,name=signals_received,json=signalsReceived,proto3" json:"signals_received,omitempty"`
+	SignalsDropped  map[string]uint64      `protobuf:"bytes,18,rep,name=signals_dropped,json=signalsDropped,proto3" json:"signals_dropped,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // of those sent, by reason
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *ClientConnection) Reset() {
@@ -362,6 +365,27 @@ func (x *ClientConnection) GetUnansweredMs() int64 {
 	return 0
 }
 
+func (x *ClientConnection) GetSignalsSent() uint64 {
+	if x != nil {
+		return x.SignalsSent
+	}
+	return 0
+}
+
+func (x *ClientConnection) GetSignalsReceived() uint64 {
+	if x != nil {
+		return x.SignalsReceived
+	}
+	return 0
+}
+
+func (x *ClientConnection) GetSignalsDropped() map[string]uint64 {
+	if x != nil {
+		return x.SignalsDropped
+	}
+	return nil
+}
+
 var File_pkg_cluster_link_linkpb_connections_proto protoreflect.FileDescriptor
 
 const file_pkg_cluster_link_linkpb_connections_proto_rawDesc = "" +
@@ -381,7 +405,7 @@ const file_pkg_cluster_link_linkpb_connections_proto_rawDesc = "" +
 	"fullDetail\x12\x18\n" +
 	"\aclients\x18\x06 \x01(\rR\aclients\x12\x1f\n" +
 	"\vmax_clients\x18\a \x01(\rR\n" +
-	"maxClients\"\xb7\x03\n" +
+	"maxClients\"\xa9\x05\n" +
 	"\x10ClientConnection\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
 	"\x06client\x18\x02 \x01(\tR\x06client\x12\x1c\n" +
@@ -399,7 +423,13 @@ const file_pkg_cluster_link_linkpb_connections_proto_rawDesc = "" +
 	"\x06detail\x18\f \x01(\tR\x06detail\x12\x1b\n" +
 	"\tsilent_ms\x18\r \x01(\x03R\bsilentMs\x12\x17\n" +
 	"\aidle_ms\x18\x0e \x01(\x03R\x06idleMs\x12#\n" +
-	"\runanswered_ms\x18\x0f \x01(\x03R\funansweredMsB)Z'teahouse/pkg/cluster/link/linkpb;linkpbb\x06proto3"
+	"\runanswered_ms\x18\x0f \x01(\x03R\funansweredMs\x12!\n" +
+	"\fsignals_sent\x18\x10 \x01(\x04R\vsignalsSent\x12)\n" +
+	"\x10signals_received\x18\x11 \x01(\x04R\x0fsignalsReceived\x12_\n" +
+	"\x0fsignals_dropped\x18\x12 \x03(\v26.teahouse.link.v1.ClientConnection.SignalsDroppedEntryR\x0esignalsDropped\x1aA\n" +
+	"\x13SignalsDroppedEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01B)Z'teahouse/pkg/cluster/link/linkpb;linkpbb\x06proto3"
 
 var (
 	file_pkg_cluster_link_linkpb_connections_proto_rawDescOnce sync.Once
@@ -413,21 +443,23 @@ func file_pkg_cluster_link_linkpb_connections_proto_rawDescGZIP() []byte {
 	return file_pkg_cluster_link_linkpb_connections_proto_rawDescData
 }
 
-var file_pkg_cluster_link_linkpb_connections_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_pkg_cluster_link_linkpb_connections_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
 var file_pkg_cluster_link_linkpb_connections_proto_goTypes = []any{
 	(*ListConnections)(nil),      // 0: teahouse.link.v1.ListConnections
 	(*ListConnectionsReply)(nil), // 1: teahouse.link.v1.ListConnectionsReply
 	(*GatewayConnections)(nil),   // 2: teahouse.link.v1.GatewayConnections
 	(*ClientConnection)(nil),     // 3: teahouse.link.v1.ClientConnection
+	nil,                          // 4: teahouse.link.v1.ClientConnection.SignalsDroppedEntry
 }
 var file_pkg_cluster_link_linkpb_connections_proto_depIdxs = []int32{
 	2, // 0: teahouse.link.v1.ListConnectionsReply.gateways:type_name -> teahouse.link.v1.GatewayConnections
 	3, // 1: teahouse.link.v1.GatewayConnections.connections:type_name -> teahouse.link.v1.ClientConnection
-	2, // [2:2] is the sub-list for method output_type
-	2, // [2:2] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	4, // 2: teahouse.link.v1.ClientConnection.signals_dropped:type_name -> teahouse.link.v1.ClientConnection.SignalsDroppedEntry
+	3, // [3:3] is the sub-list for method output_type
+	3, // [3:3] is the sub-list for method input_type
+	3, // [3:3] is the sub-list for extension type_name
+	3, // [3:3] is the sub-list for extension extendee
+	0, // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_pkg_cluster_link_linkpb_connections_proto_init() }
@@ -441,7 +473,7 @@ func file_pkg_cluster_link_linkpb_connections_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_cluster_link_linkpb_connections_proto_rawDesc), len(file_pkg_cluster_link_linkpb_connections_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   4,
+			NumMessages:   5,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

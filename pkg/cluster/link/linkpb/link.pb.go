@@ -36,6 +36,8 @@ type Frame struct {
 	//	*Frame_Announce
 	//	*Frame_Members
 	//	*Frame_SessionClosed
+	//	*Frame_Signal
+	//	*Frame_SignalNotice
 	Body          isFrame_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -141,6 +143,24 @@ func (x *Frame) GetSessionClosed() *SessionClosed {
 	return nil
 }
 
+func (x *Frame) GetSignal() *Signal {
+	if x != nil {
+		if x, ok := x.Body.(*Frame_Signal); ok {
+			return x.Signal
+		}
+	}
+	return nil
+}
+
+func (x *Frame) GetSignalNotice() *SignalNotice {
+	if x != nil {
+		if x, ok := x.Body.(*Frame_SignalNotice); ok {
+			return x.SignalNotice
+		}
+	}
+	return nil
+}
+
 type isFrame_Body interface {
 	isFrame_Body()
 }
@@ -173,6 +193,14 @@ type Frame_SessionClosed struct {
 	SessionClosed *SessionClosed `protobuf:"bytes,10,opt,name=session_closed,json=sessionClosed,proto3,oneof"`
 }
 
+type Frame_Signal struct {
+	Signal *Signal `protobuf:"bytes,11,opt,name=signal,proto3,oneof"`
+}
+
+type Frame_SignalNotice struct {
+	SignalNotice *SignalNotice `protobuf:"bytes,12,opt,name=signal_notice,json=signalNotice,proto3,oneof"`
+}
+
 func (*Frame_Ping) isFrame_Body() {}
 
 func (*Frame_Request) isFrame_Body() {}
@@ -186,6 +214,10 @@ func (*Frame_Announce) isFrame_Body() {}
 func (*Frame_Members) isFrame_Body() {}
 
 func (*Frame_SessionClosed) isFrame_Body() {}
+
+func (*Frame_Signal) isFrame_Body() {}
+
+func (*Frame_SignalNotice) isFrame_Body() {}
 
 // Ping only shows that the sender is alive. Each side sends its own; there is no answer.
 type Ping struct {
@@ -1396,7 +1428,7 @@ var File_pkg_cluster_link_linkpb_link_proto protoreflect.FileDescriptor
 
 const file_pkg_cluster_link_linkpb_link_proto_rawDesc = "" +
 	"\n" +
-	"\"pkg/cluster/link/linkpb/link.proto\x12\x10teahouse.link.v1\x1a\x1epkg/wire/wirepb/envelope.proto\"\xa9\x03\n" +
+	"\"pkg/cluster/link/linkpb/link.proto\x12\x10teahouse.link.v1\x1a%pkg/cluster/link/linkpb/signals.proto\x1a\x1epkg/wire/wirepb/envelope.proto\"\xa4\x04\n" +
 	"\x05Frame\x12,\n" +
 	"\x04ping\x18\x03 \x01(\v2\x16.teahouse.link.v1.PingH\x00R\x04ping\x125\n" +
 	"\arequest\x18\x05 \x01(\v2\x19.teahouse.link.v1.RequestH\x00R\arequest\x128\n" +
@@ -1405,7 +1437,9 @@ const file_pkg_cluster_link_linkpb_link_proto_rawDesc = "" +
 	"\bannounce\x18\b \x01(\v2\x1a.teahouse.link.v1.AnnounceH\x00R\bannounce\x125\n" +
 	"\amembers\x18\t \x01(\v2\x19.teahouse.link.v1.MembersH\x00R\amembers\x12H\n" +
 	"\x0esession_closed\x18\n" +
-	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosedB\x06\n" +
+	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosed\x122\n" +
+	"\x06signal\x18\v \x01(\v2\x18.teahouse.link.v1.SignalH\x00R\x06signal\x12E\n" +
+	"\rsignal_notice\x18\f \x01(\v2\x1e.teahouse.link.v1.SignalNoticeH\x00R\fsignalNoticeB\x06\n" +
 	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\"\x97\x01\n" +
 	"\x04Ping\x12&\n" +
 	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\x12\x14\n" +
@@ -1540,8 +1574,10 @@ var file_pkg_cluster_link_linkpb_link_proto_goTypes = []any{
 	(*Versions)(nil),       // 12: teahouse.link.v1.Versions
 	(*GameVersion)(nil),    // 13: teahouse.link.v1.GameVersion
 	(*SessionClosed)(nil),  // 14: teahouse.link.v1.SessionClosed
-	(wirepb.Code)(0),       // 15: teahouse.v1.Code
-	(wirepb.Push_Kind)(0),  // 16: teahouse.v1.Push.Kind
+	(*Signal)(nil),         // 15: teahouse.link.v1.Signal
+	(*SignalNotice)(nil),   // 16: teahouse.link.v1.SignalNotice
+	(wirepb.Code)(0),       // 17: teahouse.v1.Code
+	(wirepb.Push_Kind)(0),  // 18: teahouse.v1.Push.Kind
 }
 var file_pkg_cluster_link_linkpb_link_proto_depIdxs = []int32{
 	1,  // 0: teahouse.link.v1.Frame.ping:type_name -> teahouse.link.v1.Ping
@@ -1551,21 +1587,23 @@ var file_pkg_cluster_link_linkpb_link_proto_depIdxs = []int32{
 	6,  // 4: teahouse.link.v1.Frame.announce:type_name -> teahouse.link.v1.Announce
 	7,  // 5: teahouse.link.v1.Frame.members:type_name -> teahouse.link.v1.Members
 	14, // 6: teahouse.link.v1.Frame.session_closed:type_name -> teahouse.link.v1.SessionClosed
-	3,  // 7: teahouse.link.v1.Request.family:type_name -> teahouse.link.v1.Family
-	3,  // 8: teahouse.link.v1.Request.young_token:type_name -> teahouse.link.v1.Family
-	15, // 9: teahouse.link.v1.Response.code:type_name -> teahouse.v1.Code
-	16, // 10: teahouse.link.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
-	11, // 11: teahouse.link.v1.Members.members:type_name -> teahouse.link.v1.Member
-	9,  // 12: teahouse.link.v1.Members.revoked:type_name -> teahouse.link.v1.Certificate
-	10, // 13: teahouse.link.v1.Members.evicted:type_name -> teahouse.link.v1.Eviction
-	8,  // 14: teahouse.link.v1.Members.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
-	12, // 15: teahouse.link.v1.Member.versions:type_name -> teahouse.link.v1.Versions
-	13, // 16: teahouse.link.v1.Versions.games:type_name -> teahouse.link.v1.GameVersion
-	17, // [17:17] is the sub-list for method output_type
-	17, // [17:17] is the sub-list for method input_type
-	17, // [17:17] is the sub-list for extension type_name
-	17, // [17:17] is the sub-list for extension extendee
-	0,  // [0:17] is the sub-list for field type_name
+	15, // 7: teahouse.link.v1.Frame.signal:type_name -> teahouse.link.v1.Signal
+	16, // 8: teahouse.link.v1.Frame.signal_notice:type_name -> teahouse.link.v1.SignalNotice
+	3,  // 9: teahouse.link.v1.Request.family:type_name -> teahouse.link.v1.Family
+	3,  // 10: teahouse.link.v1.Request.young_token:type_name -> teahouse.link.v1.Family
+	17, // 11: teahouse.link.v1.Response.code:type_name -> teahouse.v1.Code
+	18, // 12: teahouse.link.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
+	11, // 13: teahouse.link.v1.Members.members:type_name -> teahouse.link.v1.Member
+	9,  // 14: teahouse.link.v1.Members.revoked:type_name -> teahouse.link.v1.Certificate
+	10, // 15: teahouse.link.v1.Members.evicted:type_name -> teahouse.link.v1.Eviction
+	8,  // 16: teahouse.link.v1.Members.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
+	12, // 17: teahouse.link.v1.Member.versions:type_name -> teahouse.link.v1.Versions
+	13, // 18: teahouse.link.v1.Versions.games:type_name -> teahouse.link.v1.GameVersion
+	19, // [19:19] is the sub-list for method output_type
+	19, // [19:19] is the sub-list for method input_type
+	19, // [19:19] is the sub-list for extension type_name
+	19, // [19:19] is the sub-list for extension extendee
+	0,  // [0:19] is the sub-list for field type_name
 }
 
 func init() { file_pkg_cluster_link_linkpb_link_proto_init() }
@@ -1573,6 +1611,7 @@ func file_pkg_cluster_link_linkpb_link_proto_init() {
 	if File_pkg_cluster_link_linkpb_link_proto != nil {
 		return
 	}
+	file_pkg_cluster_link_linkpb_signals_proto_init()
 	file_pkg_cluster_link_linkpb_link_proto_msgTypes[0].OneofWrappers = []any{
 		(*Frame_Ping)(nil),
 		(*Frame_Request)(nil),
@@ -1581,6 +1620,8 @@ func file_pkg_cluster_link_linkpb_link_proto_init() {
 		(*Frame_Announce)(nil),
 		(*Frame_Members)(nil),
 		(*Frame_SessionClosed)(nil),
+		(*Frame_Signal)(nil),
+		(*Frame_SignalNotice)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -44,6 +44,7 @@ type Load struct {
 	WantsOthers   bool               `protobuf:"varint,15,opt,name=wants_others,json=wantsOthers,proto3" json:"wants_others,omitempty"`                                          // it asks for LoadReply.others
 	Health        *ProcessReport     `protobuf:"bytes,16,opt,name=health,proto3" json:"health,omitempty"`                                                                        // nodes do not pass it on with the load
 	Rebalance     *RebalanceProgress `protobuf:"bytes,17,opt,name=rebalance,proto3" json:"rebalance,omitempty"`                                                                  // absent = release 0.8.0 or earlier
+	Signals       uint32             `protobuf:"varint,18,opt,name=signals,proto3" json:"signals,omitempty"`                                                                     // received from clients and delivered to them, per second
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -195,6 +196,13 @@ func (x *Load) GetRebalance() *RebalanceProgress {
 		return x.Rebalance
 	}
 	return nil
+}
+
+func (x *Load) GetSignals() uint32 {
+	if x != nil {
+		return x.Signals
+	}
+	return 0
 }
 
 // LoadReply tells a gateway about the other gateways and about the node. Release 0.7.0 sends only the first three fields, and only to a
@@ -1102,7 +1110,7 @@ var File_pkg_cluster_link_linkpb_load_proto protoreflect.FileDescriptor
 
 const file_pkg_cluster_link_linkpb_load_proto_rawDesc = "" +
 	"\n" +
-	"\"pkg/cluster/link/linkpb/load.proto\x12\x10teahouse.link.v1\x1a$pkg/cluster/link/linkpb/health.proto\"\x8f\x05\n" +
+	"\"pkg/cluster/link/linkpb/load.proto\x12\x10teahouse.link.v1\x1a$pkg/cluster/link/linkpb/health.proto\"\xa9\x05\n" +
 	"\x04Load\x12\x18\n" +
 	"\aclients\x18\x01 \x01(\rR\aclients\x12\x14\n" +
 	"\x05limit\x18\x02 \x01(\rR\x05limit\x12\x18\n" +
@@ -1122,7 +1130,8 @@ const file_pkg_cluster_link_linkpb_load_proto_rawDesc = "" +
 	"\bstranded\x18\x0e \x01(\bR\bstranded\x12!\n" +
 	"\fwants_others\x18\x0f \x01(\bR\vwantsOthers\x127\n" +
 	"\x06health\x18\x10 \x01(\v2\x1f.teahouse.link.v1.ProcessReportR\x06health\x12A\n" +
-	"\trebalance\x18\x11 \x01(\v2#.teahouse.link.v1.RebalanceProgressR\trebalance\x1a8\n" +
+	"\trebalance\x18\x11 \x01(\v2#.teahouse.link.v1.RebalanceProgressR\trebalance\x12\x18\n" +
+	"\asignals\x18\x12 \x01(\rR\asignals\x1a8\n" +
 	"\n" +
 	"EntryEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
