@@ -2,34 +2,31 @@ package shard
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"math/rand/v2"
 	"slices"
 	"time"
 
 	"teahouse/node/table"
-	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// After a refused move, the leader examines whether the game is broken. It looks for a move that works, so that a player
-// cannot fake a broken game by sending one that fails.
+// After a refused move, the leader examines the sender's seat. It looks for a move that works, so that a player cannot fake a broken game
+// by sending one that fails.
 
-// finding is the result of an examination. The values are in the order of how sure it is that the game is broken.
+// finding is the result of an examination.
 type finding int
 
 const (
-	// playable means that a seat can move, or that the leader cannot tell.
+	// playable means that the seat can move, or that the leader cannot tell.
 	playable finding = iota
-	// stuck means that the game fails on a player's well-formed move, and accepts none that the leader can think of for that seat. The
-	// player keeps the time to find one, but does not lose when it is up.
+	// stuck means that the game fails on a well-formed move, and accepts none that the leader can think of. The player keeps the time to
+	// find one, but does not lose when it is up.
 	stuck
-	// unproven means that the game fails on every move that the leader can think of, and has yet to accept one: in this round, and at any
-	// table of this leader. The players keep their time to find one, but do not lose when it is up.
-	unproven
-	// broken means that no player whom the table waits for can move.
+	// broken means that the game also fails on the moves that it offers, or without any input.
 	broken
 )
 
@@ -45,163 +42,172 @@ const (
 // guesses are tried where a game takes moves that it does not list.
 var guesses = bytes.Fields([]byte(`0 1 "a" true {} []`))
 
-// examination is one look at a table's position.
+// examination is one look at a seat.
 type examination struct {
 	trial  *table.Trial
 	caller caller
 	nowMS  uint64
-	proven bool              // the leader has seen the game accept a move
-	failed map[uint64][]byte // each player's latest move on which the game has failed
+	proven bool // the leader has seen the game accept a move
+	seat   *table.Awaited
+	move   []byte // the player's move on which the game has failed; nil = it is too costly to repeat
 
-	cause       error         // a failure on one of the leader's moves
-	stuck       *tablepb.Move // names a prompt that the table waits for
-	unavailable bool          // a move could not be tried
-	costly      bool          // a move has hung the game or ended its worker
-}
-
-// results counts what has become of the moves tried for one seat.
-type results struct {
+	// What has become of the moves tried so far.
 	failed, rejected, malformed, costly int
-	open                                bool // a move was accepted, or could not be tried
+	open                                bool  // a move was accepted, or could not be tried
+	unavailable                         bool  // a move could not be tried
+	cause                               error // the latest failure
+
+	found   finding
+	spoiler *uint32 // the seat whose stored junk has made this one stuck, or nil
 }
 
 func (e *examination) run() finding {
-	awaited, full := e.trial.Awaited()
-	if len(awaited) == 0 {
+	e.try(variants(e.move)...)
+	variantsFail := e.failed > 0
+	accepted, failsAnyway := e.tryOwnMove()
+	harmless := accepted && !failsAnyway
+	if harmless {
+		e.spoiler = e.findSpoiler(e.move, e.seat.Listed)
+	}
+	if e.spoiler != nil {
+		return stuck
+	}
+	if e.seat.Optional {
 		return playable
 	}
-	e.stuck = awaited[0].Command(nil).GetMove()
-	found := broken
-	for _, seat := range awaited {
-		found = min(found, e.judge(seat, full))
-		if found == playable {
-			break
-		}
-	}
-	if found != playable {
-		return found
-	}
-	for _, seat := range awaited {
-		m := seat.Command(seat.Failed).GetMove()
-		if latest := e.failed[m.GetPlayer()]; latest != nil {
-			m.Move = latest
-		}
-		if len(m.Move) > 0 && !e.costly && e.isStuck(seat, m.Move) {
-			e.stuck = m
-			return stuck
-		}
-	}
-	return playable
-}
-
-// stops reports whether a finding stops the table at once. A match cannot wait for a stuck player's deadline, which another leader may see.
-func (e *examination) stops(found finding) bool {
-	return found == broken || found == stuck && e.trial.Match
-}
-
-// isStuck examines a seat whose player has sent a move on which the game has failed. Another seat's junk may be the cause, so
-// it tries that move in a new hand too.
-func (e *examination) isStuck(seat table.Awaited, move []byte) bool {
-	var r results
-	e.tryOffered(&r, seat)
-	if r.open || r.failed > 0 {
-		return !r.open
-	}
-	for _, variant := range variants(move) {
-		e.try(&r, seat, variant)
-	}
-	variantsFail := r.failed > 0
-	e.try(&r, seat, move)
-	if r.open || r.failed == 0 {
-		return false
-	}
-	accepted, err := e.trial.Repeat(e.caller, move, e.nowMS)
-	harmless := !errors.Is(err, script.ErrFailed)
-	e.costly = e.costly || script.Costly(err)
-	for _, other := range slices.Concat(seat.Known, guesses) {
-		if junk := accepted && harmless && losesNumber(move, other); !junk {
-			e.try(&r, seat, other)
-		}
-	}
+	offeredFail := e.tryOffered()
+	isJunk := func(other []byte) bool { return harmless && losesNumber(e.move, other) }
+	e.try(slices.DeleteFunc(slices.Concat(e.latestMoves(), guesses), isJunk)...)
 	switch {
-	case r.open:
-		return false
-	case r.rejected > 0: // the game checks moves, so the leader may just have missed the legal ones
-		return accepted && (harmless || variantsFail)
+	case e.open || e.failed == 0:
+		return playable
+	case offeredFail || e.seat.Full:
+		return broken
+	case e.rejected > 0 && (harmless || accepted && variantsFail):
+		return stuck
+	case e.rejected > 0: // the game checks moves, so the leader may just have missed the legal ones
+		return playable
 	}
-	return accepted || harmless || r.malformed > 0 // the last means that the move fits a shape that the game declares
+	replaced, err := e.trial.Recompute(e.caller)
+	fitsShape := len(e.move) > 0 && e.malformed > 0 // the game declares a shape if it has refused a guess as malformed
+	wellFormed := fitsShape || accepted || !failsAnyway
+	unproven := !e.proven && (e.trial.Unplayed || replaced && e.trial.Match)
+	switch {
+	case errors.Is(err, script.ErrFailed):
+		return broken
+	case err == nil && (wellFormed || unproven):
+		return stuck
+	}
+	return playable // a game may fail on all of these moves only because it does not check its input
 }
 
-// tryOffered tries the moves that the game offers to a seat: those that it lists, or else its bot's.
-func (e *examination) tryOffered(r *results, seat table.Awaited) {
-	for _, i := range rand.Perm(len(seat.Listed)) {
-		e.try(r, seat, seat.Listed[i])
+// tryOwnMove repeats the player's move. If it still fails, one seat makes it in a new hand, where no junk is stored, and the others follow
+// with other numbers in it. The results are those of that hand.
+func (e *examination) tryOwnMove() (accepted, failed bool) {
+	if len(e.move) == 0 {
+		return false, true
+	}
+	if e.try(e.move); e.open {
+		return false, true
+	}
+	return e.repeat(e.move, withNumbers(e.move, 1, 1))
+}
+
+// findSpoiler returns the seat that has sent junk, or nil. Junk is an unlisted move that lacks a number of a harmless move, and makes the
+// game fail on that move in a new hand. Only the latest suspect is tried.
+func (e *examination) findSpoiler(harmless []byte, listed []json.RawMessage) *uint32 {
+	for _, p := range e.trial.Played() {
+		isListed := slices.ContainsFunc(listed, func(m json.RawMessage) bool { return bytes.Equal(m, p.Move) })
+		if !e.trial.TakesStuck || isListed || !losesNumber(harmless, p.Move) {
+			continue
+		}
+		if accepted, failed := e.repeat(p.Move, harmless); accepted && failed {
+			return new(uint32(p.Seat))
+		}
+		break
+	}
+	return nil
+}
+
+// findSpoilerOfStep is findSpoiler for a script that fails without a move, as at the end of a phase. It takes the harmless move from the
+// seats' latest ones.
+func (e *examination) findSpoilerOfStep() *uint32 {
+	played := e.trial.Played()
+	for _, p := range played[:min(len(played), game.MaxSeats)] {
+		if !slices.ContainsFunc(played, func(other table.Played) bool { return losesNumber(p.Move, other.Move) }) {
+			continue
+		}
+		if accepted, failed := e.repeat(p.Move, withNumbers(p.Move, 1, 1)); accepted && !failed {
+			return e.findSpoiler(p.Move, nil)
+		}
+		break
+	}
+	return nil
+}
+
+// repeat is table.Trial.Repeat.
+func (e *examination) repeat(first, then []byte) (accepted, failed bool) {
+	accepted, err := e.trial.Repeat(e.caller, first, then, e.nowMS)
+	if script.Costly(err) {
+		e.costly++
+	}
+	return accepted, errors.Is(err, script.ErrFailed)
+}
+
+// tryOffered tries the moves that the game lists for the seat, or else its bot's, and reports whether one has failed.
+func (e *examination) tryOffered() (failed bool) {
+	before := e.failed
+	for _, i := range rand.Perm(len(e.seat.Listed)) {
+		e.try(e.seat.Listed[i])
 	}
 	samples := 1 // a Go bot always makes the same move
 	if e.trial.Scripted {
 		samples = botSamples
 	}
-	for i := 0; len(seat.Listed) == 0 && i < samples && !r.open; i++ {
-		if move := e.trial.Suggest(e.caller, seat); move != nil {
-			e.try(r, seat, move)
+	for i := 0; len(e.seat.Listed) == 0 && i < samples && !e.open; i++ {
+		if move := e.trial.Suggest(e.caller, e.seat); move != nil {
+			e.try(move)
 		}
 	}
+	return e.failed > before
 }
 
-// judge examines one seat. full means that the position has nearly reached a size limit.
-func (e *examination) judge(seat table.Awaited, full bool) finding {
-	var r results
-	e.tryOffered(&r, seat)
-	ownMovesFail := r.failed > 0
-	for _, move := range slices.Concat(seat.Known, guesses) {
-		e.try(&r, seat, move)
-	}
-	switch {
-	case r.open || r.failed == 0:
-		return playable
-	case ownMovesFail || full:
-		return broken
-	case r.rejected > 0:
-		return playable
-	}
-	// A game may fail on all of these only because it does not check its input.
-	replaced, err := e.trial.Recompute(e.caller)
-	switch {
-	case errors.Is(err, script.ErrFailed):
-		return broken
-	case err != nil || e.proven:
-		return playable
-	case replaced && e.trial.Match:
-		return broken
-	case e.trial.Unplayed:
-		return unproven
-	}
-	return playable
-}
-
-// try adds a move to the results, unless they are final.
-func (e *examination) try(r *results, seat table.Awaited, move []byte) {
-	if r.open || r.costly >= maxCostly {
-		return
-	}
-	c := seat.Command(move)
-	_, err := e.trial.Move(e.caller, c, e.nowMS)
-	rejection, rejected := errors.AsType[*game.Error](err)
-	switch {
-	case errors.Is(err, script.ErrFailed):
-		r.failed++
-		e.cause = err
-		if script.Costly(err) {
-			r.costly++
-			e.costly = true
+// latestMoves returns the hand's last accepted move, and the seat's own.
+func (e *examination) latestMoves() (moves [][]byte) {
+	played := e.trial.Played()
+	own := slices.IndexFunc(played, func(p table.Played) bool { return p.Seat == e.seat.Seat })
+	for i, p := range played {
+		if i == 0 || i == own {
+			moves = append(moves, p.Move)
 		}
-	case !rejected:
-		r.open, e.unavailable = true, err != nil
-	case rejection.Code == wirepb.Code_MOVE_MALFORMED:
-		r.malformed++
-	default:
-		r.rejected++
-		_, err := e.trial.Move(e.caller, c, e.nowMS+uint64(muchLater.Milliseconds()))
-		r.open = err == nil
+	}
+	return moves
+}
+
+// try makes moves on copies of the table, until one works.
+func (e *examination) try(moves ...[]byte) {
+	for _, move := range moves {
+		if e.open || e.costly >= maxCostly {
+			return
+		}
+		c := e.seat.Command(move)
+		_, err := e.trial.Move(e.caller, c, e.nowMS)
+		rejection, rejected := errors.AsType[*game.Error](err)
+		switch {
+		case errors.Is(err, script.ErrFailed):
+			e.failed++
+			e.cause = err
+			if script.Costly(err) {
+				e.costly++
+			}
+		case !rejected:
+			e.open, e.unavailable = true, err != nil
+		case rejection.Code == wirepb.Code_MOVE_MALFORMED:
+			e.malformed++
+		default:
+			e.rejected++
+			_, err := e.trial.Move(e.caller, c, e.nowMS+uint64(muchLater.Milliseconds()))
+			e.open = err == nil
+		}
 	}
 }

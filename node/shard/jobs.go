@@ -51,8 +51,8 @@ type job struct {
 	result store.HandResult
 	// ratings is what the settlement of result has done to the players' ratings, by seat.
 	ratings []*wirepb.RatingChange
-	// overdrawn: the database has refused result with store.ErrOverdrawn.
-	overdrawn bool
+	// overdrawn is the seat of the store.Overdraft with which the database has refused result, or nil.
+	overdrawn *uint32
 	version   uint32 // of the game that has played result
 
 	ended  *linkpb.TableEnded
@@ -223,8 +223,8 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 	}
 	s.prepareChanges(ctx, one)
 	err := s.settle(ctx, one.result, one.transcribed)
-	if errors.Is(err, store.ErrOverdrawn) {
-		one.overdrawn = true
+	if overdraft, is := errors.AsType[store.Overdraft](err); is {
+		one.overdrawn = new(uint32(overdraft.Seat))
 		return nil
 	}
 	if err == nil {

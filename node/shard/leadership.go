@@ -253,7 +253,7 @@ func (l *leadership) dueCommands() [][]byte {
 		}
 		for _, d := range t.Due(at) {
 			c := &tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}}
-			raw, err := proto.Marshal(l.scripts.insteadOf(c, t))
+			raw, err := proto.Marshal(l.s.insteadOf(c, t))
 			if err == nil {
 				due = append(due, raw)
 			}

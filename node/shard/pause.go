@@ -147,10 +147,10 @@ func (l *leadership) recover(h *scriptHealth, w script.Worker, paused map[game.T
 func (l *leadership) probe(w script.Worker, ids []game.TableID, worked func()) (failed game.TableID) {
 	for _, id := range ids {
 		task, stuck := l.scripts.retried(id)
-		if task == nil && !stuck {
+		if task == nil && stuck == nil {
 			continue
 		}
-		if l.ctx.Err() != nil || l.scripts.stillFails(id, task, w) {
+		if l.ctx.Err() != nil || l.scripts.stillFails(id, task, stuck, w) {
 			return id
 		}
 		l.Post(func() {
@@ -162,19 +162,19 @@ func (l *leadership) probe(w script.Worker, ids []game.TableID, worked func()) (
 }
 
 // retried returns why a paused match waits; see table.Table.Retries.
-func (sc *scripts) retried(id game.TableID) (task *script.Task, stuck bool) {
+func (sc *scripts) retried(id game.TableID) (task *script.Task, stuck *tablepb.Move) {
 	sc.s.mu.Lock()
 	defer sc.s.mu.Unlock()
 	if t := sc.s.state.Table(id); t != nil {
-		return t.Probe(), t.Stuck()
+		return t.Probe(), t.StuckMove()
 	}
-	return nil, false
+	return nil, nil
 }
 
 // stillFails repeats a paused match's failed task and discards its position. Without a task it repeats the examination.
-func (sc *scripts) stillFails(id game.TableID, task *script.Task, w script.Worker) bool {
+func (sc *scripts) stillFails(id game.TableID, task *script.Task, stuck *tablepb.Move, w script.Worker) bool {
 	if task == nil {
-		return sc.stillBroken(id, w != nil)
+		return sc.stillStuck(id, stuck)
 	}
 	ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
 	defer cancel()

@@ -21,7 +21,7 @@ const (
 	// maxHangs is how many moves of a player may hang a Go game before the leader tries none of that player's at the table. Each hang
 	// uses a core until the node restarts.
 	maxHangs = 4
-	// examineEvery is the pause between two examinations of a table. A Go game's position is not examined again after a hang.
+	// examineEvery is the pause between two examinations of a table.
 	examineEvery = time.Second
 	// confirmAfter is the pause before a script that seems broken is examined again, in case its failure passes.
 	confirmAfter = 500 * time.Millisecond
@@ -34,19 +34,10 @@ const (
 // trouble is what the leader remembers of a table at which the game has failed on a player's move.
 type trouble struct {
 	costly map[uint64][]costlyMove // by player; at most maxHangs each
-	failed map[uint64][]byte       // each player's latest move that has failed without being costly
-
-	wanted uint64 // the position of a failure that has yet to be examined; 0 = none
-	busy   bool   // a goroutine takes care of wanted
-
-	// The last examination:
-	base     uint64
-	began    time.Time
-	running  bool
-	hung     bool
-	found    finding
-	stuck    *tablepb.Move    // the prompt that it has found the game to fail on
-	sanction *tablepb.Command // voids or pauses the table, unless found is playable
+	// failed has each player's latest failed move that has yet to be examined. It is nil unless a goroutine takes care of them.
+	failed map[uint64][]byte
+	began  time.Time // when the running examination began; zero = there is none
+	hung   uint64    // the position at which an examination has hung a Go game, and which is not examined again
 }
 
 // costlyMove is a move that has hung the game or ended its worker.
@@ -55,7 +46,10 @@ type costlyMove struct {
 	move string
 }
 
-var errHangs = &table.Failure{What: "the player's moves hang the game"}
+var (
+	errHangs = &table.Failure{What: "the player's moves hang the game"}
+	errStuck = errors.New("the game has failed on a player's moves until the deadline")
+)
 
 // troubleLocked returns a table's trouble, and starts it if it is new.
 func (sc *scripts) troubleLocked(id game.TableID) *trouble {
@@ -72,7 +66,7 @@ func (sc *scripts) troubleLocked(id game.TableID) *trouble {
 	if sc.troubles == nil {
 		sc.troubles = make(map[game.TableID]*trouble)
 	}
-	sc.troubles[id] = &trouble{costly: make(map[uint64][]costlyMove), failed: make(map[uint64][]byte)}
+	sc.troubles[id] = &trouble{costly: make(map[uint64][]costlyMove)}
 	return sc.troubles[id]
 }
 
@@ -131,83 +125,82 @@ func (sc *scripts) noteFailure(m scriptedMove, w work, err error) {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
 	tr := sc.troubleLocked(id)
-	if script.Costly(err) && len(tr.costly[move.GetPlayer()]) < maxHangs {
-		tr.costly[move.GetPlayer()] = append(tr.costly[move.GetPlayer()], costlyMove{w.base, string(move.GetMove())})
+	player, failed := move.GetPlayer(), move.GetMove()
+	if script.Costly(err) {
+		if len(tr.costly[player]) < maxHangs {
+			tr.costly[player] = append(tr.costly[player], costlyMove{w.base, string(failed)})
+		}
+		failed = nil // the examination must not repeat it
 	}
-	if !script.Costly(err) {
-		tr.failed[move.GetPlayer()] = move.GetMove()
-	}
-	examined := tr.base == w.base && w.task == nil && (tr.hung || script.Costly(err))
-	if examined || w.paused || sc.lanes == nil {
+	if tr.hung == w.base || w.paused || sc.lanes == nil {
 		return
 	}
-	tr.wanted = w.base
-	if !tr.busy {
-		tr.busy = true
-		sc.s.workers.Go(func() {
-			for sc.nextInquiry(tr) {
-				sc.inquire(id, tr)
-				retry.Sleep(sc.ctx, examineEvery)
-			}
-		})
+	if tr.failed == nil {
+		tr.failed = make(map[uint64][]byte)
+		sc.s.workers.Go(func() { sc.inquireAll(id, tr) })
 	}
+	tr.failed[player] = failed
 }
 
-// nextInquiry begins the examination that a trouble waits for, and reports whether there is one.
-func (sc *scripts) nextInquiry(tr *trouble) bool {
+// inquireAll examines a table for each player whose move has failed, until there is none left.
+func (sc *scripts) inquireAll(id game.TableID, tr *trouble) {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
-	tr.busy = tr.wanted != 0 && sc.lanes != nil
-	if tr.busy {
-		tr.base, tr.began, tr.running, tr.found = tr.wanted, sc.s.cfg.Now(), true, playable
+	for len(tr.failed) > 0 && sc.lanes != nil {
+		failed := tr.failed
+		tr.failed, tr.began = make(map[uint64][]byte), sc.s.cfg.Now()
+		sc.mu.Unlock()
+		for player, move := range failed {
+			sc.inquire(id, player, move)
+		}
+		sc.mu.Lock()
+		tr.began = time.Time{}
+		sc.mu.Unlock()
+		retry.Sleep(sc.ctx, examineEvery)
+		sc.mu.Lock()
 	}
-	tr.wanted = 0
-	return tr.busy
+	tr.failed = nil
 }
 
-// inquire examines a table, and voids or pauses it if its game is broken. The table may have moved on since the failure, because another
+// inquire examines a player's seat, and logs what follows from the finding. The table may have moved on since the failure, because another
 // seat's moves must not hide that a player is stuck.
-func (sc *scripts) inquire(id game.TableID, tr *trouble) {
-	e, found := sc.examine(id)
-	if e.stops(found) && e.trial.Scripted {
+func (sc *scripts) inquire(id game.TableID, player uint64, move []byte) {
+	e := sc.examine(id, player, move)
+	if e.found != playable && e.trial.Scripted {
 		pause := confirmAfter
 		if script.Costly(e.cause) {
 			pause = confirmCostlyAfter
 		}
 		retry.Sleep(sc.ctx, pause)
-		e, found = sc.examine(id)
+		e = sc.examine(id, player, move)
 	}
-	var sanction *tablepb.Command
-	if found != playable {
-		sanction = sc.sanction(id, e, found)
-	}
-	finish := func() {
-		sc.mu.Lock()
-		defer sc.mu.Unlock()
-		tr.running, tr.found, tr.sanction = false, found, sanction
-		if e != nil {
-			tr.base, tr.hung, tr.stuck = e.trial.Base, e.costly, e.stuck
+	if c := sc.sanction(id, e); c != nil {
+		applied := make(chan struct{})
+		sc.propose(scriptedMove{command: c, item: item{answer: func(*table.Reply) { close(applied) }}})
+		select {
+		case <-applied:
+		case <-sc.ctx.Done():
 		}
 	}
-	if !e.stops(found) || sc.position(id) != e.trial.Base || sc.ctx.Err() != nil {
-		finish()
-		return
-	}
-	sc.propose(scriptedMove{command: sanction, item: item{answer: func(*table.Reply) { finish() }}})
 }
 
-// examine examines a table's position. The examination is nil if no hand is open.
-func (sc *scripts) examine(id game.TableID) (*examination, finding) {
+// examine examines a player's seat at a table's current position. move may be nil.
+func (sc *scripts) examine(id game.TableID, player uint64, move []byte) *examination {
 	w := sc.prepare(scriptedMove{command: &tablepb.Command{Table: uint64(id)}})
-	if w.trial == nil {
-		return nil, playable
-	}
 	_, proven := sc.proven.Load(w.game)
-	sc.mu.Lock()
-	failed := maps.Clone(sc.troubleLocked(id).failed)
-	sc.mu.Unlock()
-	e := &examination{trial: w.trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS, proven: proven, failed: failed}
-	return e, e.run()
+	e := &examination{trial: w.trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS, proven: proven, move: move}
+	if w.trial == nil {
+		return e
+	}
+	if e.seat = w.trial.Awaited(player); e.seat != nil {
+		e.found = e.run()
+	}
+	if e.costly > 0 && !w.trial.Scripted {
+		sc.mu.Lock()
+		defer sc.mu.Unlock()
+		sc.troubleLocked(id).hung = w.base
+	}
+	return e
 }
 
 func (sc *scripts) position(id game.TableID) uint64 {
@@ -219,60 +212,70 @@ func (sc *scripts) position(id game.TableID) uint64 {
 	return 0
 }
 
-// sanction returns the command that stops a table whose game is broken. A match in which nothing is played yet has nothing to keep.
-func (sc *scripts) sanction(id game.TableID, e *examination, found finding) *tablepb.Command {
-	if e.trial.Match && found != unproven {
-		return pausing(id, &tablepb.Pause{Failed: &tablepb.Move{Player: e.stuck.GetPlayer(), Prompt: e.stuck.GetPrompt(), Move: e.stuck.GetMove()}})
+// sanction returns the command that follows from an examination, or nil.
+func (sc *scripts) sanction(id game.TableID, e *examination) *tablepb.Command {
+	if e.found == playable {
+		return nil
 	}
+	m := e.seat.Command(e.move).GetMove()
+	switch {
+	case e.spoiler != nil:
+	case e.trial.Match:
+		return pausing(id, &tablepb.Pause{Failed: m})
+	case e.found == broken && sc.position(id) == e.trial.Base:
+		return sc.s.voiding(id, e.cause)
+	case !e.trial.TakesStuck:
+		return nil
+	}
+	return sticking(id, &tablepb.Stuck{Player: m.GetPlayer(), Prompt: m.GetPrompt(), Spoiler: e.spoiler})
+}
+
+func sticking(id game.TableID, m *tablepb.Stuck) *tablepb.Command {
+	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Stuck{Stuck: m}}
+}
+
+// spoilerOfStep returns the seat whose stored junk makes a script fail on its pending action, or nil. In a game that lists moves, a
+// suspect may be one of those.
+func (sc *scripts) spoilerOfStep(id game.TableID, w work) *uint32 {
+	trial := sc.prepare(scriptedMove{command: &tablepb.Command{Table: uint64(id)}}).trial
+	if trial == nil || trial.Base != w.base || w.worker.Describe().Moves {
+		return nil
+	}
+	e := &examination{trial: trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS}
+	return e.findSpoilerOfStep()
+}
+
+// voiding returns the command that voids a table whose game is broken.
+func (s *Shard) voiding(id game.TableID, cause error) *tablepb.Command {
 	end := &tablepb.End{Reason: brokenReason}
-	if limit := table.Exceeded(e.cause); limit != "" {
+	if limit := table.Exceeded(cause); limit != "" {
 		end.Reason = "the game exceeded a limit: " + limit
 	}
-	if sc.s.cfg.allows(versions.Trials) {
-		end.Fault = []byte("no player can move: " + e.cause.Error())
+	if s.cfg.allows(versions.Trials) {
+		end.Fault = []byte("no player can move: " + cause.Error())
 	}
 	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_End{End: end}}
 }
 
-// insteadOf returns the command for a table's due deadline. It stops the table instead if a player is still stuck, or if its game is
-// still unproven.
-func (sc *scripts) insteadOf(deadline *tablepb.Command, t *table.Table) *tablepb.Command {
-	sc.mu.Lock()
-	defer sc.mu.Unlock()
-	tr := sc.troubles[t.ID()]
-	if tr != nil && tr.found == stuck && t.Awaits(tr.stuck) {
-		return tr.sanction
+// insteadOf returns the command for a table's due deadline, which voids the table if a player is still stuck.
+func (s *Shard) insteadOf(deadline *tablepb.Command, t *table.Table) *tablepb.Command {
+	if t.HasStuckPlayer() {
+		return s.voiding(t.ID(), errStuck)
 	}
-	if tr == nil || tr.found != unproven || tr.base != t.Position() {
-		return deadline
-	}
-	if _, proven := sc.proven.Load(t.Game().Name()); proven {
-		return deadline
-	}
-	return tr.sanction
+	return deadline
 }
 
-// stillBroken repeats the examination of a paused match. A Go game is examined once: it cannot change while this process runs.
-func (sc *scripts) stillBroken(id game.TableID, scripted bool) bool {
+// stillStuck repeats the examination of a match that was paused for a move.
+func (sc *scripts) stillStuck(id game.TableID, m *tablepb.Move) bool {
 	position := sc.position(id)
 	sc.mu.Lock()
-	tr := sc.troubleLocked(id)
-	known := !scripted && tr.found == broken && tr.base == position
+	hung := sc.troubleLocked(id).hung == position
 	sc.mu.Unlock()
-	if known {
+	if hung {
 		return true
 	}
-	e, found := sc.examine(id)
-	if e != nil && e.unavailable {
-		return true
-	}
-	sc.mu.Lock()
-	defer sc.mu.Unlock()
-	tr.found, tr.base = playable, 0
-	if e.stops(found) {
-		tr.found, tr.base = broken, e.trial.Base
-	}
-	return e.stops(found)
+	e := sc.examine(id, m.GetPlayer(), m.GetMove())
+	return e.found != playable || e.unavailable
 }
 
 // GameFailure is a failure of a game at a table.

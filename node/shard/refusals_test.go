@@ -438,14 +438,14 @@ func TestGameThatFailsOnAllFreeInputIsVoidedAtTheDeadline(t *testing.T) {
 			b.failing.Store("move")
 			b.say(1, "pass", wirepb.Code_INTERNAL)
 			time.Sleep(30 * time.Second)
-			if !proven {
-				b.wantPaused(0)
+			if len(b.results.voids()) > 0 {
+				t.Fatal("the player has not kept its time")
 			}
 			time.Sleep(30 * time.Second)
 			switch {
 			case proven && b.kind == "script":
 				b.wantLoser(0)
-			case proven && b.match:
+			case b.match:
 				b.wantPaused(1)
 			default:
 				b.wantVoid()

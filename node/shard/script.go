@@ -166,7 +166,7 @@ func (sc *scripts) delay(id game.TableID) uint64 {
 	defer sc.mu.Unlock()
 	now, longest := sc.s.cfg.Now(), int64(0)
 	age := func(since time.Time) int64 { return max(now.Sub(since).Milliseconds(), 0) + 1 }
-	if tr := sc.troubles[id]; tr != nil && tr.running {
+	if tr := sc.troubles[id]; tr != nil && !tr.began.IsZero() {
 		longest = min(age(tr.began), deadlineGraceMS)
 	}
 	l := sc.lanes[id]
@@ -266,9 +266,16 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	// A bot that has found no worker does not pause its match: it is retried until the leadership has moved, or tend has paused the match.
 	botFails := m.command.GetBot() != nil && w.task != nil && outcome != nil
 	pauses := w.match && failing(err) && (botFails || m.command.GetStep() != nil)
+	var spoiler *uint32
+	if outcome.GetFailed() && errors.Is(err, script.ErrException) {
+		spoiler = sc.spoilerOfStep(id, w)
+	}
 	switch {
 	case sc.ctx.Err() != nil:
 		refuse(m.item)
+	case spoiler != nil:
+		m.command = sticking(id, &tablepb.Stuck{Spoiler: spoiler})
+		sc.propose(m)
 	case w.paused && failing(err):
 		m.refuse(errPaused)
 	case pauses:

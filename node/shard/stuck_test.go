@@ -5,11 +5,15 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"log/slog"
+	"os/exec"
 	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"teahouse/node/shard/scriptpool"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -21,6 +25,7 @@ import (
 // sealedBids is a game that stores any JSON as a bid, and compares the two as Python would. It rejects 0, and fails on 13.
 type sealedBids struct {
 	unscorable bool // the second bid always fails
+	words      bool // the game expects words, and fails on different numbers
 	talks      bool // the first seat stays active, and may repeat its bid
 }
 
@@ -46,7 +51,7 @@ func (g sealedBids) result(s *bids) ([]int64, bool) {
 	if s.Bids[0] == nil || s.Bids[1] == nil {
 		return nil, false
 	}
-	if g.unscorable {
+	if _, isWord := s.Bids[0].(string); g.unscorable || g.words && !isWord && s.Bids[0] != s.Bids[1] {
 		panic(hiddenState)
 	}
 	if text, is := s.Bids[0].(string); is {
@@ -97,80 +102,154 @@ func (b brittleTable) bid(player uint64, bid string, want game.Code) {
 	b.want(b.call("table.move", tableID(1), player, 1, request), want)
 }
 
-// The first player's bid is accepted, and the second one's fails. The second player then lets the deadline pass.
+// unbubbled is a real worker for a test in simulated time. A goroutine outside the bubble makes its calls.
+type unbubbled struct {
+	script.Worker
+	calls chan func()
+	done  chan struct{}
+}
+
+func (w unbubbled) Call(_ context.Context, r *script.Request) (reply *script.Reply, err error) {
+	w.calls <- func() { reply, err = w.Worker.Call(context.Background(), r) }
+	<-w.done
+	return reply, err
+}
+
+// realBids starts sealedBids as a script.
+func realBids(t *testing.T, command ...string) script.Worker {
+	if _, err := exec.LookPath(command[0]); err != nil {
+		t.Skipf("SKIPPED: this library is NOT tested: %v", err)
+	}
+	c := scriptpool.Command{Env: []string{"PYTHONPATH=../../deploy/example/scripts", "PYTHONDONTWRITEBYTECODE=1"}, Args: command}
+	pool, err := scriptpool.Start(t.Context(), scriptpool.Config{Command: c, Workers: 1, Timeout: time.Minute, Memory: 1 << 30, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := unbubbled{pool, make(chan func()), make(chan struct{})}
+	t.Cleanup(func() { close(w.calls); pool.Close() })
+	go func() {
+		for call := range w.calls {
+			call()
+			w.done <- struct{}{}
+		}
+	}()
+	return w
+}
+
+func openBids(t *testing.T, g game.Game, match bool) brittleTable {
+	cluster, log := faultCluster(t, nil, g, g)
+	b := brittleTable{cluster: cluster, log: log}
+	if match {
+		b.create(matchSpec(1, time.Minute, 1, 2), false)
+	} else {
+		b.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
+	}
+	time.Sleep(10 * time.Second)
+	return b
+}
+
+const noLoser = -1
+
+// wantBlamed lets the second of two bids fail, changes the leader, and lets the deadline pass. Without a worker the game is in Go.
+func wantBlamed(t *testing.T, rules sealedBids, w script.Worker, first, second string, loser int) {
+	for _, match := range []bool{false, true} {
+		t.Run(fmt.Sprintf("%s,%s,match=%t", first, second, match), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				g := guarded(t, rules.typed())
+				if w != nil {
+					g, _ = script.New(w)
+				}
+				b := openBids(t, g, match)
+				defer b.close()
+				b.bid(1, first, wirepb.Code_OK)
+				b.bid(2, second, wirepb.Code_INTERNAL)
+				time.Sleep(30 * time.Second)
+				if len(b.results.voids()) > 0 {
+					t.Fatal("the player has not kept its time")
+				}
+				b.lead(1)
+				time.Sleep(2 * time.Minute)
+				switch {
+				case loser != noLoser:
+					b.wantLoser(loser)
+				case match:
+					b.wantPaused(1)
+				default:
+					time.Sleep(5 * time.Second)
+					if settled, _ := b.results.count(); settled != 0 || len(b.results.voids()) != 1 {
+						t.Errorf("%d hands settled, voids %v", settled, b.results.voids())
+					}
+				}
+			})
+		})
+	}
+}
+
 func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 	for _, c := range []struct {
 		name          string
 		game          sealedBids
 		first, second string
-		blamed        bool
+		loser         int
 	}{
-		{"a text is stored", sealedBids{}, `"3"`, `5`, false},
-		{"an array is stored", sealedBids{}, `[]`, `5`, false},
-		{"the sender of junk can still move", sealedBids{talks: true}, `"3"`, `5`, false},
-		{"the game cannot score", sealedBids{unscorable: true}, `3`, `5`, false},
-		{"a text follows a number", sealedBids{}, `5`, `"3"`, true},
-		{"an array follows a number", sealedBids{}, `5`, `[]`, true},
-		{"only this number fails", sealedBids{}, `5`, `13`, true},
+		{"an array is stored", sealedBids{}, `[]`, `5`, 0},
+		{"the sender of junk can still move", sealedBids{talks: true}, `"3"`, `5`, 0},
+		{"the game cannot score", sealedBids{unscorable: true}, `3`, `5`, noLoser},
+		{"an array follows a number", sealedBids{}, `5`, `[]`, 1},
+		{"only this number fails", sealedBids{}, `5`, `13`, 1},
+		{"a number follows a word", sealedBids{words: true}, `"rock"`, `5`, 1},
 	} {
-		for _, form := range []string{"Go/live", "Go/match", "script/live", "script/match"} {
-			t.Run(c.name+"/"+form, func(t *testing.T) {
+		t.Run(c.name+"/Go", func(t *testing.T) { wantBlamed(t, c.game, nil, c.first, c.second, c.loser) })
+		t.Run(c.name+"/script", func(t *testing.T) { wantBlamed(t, c.game, c.game, c.first, c.second, c.loser) })
+	}
+}
+
+func TestStoredJunkInEachLanguage(t *testing.T) {
+	for language, command := range map[string][]string{"Go": nil, "JavaScript": {"node", "testdata/bids.mjs"}, "Python": {"python3", "testdata/bids.py"}} {
+		t.Run(language, func(t *testing.T) {
+			var w script.Worker
+			if command != nil {
+				w = realBids(t, command...)
+			}
+			wantBlamed(t, sealedBids{}, w, `"3"`, `5`, 0)
+			wantBlamed(t, sealedBids{}, w, `5`, `"3"`, 1)
+		})
+	}
+}
+
+// The scripts compare the bids only at the end of a phase, so no move fails.
+func TestStoredJunkFailsTheEndOfAPhase(t *testing.T) {
+	for _, command := range [][]string{{"node", "testdata/bids.mjs", "phased"}, {"python3", "testdata/bids.py", "phased"}} {
+		w := realBids(t, command...)
+		for loser, bids := range [][]string{{`"9"`, `5`}, {`5`, `"9"`}} {
+			for _, match := range []bool{false, true} {
 				synctest.Test(t, func(t *testing.T) {
-					g := guarded(t, c.game.typed())
-					if form[0] == 's' {
-						g, _ = script.New(c.game)
-					}
-					cluster, log := faultCluster(t, nil, g, g)
-					defer cluster.close()
-					b := brittleTable{cluster: cluster, log: log, match: form[len(form)-1] == 'h'}
-					if b.match {
-						b.create(matchSpec(1, time.Minute, 1, 2), false)
-						time.Sleep(time.Second)
-					} else {
-						b.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
-					}
-					time.Sleep(10 * time.Second)
-					b.bid(1, c.first, wirepb.Code_OK)
-					b.bid(2, c.second, wirepb.Code_INTERNAL)
-					time.Sleep(30 * time.Second)
-					if len(b.results.voids()) > 0 {
-						t.Fatal("the player has not kept its time")
-					}
-					if b.match {
-						b.lead(1)
-					}
-					time.Sleep(30 * time.Second)
-					switch {
-					case c.blamed:
-						b.wantLoser(1)
-					case b.match:
-						b.wantPaused(1)
-					default:
-						b.wantVoid()
-					}
+					g, _ := script.New(w)
+					b := openBids(t, g, match)
+					defer b.close()
+					b.bid(1, bids[0], wirepb.Code_OK)
+					b.bid(2, bids[1], wirepb.Code_OK)
+					time.Sleep(time.Minute)
+					b.wantLoser(loser)
 				})
-			})
+			}
 		}
 	}
 }
 
-// The sender of junk causes another examination, and moves on before it begins.
+// The sender of junk causes an examination, which delays that of the other seat, and moves on meanwhile.
 func TestAnotherSeatsMovesHideNoStuckPlayer(t *testing.T) {
 	scripted, _ := script.New(sealedBids{talks: true})
 	for _, g := range []game.Game{guarded(t, sealedBids{talks: true}.typed()), scripted} {
 		synctest.Test(t, func(t *testing.T) {
-			cluster, log := faultCluster(t, nil, g, g)
-			defer cluster.close()
-			b := brittleTable{cluster: cluster, log: log}
-			b.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
-			time.Sleep(10 * time.Second)
+			b := openBids(t, g, false)
+			defer b.close()
 			b.bid(1, `"3"`, wirepb.Code_OK)
-			b.bid(2, `5`, wirepb.Code_INTERNAL)
-			b.bid(1, `"4"`, wirepb.Code_OK)
 			b.bid(1, `13`, wirepb.Code_INTERNAL)
+			b.bid(2, `5`, wirepb.Code_INTERNAL)
 			b.bid(1, `"5"`, wirepb.Code_OK)
-			time.Sleep(time.Minute)
-			b.wantVoid()
+			time.Sleep(time.Second)
+			b.wantLoser(0)
 		})
 	}
 }
@@ -189,6 +268,27 @@ func TestStuckPlayerMayStillFindAMove(t *testing.T) {
 	})
 }
 
+// A bot has no move that the game takes, so it loses on time like a player who does not move.
+func TestFailingBotLosesOnTime(t *testing.T) {
+	b := &brittle{list: []string{"!move"}}
+	b.d = &script.Description{Protocol: 2, Name: "tiny", MinSeats: 2, MaxSeats: 2, LimitMS: 60_000, Moves: true, Checks: true}
+	scripted, _ := script.New(b)
+	for _, g := range []game.Game{guarded(t, b.typed()), scripted} {
+		synctest.Test(t, func(t *testing.T) {
+			cluster, log := faultCluster(t, nil, g, g)
+			defer cluster.close()
+			at := brittleTable{cluster: cluster, log: log}
+			at.create(matchSpec(1, time.Minute, 1, 0), false)
+			time.Sleep(30 * time.Second)
+			if g != scripted {
+				at.say(1, "pass", wirepb.Code_OK)
+				time.Sleep(35 * time.Second)
+			}
+			at.wantLoser(1)
+		})
+	}
+}
+
 func TestFailureAtADeadline(t *testing.T) {
 	eachBrittle(t, nil, func(t *testing.T, b brittleTable) {
 		time.Sleep(30 * time.Second)
@@ -199,7 +299,7 @@ func TestFailureAtADeadline(t *testing.T) {
 	})
 }
 
-// A script that cannot show its state is broken, whoever is late.
+// A script that fails to compute the views of its unchanged state is broken, so the table does not blame the seat that missed its deadline.
 func TestBrokenScriptMakesNoLateSeatForfeit(t *testing.T) {
 	eachBrittle(t, nil, func(t *testing.T, b brittleTable) {
 		if b.kind != "script" {

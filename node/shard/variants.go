@@ -1,44 +1,31 @@
 package shard
 
 import (
+	"bytes"
 	"encoding/json"
-	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
 )
 
 // variants returns moves that differ from a JSON move only in their numbers.
-func variants(move []byte) (all [][]byte) {
-	var original any
-	if json.Unmarshal(move, &original) != nil {
-		return nil
-	}
-	for _, change := range []struct{ factor, summand float64 }{{0, 0}, {0, 1}, {0, 2}, {1, 1}, {1, -1}} {
-		variant := mapNumbers(original, func(n float64) float64 { return n*change.factor + change.summand })
-		if encoded, err := json.Marshal(variant); err == nil && !reflect.DeepEqual(variant, original) {
-			all = append(all, encoded)
-		}
-	}
-	return all
+func variants(move []byte) [][]byte {
+	all := [][]byte{withNumbers(move, 0, 0), withNumbers(move, 0, 1), withNumbers(move, 0, 2), withNumbers(move, 1, 1), withNumbers(move, 1, -1)}
+	return slices.DeleteFunc(all, func(variant []byte) bool { return !json.Valid(move) || bytes.Equal(variant, move) })
 }
 
-// mapNumbers returns a copy of a decoded JSON value with f applied to each number.
-func mapNumbers(value any, f func(float64) float64) any {
-	switch v := value.(type) {
-	case float64:
-		return f(v)
-	case []any:
-		mapped := make([]any, len(v))
-		for i, item := range v {
-			mapped[i] = mapNumbers(item, f)
+// textOrNumber matches the strings and the numbers in JSON.
+var textOrNumber = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*`)
+
+// withNumbers returns a JSON move in which each number n is replaced by n*factor + summand.
+func withNumbers(move []byte, factor, summand float64) []byte {
+	return textOrNumber.ReplaceAllFunc(move, func(token []byte) []byte {
+		n, err := strconv.ParseFloat(string(token), 64)
+		if err != nil {
+			return token
 		}
-		return mapped
-	case map[string]any:
-		mapped := make(map[string]any, len(v))
-		for key, member := range v {
-			mapped[key] = mapNumbers(member, f)
-		}
-		return mapped
-	}
-	return value
+		return strconv.AppendFloat(nil, n*factor+summand, 'f', -1, 64)
+	})
 }
 
 // losesNumber reports whether other has something else in a place where a JSON move has a number. If a game takes either but fails

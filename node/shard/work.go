@@ -3,7 +3,6 @@ package shard
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"strings"
 	"time"
 
@@ -14,9 +13,6 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 )
-
-// maxBotStandIns is how many listed moves the leader tries in place of a Go bot's move on which the game has failed.
-const maxBotStandIns = 64
 
 // work is what the leader needs of a table to compute a command without Shard.mu.
 type work struct {
@@ -111,40 +107,15 @@ func (sc *scripts) tryMove(m scriptedMove, w work) (*tablepb.Outcome, error) {
 	growth, err := w.trial.Move(nil, m.command, w.nowMS)
 	sc.noteFailure(m, w, err)
 	rejection, rejected := errors.AsType[*game.Error](err)
-	switch bot := m.command.GetBot(); {
+	switch {
 	case err == nil:
 		return sc.accept(m, w, &tablepb.Outcome{Base: w.base}, growth), nil
 	case rejected: // no replica may run the move: later, the game might get past its check and fail
 		return &tablepb.Outcome{Base: w.base, Rejection: uint32(rejection.Code), Detail: strings.ToValidUTF8(rejection.Detail, "?")}, err
 	case errors.Is(err, table.ErrNotCopied):
 		return &tablepb.Outcome{Base: w.base}, err
-	case bot != nil && !script.Costly(err):
-		return sc.replaceBotMove(m.command, w, err), nil
 	}
 	return table.Refusal(w.base, err), err
-}
-
-// replaceBotMove puts a listed move in place of a bot's, on which the game has failed with cause. If none works, a live table's prompt
-// times out. A match would wait for days, so it gets the failing move, and stalls.
-func (sc *scripts) replaceBotMove(c *tablepb.Command, w work, cause error) *tablepb.Outcome {
-	bot := c.GetBot()
-	chosen := bot.GetMove()
-	listed, required := w.trial.Listed(int(bot.GetSeat()))
-	for _, i := range rand.Perm(len(listed))[:min(len(listed), maxBotStandIns)] {
-		bot.Move = listed[i]
-		_, err := w.trial.Move(nil, c, w.nowMS)
-		if err == nil {
-			return &tablepb.Outcome{Base: w.base}
-		}
-		if script.Costly(err) {
-			break
-		}
-	}
-	bot.Move = chosen
-	if w.match && required {
-		return &tablepb.Outcome{Base: w.base}
-	}
-	return table.Refusal(w.base, cause)
 }
 
 // accept completes the Outcome of a command that the game has accepted. A player's move must also fit the seat's share.

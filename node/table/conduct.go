@@ -8,9 +8,12 @@ import (
 	"teahouse/pkg/game/ending"
 )
 
-// With policy.OwnPlay, a quitter is a player who resigns, forfeits a hand, or leaves the round for good. A quitter is rated as last,
-// whatever the scores say. Its teammates share that only if it has ended the round (see quitters.go). A missed move costs only what
-// the rules make of it, and a server's failure makes no player a quitter.
+// With policy.OwnPlay, a quitter is a player who resigns, forfeits a hand, or leaves the round for good. A quitter is rated as last, even
+// with the best score. A missed move costs only what the rules make of it, and a server's failure makes no player a quitter.
+//
+// The other players are rated by the standings, with two exceptions that keep a quitter from helping its own side. A team is last if a
+// member's quitting has ended the round, which could otherwise secure a lead (see quitters.go). And a quitter's fall to the last place
+// lifts no other seat, which may be its hidden partner (see placeForRatings).
 
 // conduct is how a player has behaved besides moving. It mirrors tablepb.Conduct, which describes the fields.
 type conduct struct {
@@ -18,13 +21,14 @@ type conduct struct {
 	silent, overdue, stranded bool
 	lapsed, unplaced          bool
 	place                     uint32
+	stuck                     uint64
 	misses
 }
 
 func loadConduct(m *tablepb.Conduct) conduct {
 	return conduct{
 		movedIn: m.GetMovedIn(), silent: m.GetSilent(), overdue: m.GetOverdue(), stranded: m.GetStranded(), lapsed: m.GetLapsed(),
-		unplaced: m.GetUnplaced(), place: m.GetPlace(), misses: misses{m.GetSurplus(), m.GetMissed()},
+		unplaced: m.GetUnplaced(), place: m.GetPlace(), stuck: m.GetStuck(), misses: misses{m.GetSurplus(), m.GetMissed()},
 	}
 }
 
@@ -34,7 +38,7 @@ func (c conduct) message() *tablepb.Conduct {
 	}
 	return &tablepb.Conduct{
 		MovedIn: c.movedIn, Silent: c.silent, Overdue: c.overdue, Stranded: c.stranded, Lapsed: c.lapsed,
-		Unplaced: c.unplaced, Place: c.place, Surplus: c.surplus, Missed: c.missed,
+		Unplaced: c.unplaced, Place: c.place, Stuck: c.stuck, Surplus: c.surplus, Missed: c.missed,
 	}
 }
 

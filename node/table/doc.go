@@ -30,8 +30,8 @@
 //
 //   - It is over once it will deal no further hand (Table.Over, from phase SETTLING), and has ended once its hands are also
 //     settled (phase ENDED).
-//   - It is voided if it is stopped without a final result: after a fault of the game, by an End command, by an abort, by an
-//     overdrawn hand, or when all players of an unrated table without inventory changes have resigned. The open hand is discarded;
+//   - It is voided if it is stopped without a final result: after a fault of the game, by an End command, by an abort, by some
+//     overdrawn hands, or when all players of an unrated table without inventory changes have resigned. The open hand is discarded;
 //     earlier hands keep their results, unless a fault has made them untrustworthy (see applyVoid).
 //   - It is aborted if it is voided by or because of a player who has not moved yet.
 //   - An open table closes when its round is over without being voided, as when it has stayed empty for too long.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"teahouse/node/table/internal/clock"
+	"teahouse/node/table/tablepb"
 	"teahouse/pkg/base/panics"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
@@ -89,7 +90,7 @@ func (t *Table) noteOverdue(seats ...int) {
 	}
 	for i, s := range t.seats {
 		pending := s.part.overdue && t.Waiting() // a script has yet to react to an earlier deadline
-		s.part.overdue = pending || slices.Contains(seats, i) && !t.blocked(i)
+		s.part.overdue = pending || slices.Contains(seats, i) && (s.Gone() || !t.blocked(i))
 	}
 }
 
@@ -166,6 +167,26 @@ func (t *Table) forfeit() {
 	} else {
 		t.cutHandShort(game.ByResignation, seats...)
 	}
+}
+
+// noteStuck applies a Stuck command.
+func (t *Table) noteStuck(m *tablepb.Stuck) {
+	failsOnStep := m.GetPlayer() == 0 && t.Waiting()
+	if !failsOnStep && !t.awaits(m.GetPlayer(), m.GetPrompt()) || t.handOver() {
+		return
+	}
+	t.cmd.out.changed = true
+	if m.Spoiler == nil {
+		t.seats[t.seats.index(game.PlayerID(m.GetPlayer()))].part.stuck = m.GetPrompt()
+		return
+	}
+	t.resume()
+	t.cutHandShort(game.ByForfeit, int(m.GetSpoiler()))
+}
+
+// HasStuckPlayer reports whether the table still waits for the prompt of a Stuck command.
+func (t *Table) HasStuckPlayer() bool {
+	return slices.ContainsFunc(t.seats, func(s *seat) bool { return s.part.stuck != 0 && t.awaits(uint64(s.player), s.part.stuck) })
 }
 
 // stopped reports whether the open hand has just been ended or voided from outside its rules.

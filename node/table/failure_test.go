@@ -119,7 +119,7 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 		{"the opponent has finished and departed", 2, "timeout", "0:finish 0:resign", "[] [1]"},
 		{"a single player", 1, "timeout", "", "[] [0]"},
 		{"only a resigned seat is late", 3, "afterHand", "0:vote 1:vote 2:resign", "[2] []"},
-		{"a resignation", 3, "resign", "2:resign 0:vote 1:vote", "[2] []"},
+		{"a resignation", 3, "resign", "2:resign", "[2] []"},
 		{"all are late", 2, "expire", "", "void"},
 		{"all that still play are late", 3, "expire", "2:vote 2:resign", "void"},
 		{"no seat is late", 2, "expire", "0:vote 1:vote", "void"},

@@ -145,20 +145,61 @@ func TestArchiveHasTheInventoriesThatItsHandHasRead(t *testing.T) {
 	})
 }
 
-func TestOverdrawnHandVoidsTheRound(t *testing.T) {
-	wallets.inBothForms(t, "", func(t *testing.T, f fixture) {
-		for _, spec := range []*linkpb.CreateTable{{Hands: 3}, {Hands: 4}, {Hands: 3, Timers: matchTimers}} {
-			r := f.open(t, versions.Holders.Level(), spec)
+func overdraft(hand, seat uint32) *tablepb.Command {
+	return &tablepb.Command{Body: &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: hand, Overdrawn: &seat}}}
+}
+
+// The first seat wins each hand. The database refuses the second hand, while the round is over or still open.
+func TestOverdrawnPlayerLosesTheRound(t *testing.T) {
+	l, id := newLedger(t), uint64(0)
+	for _, c := range []struct {
+		hands   uint32
+		timers  *linkpb.Timers
+		seat    uint32
+		changed string // the seats whose changes in that hand stay
+	}{{3, nil, 0, "[]"}, {3, matchTimers, 0, "[]"}, {4, matchTimers, 0, "[]"}, {3, nil, 1, "[0]"}} {
+		wallets.inBothForms(t, fmt.Sprint(c), func(t *testing.T, f fixture) {
+			id++
+			r := f.open(t, versions.Holders.Level(), newcomers(id, f, c.hands, c.timers))
 			r.readInventories(10)
 			r.playHands(3)
-			r.apply(settledCommand(1))
-			for range 2 {
-				r.apply(&tablepb.Command{Body: &tablepb.Command_Settled{Settled: &tablepb.Settled{Hand: 2, Overdrawn: true}}})
+			r.apply(overdraft(2, c.seat))
+			hands, ended := r.finish()
+			var changed []int
+			for seat, change := range hands[1].InventoryChanges {
+				if len(change) > 0 {
+					changed = append(changed, seat)
+				}
 			}
-			unsettled, ended := r.finish()
-			if len(unsettled) != 0 || !ended.GetVoided() || fmt.Sprint(ended.Totals) != "[1 0 0]" || !strings.Contains(ended.Reason, "already spent") {
-				t.Errorf("%v: %d hands are left to settle, and the round ends with %v", spec, len(unsettled), ended)
+			if fmt.Sprint(changed) != c.changed || len(hands[2].InventoryChanges[0]) == 0 {
+				t.Errorf("the changes are %s and %s", hands[1].InventoryChanges, hands[2].InventoryChanges)
 			}
+			if ended.GetVoided() || ended.Places[c.seat] != 3 {
+				t.Errorf("the round ends with %v", ended)
+			}
+			for seat, change := range l.changes(id, hands) {
+				playedOn := c.hands > 3 // the others are then rated by the totals, as after any resignation
+				if loses := seat == int(c.seat); loses && change > -100 || !loses && !playedOn && change <= 0 {
+					t.Errorf("the rating of seat %d changes by %d", seat, change)
+				}
+			}
+		})
+	}
+}
+
+func TestOverdrawnHandVoidsARoundWithoutOpponents(t *testing.T) {
+	wallets.inBothForms(t, "", func(t *testing.T, f fixture) {
+		r := f.open(t, versions.Holders.Level(), &linkpb.CreateTable{Hands: 4})
+		r.readInventories(10)
+		r.playHands(2)
+		r.play("1:resign 2:resign")
+		r.apply(settledCommand(1))
+		for range 2 {
+			r.apply(overdraft(2, 0))
+		}
+		unsettled, ended := r.finish()
+		if len(unsettled) != 0 || !ended.GetVoided() || fmt.Sprint(ended.Totals) != "[1 0 0]" || !strings.Contains(ended.Reason, "already spent") {
+			t.Errorf("%d hands are left to settle, and the round ends with %v", len(unsettled), ended)
 		}
 	})
 }

@@ -95,7 +95,7 @@ func (rs *results) ranking(o *ending.Outcome) []int {
 // maxStandIns is how many listed moves a table tries in place of a failed timeout.
 const maxStandIns = 64
 
-// forgives reports whether the table goes on without a Go game's failed timeout.
+// forgives reports whether the table goes on without a Go game's failed timeout, or its failed reaction to a resignation.
 func (t *Table) forgives() bool { return t.survives() && !t.policy.TrueResults }
 
 // forgivesEnding reports whether the table can do without the conclusion of a Go game's hand, because a player has given it up.

@@ -59,16 +59,21 @@ func (t *Table) resumeAfterMove(seat int) {
 	}
 }
 
-// Retries reports whether a paused match waits for more than a running worker: it is Stuck, or has a Probe.
-func (t *Table) Retries() bool { return t.Stuck() || t.Probe() != nil }
+// Retries reports whether a paused match waits for more than a running worker: it has a StuckMove or a Probe.
+func (t *Table) Retries() bool { return t.StuckMove() != nil || t.Probe() != nil }
 
-// Stuck reports whether a match was paused because a player could not move, and still waits for the same prompt.
-func (t *Table) Stuck() bool { return t.Awaits(t.match.state.GetPause().GetFailed()) }
+// StuckMove returns the move for which a match was paused, as long as the match waits for the same prompt, and otherwise nil.
+func (t *Table) StuckMove() *tablepb.Move {
+	if m := t.match.state.GetPause().GetFailed(); t.awaits(m.GetPlayer(), m.GetPrompt()) {
+		return m
+	}
+	return nil
+}
 
-// Awaits reports whether the table waits for the player and the prompt of a move, which may be nil.
-func (t *Table) Awaits(m *tablepb.Move) bool {
-	_, s, err := t.seatOf(m.GetPlayer())
-	return err == nil && t.Position() != 0 && !t.Waiting() && !s.Gone() && s.Prompt.Number != 0 && s.Prompt.Number == m.GetPrompt()
+// awaits reports whether the table waits for a player to answer a prompt.
+func (t *Table) awaits(player, prompt uint64) bool {
+	_, s, err := t.seatOf(player)
+	return err == nil && t.Position() != 0 && !t.Waiting() && !s.Gone() && s.Prompt.Number != 0 && s.Prompt.Number == prompt
 }
 
 // Probe returns the task of the pending action or bot on which a paused match's script has failed, or nil.

@@ -126,7 +126,7 @@ func (t *Table) reportExitToHand(i int) {
 	}
 	t.noteOverdue(i)
 	step, err := t.attempt(func() (game.Step, error) { return h.Resign(i) })
-	if err != nil && t.survives() { // the hand goes on as in a game without that function
+	if t.forfeitsAfter(err) || err != nil && t.forgives() {
 		return
 	}
 	t.meter.must(err, "resignation of seat %d", i)

@@ -86,15 +86,14 @@ func (t *Table) Task(c *tablepb.Command) (task *script.Task, base uint64) {
 		return nil, 0
 	}
 	task = h.Task(t.MatchID().String(), a, c.GetMove().GetMove())
-	task.OldLimits, task.KeepCutShort, task.Forgiving = !t.Budgeted(), t.policy.JudgesQuitters, true
+	task.OldLimits, task.KeepCutShort, task.AtTable = !t.Budgeted(), t.policy.JudgesQuitters, true
 	task.Level17, task.MayForfeit = !t.policy.TrueResults, t.mayForfeit(a)
 	return task, t.revision(h)
 }
 
 // mayForfeit reports whether a seat forfeits if the script fails on an action.
 func (t *Table) mayForfeit(a script.Action) bool {
-	followsDeadline := a.Op == script.Timeout || a.Op == script.Expire || a.Op == script.Conclude
-	return followsDeadline && t.blames()
+	return a.Op != script.Setup && a.Op != script.Move && a.Op != script.Bot && t.blames()
 }
 
 // playMove passes a seat's move to the hand.

@@ -89,17 +89,15 @@ func (t *Table) Result(hand uint32) (r store.HandResult, ok bool) {
 	return r, true
 }
 
-// settled records that a hand is in the database, or voids the round if the database has refused the hand.
+// settled records that a hand is in the database, or that the database has refused it.
 func (t *Table) settled(c *tablepb.Settled) {
 	hand := c.GetHand()
 	if t.pending.find(hand) == nil {
 		return
 	}
 	t.cmd.out.changed = true
-	if c.GetOverdrawn() {
-		t.discardAfter(hand - 1)
-		t.voidWithReason("A player has used an item that was already spent or sold.")
-		t.endRound()
+	if c.Overdrawn != nil {
+		t.overdraw(hand, int(c.GetOverdrawn()))
 		return
 	}
 	t.pending.remove(hand)

@@ -93,7 +93,7 @@ func (t *Table) Failure() string {
 	switch {
 	case t.Stalled():
 		return cmp.Or(string(t.supervision.quarantine.GetWhy()), "the game has failed")
-	case t.Paused() && t.Stuck() && !t.Scripted():
+	case t.Paused() && t.StuckMove() != nil && !t.Scripted():
 		return `no player can move; see "game failed" in the leader's log`
 	case t.Paused() && t.Retries():
 		return `a call of the script has failed; see "game script failed" in the leader's log`

@@ -430,6 +430,9 @@ func (t *Table) dispatch(c *tablepb.Command) {
 	case *tablepb.Command_Pause:
 		t.pause(b.Pause)
 		t.cmd.reply(nil, nil)
+	case *tablepb.Command_Stuck:
+		t.noteStuck(b.Stuck)
+		t.cmd.reply(nil, nil)
 	case *tablepb.Command_Resign:
 		t.resignStalled(b.Resign)
 	case *tablepb.Command_Clocks:

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -113,6 +114,8 @@ type Trial struct {
 	Scripted bool
 	// Unplayed means that no player has moved in this round.
 	Unplayed bool
+	// TakesStuck means that the table knows the command Stuck, and that the hand has no result yet.
+	TakesStuck bool
 
 	game      game.Game
 	table     *tablepb.Table
@@ -131,7 +134,8 @@ func (t *Table) Trial() *Trial {
 	dropEvents(m)
 	return &Trial{
 		Base: t.Position(), Match: t.Correspondence(), Scripted: t.Scripted(), Unplayed: t.policy.FairResults && !t.results.answered,
-		game: t.game, table: m, fork: fork, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
+		TakesStuck: t.policy.TrueResults && !t.handOver(),
+		game:       t.game, table: m, fork: fork, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
 	}
 }
 
@@ -212,7 +216,7 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 	t.cmd.behind = nowMS - t.cmd.now
 	g.From = t.meter.load(t.ownHand())
 	t.perform(Entry{NowMS: nowMS, Command: c}, func() { t.dispatch(c) })
-	switch r := t.cmd.out.Reply; r.Code {
+	switch r := cmp.Or(t.cmd.out.Reply, &Reply{}); r.Code { // a deadline has no reply
 	case wirepb.Code_OK:
 	case wirepb.Code_INTERNAL: // the error has no code, so it is no refusal
 		return g, &Failure{What: r.Detail}
@@ -231,58 +235,47 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 
 // Awaited is a player's seat that the table waits for, with the moves that can show whether the game lets it move.
 type Awaited struct {
-	Seat   int
-	Listed []json.RawMessage
-	// Known has the hand's last accepted move, and the seat's own.
-	Known [][]byte
-	// Failed is the move for which a match has been paused, or nil.
-	Failed []byte
+	Seat     int
+	Optional bool // the player need not move
+	Full     bool // the state or a view is nearly at its limit
+	Listed   []json.RawMessage
 
-	player, epoch, number, prompt uint64
+	move *tablepb.Move // without its content
 }
 
-func (s *seat) awaited(i int) Awaited {
-	return Awaited{Seat: i, player: uint64(s.player), epoch: s.epoch, number: s.number, prompt: s.Prompt.Number}
+// Played is a move that a player has made.
+type Played struct {
+	Seat int
+	Move []byte
+}
+
+// nextMove returns the seat's answer to its open prompt.
+func (s *seat) nextMove(move []byte) *tablepb.Move {
+	return &tablepb.Move{Player: uint64(s.player), Epoch: s.epoch, Number: s.number + 1, Prompt: s.Prompt.Number, Move: move}
 }
 
 // Command returns the command with which the player would make a move.
-func (s Awaited) Command(move []byte) *tablepb.Command {
-	m := &tablepb.Move{Player: s.player, Epoch: s.epoch, Number: s.number + 1, Prompt: s.prompt, Move: move}
+func (s *Awaited) Command(move []byte) *tablepb.Command {
+	m := proto.CloneOf(s.move)
+	m.Move = move
 	return &tablepb.Command{Body: &tablepb.Command_Move{Move: m}}
 }
 
-// Awaited returns the players that must move, and whether the state or a view is nearly at its limit.
-func (tr *Trial) Awaited() (awaited []Awaited, full bool) {
+// Awaited returns a player's seat, or nil if it has no open prompt.
+func (tr *Trial) Awaited(player uint64) (a *Awaited) {
 	t, err := tr.copy()
 	if err != nil {
-		return nil, false
+		return nil
+	}
+	i, s, err := t.seatOf(player)
+	if err != nil || !t.awaits(player, s.Prompt.Number) {
+		return nil
 	}
 	t.Inspect(func() {
-		for i, s := range t.seats {
-			if s.Bot || s.Gone() || !s.Prompt.Required() {
-				continue
-			}
-			a := s.awaited(i)
-			a.Listed, _ = listedMoves(t.opened, t.play.Prompt(i).Payload)
-			a.Known = tr.lastMoves(i)
-			if failed := t.match.state.GetPause().GetFailed(); failed.GetPlayer() == a.player {
-				a.Failed = failed.GetMove()
-			}
-			awaited = append(awaited, a)
-		}
-		full = t.nearlyFull()
+		listed, _ := listedMoves(t.opened, t.play.Prompt(i).Payload)
+		a = &Awaited{Seat: i, Optional: s.Prompt.Optional, Full: t.nearlyFull(), Listed: listed, move: s.nextMove(nil)}
 	})
-	return awaited, full
-}
-
-// Listed returns the moves that a seat's prompt lists, and whether the seat must move.
-func (tr *Trial) Listed(seat int) (moves []json.RawMessage, required bool) {
-	t, err := tr.copy()
-	if err != nil {
-		return nil, false
-	}
-	t.Inspect(func() { moves, _ = listedMoves(t.opened, t.play.Prompt(seat).Payload) })
-	return moves, t.seats[seat].Prompt.Required()
+	return a
 }
 
 // listedMoves returns the moves in a prompt's payload. ok is false if it has no list.
@@ -294,24 +287,19 @@ func listedMoves(o *wirepb.Opened, payload []byte) (moves []json.RawMessage, ok 
 	return prompt.Moves, prompt.Moves != nil
 }
 
-func (tr *Trial) lastMoves(seat int) (moves [][]byte) {
+// Played returns the moves that players have made in the hand, newest first.
+func (tr *Trial) Played() (all []Played) {
 	for _, e := range slices.Backward(tr.record.all()) {
 		var c tablepb.Command
-		own := int(e.GetSeat()) == seat
-		wanted := own || len(moves) == 0
-		if e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0 || !wanted || proto.Unmarshal(e.GetCommand(), &c) != nil {
-			continue
-		}
-		moves = append(moves, c.GetMove().GetMove())
-		if own {
-			break
+		if e.GetKind() == wirepb.ArchiveEntry_MOVE && e.GetPrompt() != 0 && proto.Unmarshal(e.GetCommand(), &c) == nil {
+			all = append(all, Played{int(e.GetSeat()), c.GetMove().GetMove()})
 		}
 	}
-	return moves
+	return all
 }
 
 // Suggest returns the move of the game's bot for a seat, or nil if there is none.
-func (tr *Trial) Suggest(w Caller, s Awaited) (move []byte) {
+func (tr *Trial) Suggest(w Caller, s *Awaited) (move []byte) {
 	t, err := tr.copy()
 	if err != nil {
 		return nil
@@ -331,9 +319,9 @@ func (tr *Trial) Suggest(w Caller, s Awaited) (move []byte) {
 // repeatSteps is the most steps that Repeat plays.
 const repeatSteps = 64
 
-// Repeat deals the hand again on a copy, and lets the seats take turns at making one move, until the game rejects it or the hand ends.
-// It reports whether the game has accepted the move, and how it has failed.
-func (tr *Trial) Repeat(w Caller, move []byte, nowMS uint64) (accepted bool, err error) {
+// Repeat deals the hand again on a copy, and lets the seats take turns: one makes the move first, and all repeat the move then, until
+// the game rejects it or the hand ends. It reports whether the game has accepted first, and how it has failed.
+func (tr *Trial) Repeat(w Caller, first, then []byte, nowMS uint64) (accepted bool, err error) {
 	t, err := tr.copy()
 	if err != nil {
 		return false, err
@@ -343,10 +331,14 @@ func (tr *Trial) Repeat(w Caller, move []byte, nowMS uint64) (accepted bool, err
 	if !t.guard(func() { t.deal([32]byte{}) }) {
 		return false, ErrNotCopied
 	}
+	move := first
 	for step := 0; step < repeatSteps && err == nil; step++ {
 		c := t.nextRepetition(step, move)
 		if c == nil {
 			break
+		}
+		if c.GetDeadline() != nil {
+			nowMS, _ = t.NextDeadline()
 		}
 		if task, base := t.Task(c); task != nil {
 			task.AsTrial()
@@ -357,7 +349,9 @@ func (tr *Trial) Repeat(w Caller, move []byte, nowMS uint64) (accepted bool, err
 			c.Outcome = &tablepb.Outcome{Base: base, Delta: r.Delta, State: r.State}
 		}
 		_, err = t.rehearse(c, nowMS)
-		accepted = accepted || err == nil && c.GetMove() != nil
+		if err == nil && (c.GetMove() != nil || c.GetBot() != nil) {
+			accepted, move = true, then
+		}
 	}
 	return accepted, err
 }
@@ -374,8 +368,11 @@ func (t *Table) nextRepetition(step int, move []byte) *tablepb.Command {
 		case s.Bot:
 			return &tablepb.Command{Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(i), Prompt: s.Prompt.Number, Move: move}}}
 		default:
-			return s.awaited(i).Command(move)
+			return &tablepb.Command{Body: &tablepb.Command_Move{Move: s.nextMove(move)}}
 		}
+	}
+	if at, ok := t.NextDeadline(); ok && t.Position() != 0 { // the end of a phase
+		return &tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: t.Due(at)[0]}}
 	}
 	return nil
 }

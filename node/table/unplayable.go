@@ -55,10 +55,9 @@ func (t *Table) follow(c *tablepb.Command) {
 	t.supervision.commands++
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Settled:
-		if b.Settled.GetOverdrawn() {
-			t.discardAfter(b.Settled.GetHand() - 1)
+		if b.Settled.Overdrawn == nil {
+			t.pending.remove(b.Settled.GetHand())
 		}
-		t.pending.remove(b.Settled.GetHand())
 	case *tablepb.Command_Move: // the leader may have acknowledged the move, and a seat's move number must never decrease
 		if _, s, err := t.member(b.Move.GetPlayer()); err == nil && b.Move.GetNumber() == s.number+1 {
 			s.number, s.hash = b.Move.GetNumber(), 0

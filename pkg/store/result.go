@@ -24,6 +24,12 @@ var (
 	ErrOverdrawn = errors.New("store: a player no longer owns what the hand spends")
 )
 
+// Overdraft is ErrOverdrawn with the player's seat.
+type Overdraft struct{ Seat int }
+
+func (Overdraft) Error() string { return ErrOverdrawn.Error() }
+func (Overdraft) Unwrap() error { return ErrOverdrawn }
+
 // HandKey identifies a finished hand for good.
 type HandKey struct {
 	Cluster string

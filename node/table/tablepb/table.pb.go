@@ -141,7 +141,7 @@ func (x Clock_Late) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Clock_Late.Descriptor instead.
 func (Clock_Late) EnumDescriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23, 0}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24, 0}
 }
 
 // Missed is what has answered for the player since its last move.
@@ -191,7 +191,7 @@ func (x Conduct_Missed) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Conduct_Missed.Descriptor instead.
 func (Conduct_Missed) EnumDescriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59, 0}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60, 0}
 }
 
 // Batch is one entry of a shard's log.
@@ -335,6 +335,7 @@ type Command struct {
 	//	*Command_Inventories
 	//	*Command_Displace
 	//	*Command_DelayEnd
+	//	*Command_Stuck
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	Outcome       *Outcome       `protobuf:"bytes,16,opt,name=outcome,proto3" json:"outcome,omitempty"` // level 10: with a Move, Bot or Step of a scripted game; level 17: with a Go game's Move or Bot
 	unknownFields protoimpl.UnknownFields
@@ -664,6 +665,15 @@ func (x *Command) GetDelayEnd() *DelayEnd {
 	return nil
 }
 
+func (x *Command) GetStuck() *Stuck {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Stuck); ok {
+			return x.Stuck
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetOutcome() *Outcome {
 	if x != nil {
 		return x.Outcome
@@ -799,6 +809,10 @@ type Command_DelayEnd struct {
 	DelayEnd *DelayEnd `protobuf:"bytes,210,opt,name=delay_end,json=delayEnd,proto3,oneof"` // level 16
 }
 
+type Command_Stuck struct {
+	Stuck *Stuck `protobuf:"bytes,230,opt,name=stuck,proto3,oneof"` // level 18
+}
+
 func (*Command_Create) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -860,6 +874,8 @@ func (*Command_Inventories) isCommand_Body() {}
 func (*Command_Displace) isCommand_Body() {}
 
 func (*Command_DelayEnd) isCommand_Body() {}
+
+func (*Command_Stuck) isCommand_Body() {}
 
 // Saved says that the database has a correspondence match's checkpoint and turns up to this number of changes.
 type Saved struct {
@@ -1393,6 +1409,68 @@ func (x *End) GetFault() []byte {
 	return nil
 }
 
+// Stuck says that the game fails on every move that the leader can think of for a player's prompt. With a spoiler and
+// without a player, it says that a script fails on its pending action.
+type Stuck struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Prompt        uint64                 `protobuf:"varint,2,opt,name=prompt,proto3" json:"prompt,omitempty"`
+	Spoiler       *uint32                `protobuf:"varint,3,opt,name=spoiler,proto3,oneof" json:"spoiler,omitempty"` // the seat whose stored junk is the cause, and which forfeits; absent = no seat is to blame
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Stuck) Reset() {
+	*x = Stuck{}
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Stuck) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Stuck) ProtoMessage() {}
+
+func (x *Stuck) ProtoReflect() protoreflect.Message {
+	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Stuck.ProtoReflect.Descriptor instead.
+func (*Stuck) Descriptor() ([]byte, []int) {
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *Stuck) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *Stuck) GetPrompt() uint64 {
+	if x != nil {
+		return x.Prompt
+	}
+	return 0
+}
+
+func (x *Stuck) GetSpoiler() uint32 {
+	if x != nil && x.Spoiler != nil {
+		return *x.Spoiler
+	}
+	return 0
+}
+
 // Pause stops the clocks of a correspondence match whose game is failing or missing.
 type Pause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1405,7 +1483,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1417,7 +1495,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[11]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1430,7 +1508,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{11}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Pause) GetOver() bool {
@@ -1464,7 +1542,7 @@ type Resign struct {
 
 func (x *Resign) Reset() {
 	*x = Resign{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1476,7 +1554,7 @@ func (x *Resign) String() string {
 func (*Resign) ProtoMessage() {}
 
 func (x *Resign) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[12]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1489,7 +1567,7 @@ func (x *Resign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resign.ProtoReflect.Descriptor instead.
 func (*Resign) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{12}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Resign) GetPlayer() uint64 {
@@ -1509,7 +1587,7 @@ type Inventories struct {
 
 func (x *Inventories) Reset() {
 	*x = Inventories{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1521,7 +1599,7 @@ func (x *Inventories) String() string {
 func (*Inventories) ProtoMessage() {}
 
 func (x *Inventories) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[13]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1534,7 +1612,7 @@ func (x *Inventories) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Inventories.ProtoReflect.Descriptor instead.
 func (*Inventories) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Inventories) GetEntries() []*Inventories_Entry {
@@ -1557,7 +1635,7 @@ type InventoryTerms struct {
 
 func (x *InventoryTerms) Reset() {
 	*x = InventoryTerms{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1569,7 +1647,7 @@ func (x *InventoryTerms) String() string {
 func (*InventoryTerms) ProtoMessage() {}
 
 func (x *InventoryTerms) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[14]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1582,7 +1660,7 @@ func (x *InventoryTerms) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InventoryTerms.ProtoReflect.Descriptor instead.
 func (*InventoryTerms) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *InventoryTerms) GetInitial() []byte {
@@ -1622,7 +1700,7 @@ type Budget struct {
 
 func (x *Budget) Reset() {
 	*x = Budget{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1634,7 +1712,7 @@ func (x *Budget) String() string {
 func (*Budget) ProtoMessage() {}
 
 func (x *Budget) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[15]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1647,7 +1725,7 @@ func (x *Budget) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Budget.ProtoReflect.Descriptor instead.
 func (*Budget) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{15}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 // Step carries out the oldest pending action of a scripted hand: its setup, a timeout or a resignation.
@@ -1659,7 +1737,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1671,7 +1749,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[16]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1684,7 +1762,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{16}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 // Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from. For a Go game
@@ -1709,7 +1787,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1721,7 +1799,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[17]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1734,7 +1812,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{17}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Outcome) GetBase() uint64 {
@@ -1832,7 +1910,7 @@ type Create struct {
 
 func (x *Create) Reset() {
 	*x = Create{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1844,7 +1922,7 @@ func (x *Create) String() string {
 func (*Create) ProtoMessage() {}
 
 func (x *Create) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[18]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1857,7 +1935,7 @@ func (x *Create) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Create.ProtoReflect.Descriptor instead.
 func (*Create) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{18}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Create) GetSpec() *linkpb.CreateTable {
@@ -1940,7 +2018,7 @@ type Timing struct {
 
 func (x *Timing) Reset() {
 	*x = Timing{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1952,7 +2030,7 @@ func (x *Timing) String() string {
 func (*Timing) ProtoMessage() {}
 
 func (x *Timing) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[19]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1965,7 +2043,7 @@ func (x *Timing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timing.ProtoReflect.Descriptor instead.
 func (*Timing) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{19}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Timing) GetAttachMs() uint32 {
@@ -2099,7 +2177,7 @@ type Rounds struct {
 
 func (x *Rounds) Reset() {
 	*x = Rounds{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2111,7 +2189,7 @@ func (x *Rounds) String() string {
 func (*Rounds) ProtoMessage() {}
 
 func (x *Rounds) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[20]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2124,7 +2202,7 @@ func (x *Rounds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rounds.ProtoReflect.Descriptor instead.
 func (*Rounds) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{20}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Rounds) GetOpenEnded() bool {
@@ -2258,7 +2336,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2270,7 +2348,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[21]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2283,7 +2361,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{21}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Pinned) GetScoring() string {
@@ -2320,7 +2398,7 @@ type Cover struct {
 
 func (x *Cover) Reset() {
 	*x = Cover{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2332,7 +2410,7 @@ func (x *Cover) String() string {
 func (*Cover) ProtoMessage() {}
 
 func (x *Cover) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[22]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2345,7 +2423,7 @@ func (x *Cover) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cover.ProtoReflect.Descriptor instead.
 func (*Cover) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{22}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Cover) GetLengthsMs() []uint32 {
@@ -2395,7 +2473,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2407,7 +2485,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[23]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2420,7 +2498,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{23}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Clock) GetReserveMs() uint32 {
@@ -2534,7 +2612,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2546,7 +2624,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[24]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2559,7 +2637,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{24}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TookOver) GetNode() string {
@@ -2599,7 +2677,7 @@ type Attach struct {
 
 func (x *Attach) Reset() {
 	*x = Attach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2611,7 +2689,7 @@ func (x *Attach) String() string {
 func (*Attach) ProtoMessage() {}
 
 func (x *Attach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[25]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2624,7 +2702,7 @@ func (x *Attach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attach.ProtoReflect.Descriptor instead.
 func (*Attach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{25}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Attach) GetPlayer() uint64 {
@@ -2689,7 +2767,7 @@ type Detach struct {
 
 func (x *Detach) Reset() {
 	*x = Detach{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2701,7 +2779,7 @@ func (x *Detach) String() string {
 func (*Detach) ProtoMessage() {}
 
 func (x *Detach) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[26]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2714,7 +2792,7 @@ func (x *Detach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detach.ProtoReflect.Descriptor instead.
 func (*Detach) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{26}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Detach) GetSeat() uint32 {
@@ -2752,7 +2830,7 @@ type Displace struct {
 
 func (x *Displace) Reset() {
 	*x = Displace{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2764,7 +2842,7 @@ func (x *Displace) String() string {
 func (*Displace) ProtoMessage() {}
 
 func (x *Displace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[27]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2777,7 +2855,7 @@ func (x *Displace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Displace.ProtoReflect.Descriptor instead.
 func (*Displace) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{27}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Displace) GetSeat() uint32 {
@@ -2812,7 +2890,7 @@ type CreditSpan struct {
 
 func (x *CreditSpan) Reset() {
 	*x = CreditSpan{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2824,7 +2902,7 @@ func (x *CreditSpan) String() string {
 func (*CreditSpan) ProtoMessage() {}
 
 func (x *CreditSpan) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[28]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2837,7 +2915,7 @@ func (x *CreditSpan) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreditSpan.ProtoReflect.Descriptor instead.
 func (*CreditSpan) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{28}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *CreditSpan) GetFromMs() uint64 {
@@ -2874,7 +2952,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2886,7 +2964,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[29]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2899,7 +2977,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{29}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Move) GetPlayer() uint64 {
@@ -2996,7 +3074,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3008,7 +3086,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[30]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3021,7 +3099,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{30}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Leave) GetPlayer() uint64 {
@@ -3053,7 +3131,7 @@ type Deadline struct {
 
 func (x *Deadline) Reset() {
 	*x = Deadline{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3065,7 +3143,7 @@ func (x *Deadline) String() string {
 func (*Deadline) ProtoMessage() {}
 
 func (x *Deadline) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[31]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3078,7 +3156,7 @@ func (x *Deadline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deadline.ProtoReflect.Descriptor instead.
 func (*Deadline) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{31}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Deadline) GetSeat() uint32 {
@@ -3134,7 +3212,7 @@ type Bot struct {
 
 func (x *Bot) Reset() {
 	*x = Bot{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3146,7 +3224,7 @@ func (x *Bot) String() string {
 func (*Bot) ProtoMessage() {}
 
 func (x *Bot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[32]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3159,7 +3237,7 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{32}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Bot) GetSeat() uint32 {
@@ -3187,15 +3265,15 @@ type Settled struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Hand    uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
 	Ratings []*wirepb.RatingChange `protobuf:"bytes,2,rep,name=ratings,proto3" json:"ratings,omitempty"` // level 15: by seat, after the last hand of a rated round; empty for a bot
-	// Level 18: the database has refused the hand with store.ErrOverdrawn. The table discards it and the later ones, and is voided.
-	Overdrawn     bool `protobuf:"varint,3,opt,name=overdrawn,proto3" json:"overdrawn,omitempty"`
+	// Level 18: the database has refused the hand, because the player of this seat no longer owns what it spends.
+	Overdrawn     *uint32 `protobuf:"varint,3,opt,name=overdrawn,proto3,oneof" json:"overdrawn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Settled) Reset() {
 	*x = Settled{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3207,7 +3285,7 @@ func (x *Settled) String() string {
 func (*Settled) ProtoMessage() {}
 
 func (x *Settled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[33]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3220,7 +3298,7 @@ func (x *Settled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settled.ProtoReflect.Descriptor instead.
 func (*Settled) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{33}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Settled) GetHand() uint32 {
@@ -3237,11 +3315,11 @@ func (x *Settled) GetRatings() []*wirepb.RatingChange {
 	return nil
 }
 
-func (x *Settled) GetOverdrawn() bool {
-	if x != nil {
-		return x.Overdrawn
+func (x *Settled) GetOverdrawn() uint32 {
+	if x != nil && x.Overdrawn != nil {
+		return *x.Overdrawn
 	}
-	return false
+	return 0
 }
 
 // DelayEnd tells the players that the end of their round waits for the database. It has no effect unless that is so, and news to them.
@@ -3253,7 +3331,7 @@ type DelayEnd struct {
 
 func (x *DelayEnd) Reset() {
 	*x = DelayEnd{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3265,7 +3343,7 @@ func (x *DelayEnd) String() string {
 func (*DelayEnd) ProtoMessage() {}
 
 func (x *DelayEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[34]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3278,7 +3356,7 @@ func (x *DelayEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelayEnd.ProtoReflect.Descriptor instead.
 func (*DelayEnd) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{34}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 // Freed says that the coordinator no longer binds the players to this table, so they may queue again.
@@ -3293,7 +3371,7 @@ type Freed struct {
 
 func (x *Freed) Reset() {
 	*x = Freed{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3305,7 +3383,7 @@ func (x *Freed) String() string {
 func (*Freed) ProtoMessage() {}
 
 func (x *Freed) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[35]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3318,7 +3396,7 @@ func (x *Freed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Freed.ProtoReflect.Descriptor instead.
 func (*Freed) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{35}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Freed) GetPlayer() uint64 {
@@ -3359,7 +3437,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3371,7 +3449,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[36]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3384,7 +3462,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{36}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Check) GetCommands() uint64 {
@@ -3446,7 +3524,7 @@ type Void struct {
 
 func (x *Void) Reset() {
 	*x = Void{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3458,7 +3536,7 @@ func (x *Void) String() string {
 func (*Void) ProtoMessage() {}
 
 func (x *Void) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[37]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3471,7 +3549,7 @@ func (x *Void) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Void.ProtoReflect.Descriptor instead.
 func (*Void) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{37}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Void) GetTable() *Table {
@@ -3495,7 +3573,7 @@ type Quarantine struct {
 
 func (x *Quarantine) Reset() {
 	*x = Quarantine{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3507,7 +3585,7 @@ func (x *Quarantine) String() string {
 func (*Quarantine) ProtoMessage() {}
 
 func (x *Quarantine) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[38]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3520,7 +3598,7 @@ func (x *Quarantine) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quarantine.ProtoReflect.Descriptor instead.
 func (*Quarantine) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{38}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Quarantine) GetWhy() []byte {
@@ -3563,7 +3641,7 @@ type Kept struct {
 
 func (x *Kept) Reset() {
 	*x = Kept{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3575,7 +3653,7 @@ func (x *Kept) String() string {
 func (*Kept) ProtoMessage() {}
 
 func (x *Kept) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[39]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3588,7 +3666,7 @@ func (x *Kept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kept.ProtoReflect.Descriptor instead.
 func (*Kept) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{39}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Kept) GetTable() []byte {
@@ -3619,7 +3697,7 @@ type Applied struct {
 
 func (x *Applied) Reset() {
 	*x = Applied{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3631,7 +3709,7 @@ func (x *Applied) String() string {
 func (*Applied) ProtoMessage() {}
 
 func (x *Applied) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[40]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3644,7 +3722,7 @@ func (x *Applied) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Applied.ProtoReflect.Descriptor instead.
 func (*Applied) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{40}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Applied) GetNowMs() uint64 {
@@ -3691,7 +3769,7 @@ type Deal struct {
 
 func (x *Deal) Reset() {
 	*x = Deal{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3703,7 +3781,7 @@ func (x *Deal) String() string {
 func (*Deal) ProtoMessage() {}
 
 func (x *Deal) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[41]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3716,7 +3794,7 @@ func (x *Deal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deal.ProtoReflect.Descriptor instead.
 func (*Deal) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{41}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 // Shard is the head of a snapshot; its Table messages follow it.
@@ -3740,7 +3818,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3752,7 +3830,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[42]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3765,7 +3843,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{42}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Shard) GetNowMs() uint64 {
@@ -3871,7 +3949,7 @@ type Sleeper struct {
 
 func (x *Sleeper) Reset() {
 	*x = Sleeper{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3883,7 +3961,7 @@ func (x *Sleeper) String() string {
 func (*Sleeper) ProtoMessage() {}
 
 func (x *Sleeper) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[43]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3896,7 +3974,7 @@ func (x *Sleeper) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sleeper.ProtoReflect.Descriptor instead.
 func (*Sleeper) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{43}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Sleeper) GetTable() []byte {
@@ -4054,7 +4132,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4066,7 +4144,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[44]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4079,7 +4157,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{44}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Table) GetId() uint64 {
@@ -4604,7 +4682,7 @@ type Roster struct {
 
 func (x *Roster) Reset() {
 	*x = Roster{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4616,7 +4694,7 @@ func (x *Roster) String() string {
 func (*Roster) ProtoMessage() {}
 
 func (x *Roster) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[45]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4629,7 +4707,7 @@ func (x *Roster) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roster.ProtoReflect.Descriptor instead.
 func (*Roster) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{45}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Roster) GetBystanders() []*Seat {
@@ -4803,7 +4881,7 @@ type Stay struct {
 
 func (x *Stay) Reset() {
 	*x = Stay{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4815,7 +4893,7 @@ func (x *Stay) String() string {
 func (*Stay) ProtoMessage() {}
 
 func (x *Stay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[46]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4828,7 +4906,7 @@ func (x *Stay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stay.ProtoReflect.Descriptor instead.
 func (*Stay) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{46}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Stay) GetNumber() uint64 {
@@ -4942,7 +5020,7 @@ type StayNews struct {
 
 func (x *StayNews) Reset() {
 	*x = StayNews{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4954,7 +5032,7 @@ func (x *StayNews) String() string {
 func (*StayNews) ProtoMessage() {}
 
 func (x *StayNews) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[47]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4967,7 +5045,7 @@ func (x *StayNews) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StayNews.ProtoReflect.Descriptor instead.
 func (*StayNews) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{47}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *StayNews) GetPlayer() uint64 {
@@ -5009,7 +5087,7 @@ type Lineup struct {
 
 func (x *Lineup) Reset() {
 	*x = Lineup{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5021,7 +5099,7 @@ func (x *Lineup) String() string {
 func (*Lineup) ProtoMessage() {}
 
 func (x *Lineup) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[48]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5034,7 +5112,7 @@ func (x *Lineup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lineup.ProtoReflect.Descriptor instead.
 func (*Lineup) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{48}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Lineup) GetHand() uint32 {
@@ -5062,7 +5140,7 @@ type Arrive struct {
 
 func (x *Arrive) Reset() {
 	*x = Arrive{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5074,7 +5152,7 @@ func (x *Arrive) String() string {
 func (*Arrive) ProtoMessage() {}
 
 func (x *Arrive) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[49]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5087,7 +5165,7 @@ func (x *Arrive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrive.ProtoReflect.Descriptor instead.
 func (*Arrive) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{49}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Arrive) GetArrival() *linkpb.Arrival {
@@ -5115,7 +5193,7 @@ type Reported struct {
 
 func (x *Reported) Reset() {
 	*x = Reported{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5127,7 +5205,7 @@ func (x *Reported) String() string {
 func (*Reported) ProtoMessage() {}
 
 func (x *Reported) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[50]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5140,7 +5218,7 @@ func (x *Reported) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reported.ProtoReflect.Descriptor instead.
 func (*Reported) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{50}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Reported) GetNews() uint64 {
@@ -5167,7 +5245,7 @@ type Bystanders struct {
 
 func (x *Bystanders) Reset() {
 	*x = Bystanders{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5179,7 +5257,7 @@ func (x *Bystanders) String() string {
 func (*Bystanders) ProtoMessage() {}
 
 func (x *Bystanders) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[51]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5192,7 +5270,7 @@ func (x *Bystanders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bystanders.ProtoReflect.Descriptor instead.
 func (*Bystanders) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{51}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Bystanders) GetShown() []*wirepb.Bystander {
@@ -5213,7 +5291,7 @@ type EarlierPrompt struct {
 
 func (x *EarlierPrompt) Reset() {
 	*x = EarlierPrompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5225,7 +5303,7 @@ func (x *EarlierPrompt) String() string {
 func (*EarlierPrompt) ProtoMessage() {}
 
 func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[52]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5238,7 +5316,7 @@ func (x *EarlierPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EarlierPrompt.ProtoReflect.Descriptor instead.
 func (*EarlierPrompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{52}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *EarlierPrompt) GetNumber() uint64 {
@@ -5282,7 +5360,7 @@ type Correspondence struct {
 
 func (x *Correspondence) Reset() {
 	*x = Correspondence{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5294,7 +5372,7 @@ func (x *Correspondence) String() string {
 func (*Correspondence) ProtoMessage() {}
 
 func (x *Correspondence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[53]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5307,7 +5385,7 @@ func (x *Correspondence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Correspondence.ProtoReflect.Descriptor instead.
 func (*Correspondence) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{53}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Correspondence) GetMatch() uint64 {
@@ -5430,7 +5508,7 @@ type TurnStart struct {
 
 func (x *TurnStart) Reset() {
 	*x = TurnStart{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5442,7 +5520,7 @@ func (x *TurnStart) String() string {
 func (*TurnStart) ProtoMessage() {}
 
 func (x *TurnStart) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[54]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5455,7 +5533,7 @@ func (x *TurnStart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnStart.ProtoReflect.Descriptor instead.
 func (*TurnStart) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{54}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *TurnStart) GetChanges() uint64 {
@@ -5512,7 +5590,7 @@ type Period struct {
 
 func (x *Period) Reset() {
 	*x = Period{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5524,7 +5602,7 @@ func (x *Period) String() string {
 func (*Period) ProtoMessage() {}
 
 func (x *Period) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[55]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5537,7 +5615,7 @@ func (x *Period) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Period.ProtoReflect.Descriptor instead.
 func (*Period) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{55}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Period) GetSerial() uint32 {
@@ -5574,7 +5652,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5586,7 +5664,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[56]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5599,7 +5677,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{56}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Timer) GetOpenedMs() uint64 {
@@ -5646,7 +5724,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5658,7 +5736,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[57]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5671,7 +5749,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{57}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -5783,7 +5861,7 @@ type Seat struct {
 
 func (x *Seat) Reset() {
 	*x = Seat{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5795,7 +5873,7 @@ func (x *Seat) String() string {
 func (*Seat) ProtoMessage() {}
 
 func (x *Seat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[58]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5808,7 +5886,7 @@ func (x *Seat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seat.ProtoReflect.Descriptor instead.
 func (*Seat) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{58}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Seat) GetPlayer() uint64 {
@@ -6185,16 +6263,17 @@ type Conduct struct {
 	Unplaced bool                   `protobuf:"varint,5,opt,name=unplaced,proto3" json:"unplaced,omitempty"`                                   // its quitting has decided a hand's scores, and its side was not last before that hand
 	Place    uint32                 `protobuf:"varint,6,opt,name=place,proto3" json:"place,omitempty"`                                         // after a round with a quitter: the seat's place when other sides are rated
 	// Level 18.
-	Silent        bool `protobuf:"varint,7,opt,name=silent,proto3" json:"silent,omitempty"`     // a deadline has passed for the player since its last move
-	Overdue       bool `protobuf:"varint,8,opt,name=overdue,proto3" json:"overdue,omitempty"`   // the seat has caused the game's latest step without moving
-	Stranded      bool `protobuf:"varint,9,opt,name=stranded,proto3" json:"stranded,omitempty"` // a server failure has detached the player, who has not returned yet
+	Silent        bool   `protobuf:"varint,7,opt,name=silent,proto3" json:"silent,omitempty"`     // a deadline has passed for the player since its last move
+	Overdue       bool   `protobuf:"varint,8,opt,name=overdue,proto3" json:"overdue,omitempty"`   // the seat has caused the game's latest step without moving
+	Stranded      bool   `protobuf:"varint,9,opt,name=stranded,proto3" json:"stranded,omitempty"` // a server failure has detached the player, who has not returned yet
+	Stuck         uint64 `protobuf:"varint,10,opt,name=stuck,proto3" json:"stuck,omitempty"`      // the prompt of the seat's latest Stuck command
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Conduct) Reset() {
 	*x = Conduct{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6206,7 +6285,7 @@ func (x *Conduct) String() string {
 func (*Conduct) ProtoMessage() {}
 
 func (x *Conduct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[59]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6219,7 +6298,7 @@ func (x *Conduct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conduct.ProtoReflect.Descriptor instead.
 func (*Conduct) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{59}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Conduct) GetSurplus() int32 {
@@ -6285,6 +6364,13 @@ func (x *Conduct) GetStranded() bool {
 	return false
 }
 
+func (x *Conduct) GetStuck() uint64 {
+	if x != nil {
+		return x.Stuck
+	}
+	return 0
+}
+
 type Prompt struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Number    uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -6308,7 +6394,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6320,7 +6406,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[60]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6333,7 +6419,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{60}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Prompt) GetNumber() uint64 {
@@ -6438,7 +6524,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6450,7 +6536,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[61]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6463,7 +6549,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{61}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Transcript) GetHand() *wirepb.HandInfo {
@@ -6496,7 +6582,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6508,7 +6594,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[62]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6521,7 +6607,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{62}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Pending) GetHand() uint32 {
@@ -6579,7 +6665,7 @@ type Clocks struct {
 
 func (x *Clocks) Reset() {
 	*x = Clocks{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6591,7 +6677,7 @@ func (x *Clocks) String() string {
 func (*Clocks) ProtoMessage() {}
 
 func (x *Clocks) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[63]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6604,7 +6690,7 @@ func (x *Clocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clocks.ProtoReflect.Descriptor instead.
 func (*Clocks) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{63}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Clocks) GetOrders() *linkpb.MatchClocks {
@@ -6637,7 +6723,7 @@ type Transfer_Tables struct {
 
 func (x *Transfer_Tables) Reset() {
 	*x = Transfer_Tables{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6649,7 +6735,7 @@ func (x *Transfer_Tables) String() string {
 func (*Transfer_Tables) ProtoMessage() {}
 
 func (x *Transfer_Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[64]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6683,7 +6769,7 @@ type Inventories_Entry struct {
 
 func (x *Inventories_Entry) Reset() {
 	*x = Inventories_Entry{}
-	mi := &file_node_table_tablepb_table_proto_msgTypes[65]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6695,7 +6781,7 @@ func (x *Inventories_Entry) String() string {
 func (*Inventories_Entry) ProtoMessage() {}
 
 func (x *Inventories_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_node_table_tablepb_table_proto_msgTypes[65]
+	mi := &file_node_table_tablepb_table_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6708,7 +6794,7 @@ func (x *Inventories_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Inventories_Entry.ProtoReflect.Descriptor instead.
 func (*Inventories_Entry) Descriptor() ([]byte, []int) {
-	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{13, 0}
+	return file_node_table_tablepb_table_proto_rawDescGZIP(), []int{14, 0}
 }
 
 func (x *Inventories_Entry) GetPlayer() uint64 {
@@ -6749,7 +6835,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"stopped_ms\x18\x82\x01 \x01(\x04R\tstoppedMs\x12\x1f\n" +
 	"\n" +
 	"executable\x18\xb4\x01 \x01(\x06R\n" +
-	"executable\"\xd7\r\n" +
+	"executable\"\x8a\x0e\n" +
 	"\aCommand\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x123\n" +
 	"\x06create\x18\x02 \x01(\v2\x19.teahouse.table.v1.CreateH\x00R\x06create\x12:\n" +
@@ -6785,7 +6871,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06resign\x18\xb4\x01 \x01(\v2\x19.teahouse.table.v1.ResignH\x00R\x06resign\x12C\n" +
 	"\vinventories\x18\xc8\x01 \x01(\v2\x1e.teahouse.table.v1.InventoriesH\x00R\vinventories\x12:\n" +
 	"\bdisplace\x18\xc9\x01 \x01(\v2\x1b.teahouse.table.v1.DisplaceH\x00R\bdisplace\x12;\n" +
-	"\tdelay_end\x18\xd2\x01 \x01(\v2\x1b.teahouse.table.v1.DelayEndH\x00R\bdelayEnd\x124\n" +
+	"\tdelay_end\x18\xd2\x01 \x01(\v2\x1b.teahouse.table.v1.DelayEndH\x00R\bdelayEnd\x121\n" +
+	"\x05stuck\x18\xe6\x01 \x01(\v2\x18.teahouse.table.v1.StuckH\x00R\x05stuck\x124\n" +
 	"\aoutcome\x18\x10 \x01(\v2\x1a.teahouse.table.v1.OutcomeR\aoutcomeB\x06\n" +
 	"\x04body\"!\n" +
 	"\x05Saved\x12\x18\n" +
@@ -6821,7 +6908,13 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06loaded\x18\a \x01(\bR\x06loaded\"3\n" +
 	"\x03End\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x14\n" +
-	"\x05fault\x18\x02 \x01(\fR\x05fault\"\x83\x01\n" +
+	"\x05fault\x18\x02 \x01(\fR\x05fault\"b\n" +
+	"\x05Stuck\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
+	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x1d\n" +
+	"\aspoiler\x18\x03 \x01(\rH\x00R\aspoiler\x88\x01\x01B\n" +
+	"\n" +
+	"\b_spoiler\"\x83\x01\n" +
 	"\x05Pause\x12\x12\n" +
 	"\x04over\x18\x01 \x01(\bR\x04over\x12/\n" +
 	"\x06failed\x18\x02 \x01(\v2\x17.teahouse.table.v1.MoveR\x06failed\x125\n" +
@@ -6998,11 +7091,13 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x03Bot\x12\x12\n" +
 	"\x04seat\x18\x01 \x01(\rR\x04seat\x12\x16\n" +
 	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x12\n" +
-	"\x04move\x18\x03 \x01(\fR\x04move\"p\n" +
+	"\x04move\x18\x03 \x01(\fR\x04move\"\x83\x01\n" +
 	"\aSettled\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x123\n" +
-	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\x12\x1c\n" +
-	"\toverdrawn\x18\x03 \x01(\bR\toverdrawn\"\n" +
+	"\aratings\x18\x02 \x03(\v2\x19.teahouse.v1.RatingChangeR\aratings\x12!\n" +
+	"\toverdrawn\x18\x03 \x01(\rH\x00R\toverdrawn\x88\x01\x01B\f\n" +
+	"\n" +
+	"_overdrawn\"\n" +
 	"\n" +
 	"\bDelayEnd\"U\n" +
 	"\x05Freed\x12\x16\n" +
@@ -7321,7 +7416,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\rcredit_end_ms\x18\xcb\x01 \x01(\x04R\vcreditEndMs\x128\n" +
 	"\acredits\x18\xcc\x01 \x03(\v2\x1d.teahouse.table.v1.CreditSpanR\acredits\x12\x15\n" +
 	"\x05grown\x18\xf0\x01 \x01(\rR\x05grown\x125\n" +
-	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xc2\x02\n" +
+	"\aconduct\x18\xed\x01 \x01(\v2\x1a.teahouse.table.v1.ConductR\aconduct\"\xd8\x02\n" +
 	"\aConduct\x12\x18\n" +
 	"\asurplus\x18\x01 \x01(\x11R\asurplus\x129\n" +
 	"\x06missed\x18\x02 \x01(\x0e2!.teahouse.table.v1.Conduct.MissedR\x06missed\x12\x19\n" +
@@ -7331,7 +7426,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x05place\x18\x06 \x01(\rR\x05place\x12\x16\n" +
 	"\x06silent\x18\a \x01(\bR\x06silent\x12\x18\n" +
 	"\aoverdue\x18\b \x01(\bR\aoverdue\x12\x1a\n" +
-	"\bstranded\x18\t \x01(\bR\bstranded\"/\n" +
+	"\bstranded\x18\t \x01(\bR\bstranded\x12\x14\n" +
+	"\x05stuck\x18\n" +
+	" \x01(\x04R\x05stuck\"/\n" +
 	"\x06Missed\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\n" +
 	"\n" +
@@ -7391,7 +7488,7 @@ func file_node_table_tablepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_node_table_tablepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 66)
+var file_node_table_tablepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 67)
 var file_node_table_tablepb_table_proto_goTypes = []any{
 	(Phase)(0),                  // 0: teahouse.table.v1.Phase
 	(Clock_Late)(0),             // 1: teahouse.table.v1.Clock.Late
@@ -7407,182 +7504,184 @@ var file_node_table_tablepb_table_proto_goTypes = []any{
 	(*Transfers)(nil),           // 11: teahouse.table.v1.Transfers
 	(*OpenTransfer)(nil),        // 12: teahouse.table.v1.OpenTransfer
 	(*End)(nil),                 // 13: teahouse.table.v1.End
-	(*Pause)(nil),               // 14: teahouse.table.v1.Pause
-	(*Resign)(nil),              // 15: teahouse.table.v1.Resign
-	(*Inventories)(nil),         // 16: teahouse.table.v1.Inventories
-	(*InventoryTerms)(nil),      // 17: teahouse.table.v1.InventoryTerms
-	(*Budget)(nil),              // 18: teahouse.table.v1.Budget
-	(*Step)(nil),                // 19: teahouse.table.v1.Step
-	(*Outcome)(nil),             // 20: teahouse.table.v1.Outcome
-	(*Create)(nil),              // 21: teahouse.table.v1.Create
-	(*Timing)(nil),              // 22: teahouse.table.v1.Timing
-	(*Rounds)(nil),              // 23: teahouse.table.v1.Rounds
-	(*Pinned)(nil),              // 24: teahouse.table.v1.Pinned
-	(*Cover)(nil),               // 25: teahouse.table.v1.Cover
-	(*Clock)(nil),               // 26: teahouse.table.v1.Clock
-	(*TookOver)(nil),            // 27: teahouse.table.v1.TookOver
-	(*Attach)(nil),              // 28: teahouse.table.v1.Attach
-	(*Detach)(nil),              // 29: teahouse.table.v1.Detach
-	(*Displace)(nil),            // 30: teahouse.table.v1.Displace
-	(*CreditSpan)(nil),          // 31: teahouse.table.v1.CreditSpan
-	(*Move)(nil),                // 32: teahouse.table.v1.Move
-	(*Leave)(nil),               // 33: teahouse.table.v1.Leave
-	(*Deadline)(nil),            // 34: teahouse.table.v1.Deadline
-	(*Bot)(nil),                 // 35: teahouse.table.v1.Bot
-	(*Settled)(nil),             // 36: teahouse.table.v1.Settled
-	(*DelayEnd)(nil),            // 37: teahouse.table.v1.DelayEnd
-	(*Freed)(nil),               // 38: teahouse.table.v1.Freed
-	(*Check)(nil),               // 39: teahouse.table.v1.Check
-	(*Void)(nil),                // 40: teahouse.table.v1.Void
-	(*Quarantine)(nil),          // 41: teahouse.table.v1.Quarantine
-	(*Kept)(nil),                // 42: teahouse.table.v1.Kept
-	(*Applied)(nil),             // 43: teahouse.table.v1.Applied
-	(*Deal)(nil),                // 44: teahouse.table.v1.Deal
-	(*Shard)(nil),               // 45: teahouse.table.v1.Shard
-	(*Sleeper)(nil),             // 46: teahouse.table.v1.Sleeper
-	(*Table)(nil),               // 47: teahouse.table.v1.Table
-	(*Roster)(nil),              // 48: teahouse.table.v1.Roster
-	(*Stay)(nil),                // 49: teahouse.table.v1.Stay
-	(*StayNews)(nil),            // 50: teahouse.table.v1.StayNews
-	(*Lineup)(nil),              // 51: teahouse.table.v1.Lineup
-	(*Arrive)(nil),              // 52: teahouse.table.v1.Arrive
-	(*Reported)(nil),            // 53: teahouse.table.v1.Reported
-	(*Bystanders)(nil),          // 54: teahouse.table.v1.Bystanders
-	(*EarlierPrompt)(nil),       // 55: teahouse.table.v1.EarlierPrompt
-	(*Correspondence)(nil),      // 56: teahouse.table.v1.Correspondence
-	(*TurnStart)(nil),           // 57: teahouse.table.v1.TurnStart
-	(*Period)(nil),              // 58: teahouse.table.v1.Period
-	(*Timer)(nil),               // 59: teahouse.table.v1.Timer
-	(*Turn)(nil),                // 60: teahouse.table.v1.Turn
-	(*Seat)(nil),                // 61: teahouse.table.v1.Seat
-	(*Conduct)(nil),             // 62: teahouse.table.v1.Conduct
-	(*Prompt)(nil),              // 63: teahouse.table.v1.Prompt
-	(*Transcript)(nil),          // 64: teahouse.table.v1.Transcript
-	(*Pending)(nil),             // 65: teahouse.table.v1.Pending
-	(*Clocks)(nil),              // 66: teahouse.table.v1.Clocks
-	(*Transfer_Tables)(nil),     // 67: teahouse.table.v1.Transfer.Tables
-	(*Inventories_Entry)(nil),   // 68: teahouse.table.v1.Inventories.Entry
-	(*linkpb.Forfeit)(nil),      // 69: teahouse.link.v1.Forfeit
-	(*linkpb.Cargo)(nil),        // 70: teahouse.link.v1.Cargo
-	(*linkpb.CreateTable)(nil),  // 71: teahouse.link.v1.CreateTable
-	(*linkpb.OpenSeats)(nil),    // 72: teahouse.link.v1.OpenSeats
-	(wirepb.AutoPlay)(0),        // 73: teahouse.v1.AutoPlay
-	(wirepb.TableAction)(0),     // 74: teahouse.v1.TableAction
-	(*wirepb.RatingChange)(nil), // 75: teahouse.v1.RatingChange
-	(*linkpb.MatchClocks)(nil),  // 76: teahouse.link.v1.MatchClocks
-	(*wirepb.ArchiveEntry)(nil), // 77: teahouse.v1.ArchiveEntry
-	(*wirepb.Revealed)(nil),     // 78: teahouse.v1.Revealed
-	(wirepb.Ending)(0),          // 79: teahouse.v1.Ending
-	(*wirepb.Bystander)(nil),    // 80: teahouse.v1.Bystander
-	(*linkpb.Attendance)(nil),   // 81: teahouse.link.v1.Attendance
-	(*linkpb.Arrival)(nil),      // 82: teahouse.link.v1.Arrival
-	(*wirepb.PreviousHand)(nil), // 83: teahouse.v1.PreviousHand
-	(*wirepb.SeatResult)(nil),   // 84: teahouse.v1.SeatResult
-	(*wirepb.HandInfo)(nil),     // 85: teahouse.v1.HandInfo
+	(*Stuck)(nil),               // 14: teahouse.table.v1.Stuck
+	(*Pause)(nil),               // 15: teahouse.table.v1.Pause
+	(*Resign)(nil),              // 16: teahouse.table.v1.Resign
+	(*Inventories)(nil),         // 17: teahouse.table.v1.Inventories
+	(*InventoryTerms)(nil),      // 18: teahouse.table.v1.InventoryTerms
+	(*Budget)(nil),              // 19: teahouse.table.v1.Budget
+	(*Step)(nil),                // 20: teahouse.table.v1.Step
+	(*Outcome)(nil),             // 21: teahouse.table.v1.Outcome
+	(*Create)(nil),              // 22: teahouse.table.v1.Create
+	(*Timing)(nil),              // 23: teahouse.table.v1.Timing
+	(*Rounds)(nil),              // 24: teahouse.table.v1.Rounds
+	(*Pinned)(nil),              // 25: teahouse.table.v1.Pinned
+	(*Cover)(nil),               // 26: teahouse.table.v1.Cover
+	(*Clock)(nil),               // 27: teahouse.table.v1.Clock
+	(*TookOver)(nil),            // 28: teahouse.table.v1.TookOver
+	(*Attach)(nil),              // 29: teahouse.table.v1.Attach
+	(*Detach)(nil),              // 30: teahouse.table.v1.Detach
+	(*Displace)(nil),            // 31: teahouse.table.v1.Displace
+	(*CreditSpan)(nil),          // 32: teahouse.table.v1.CreditSpan
+	(*Move)(nil),                // 33: teahouse.table.v1.Move
+	(*Leave)(nil),               // 34: teahouse.table.v1.Leave
+	(*Deadline)(nil),            // 35: teahouse.table.v1.Deadline
+	(*Bot)(nil),                 // 36: teahouse.table.v1.Bot
+	(*Settled)(nil),             // 37: teahouse.table.v1.Settled
+	(*DelayEnd)(nil),            // 38: teahouse.table.v1.DelayEnd
+	(*Freed)(nil),               // 39: teahouse.table.v1.Freed
+	(*Check)(nil),               // 40: teahouse.table.v1.Check
+	(*Void)(nil),                // 41: teahouse.table.v1.Void
+	(*Quarantine)(nil),          // 42: teahouse.table.v1.Quarantine
+	(*Kept)(nil),                // 43: teahouse.table.v1.Kept
+	(*Applied)(nil),             // 44: teahouse.table.v1.Applied
+	(*Deal)(nil),                // 45: teahouse.table.v1.Deal
+	(*Shard)(nil),               // 46: teahouse.table.v1.Shard
+	(*Sleeper)(nil),             // 47: teahouse.table.v1.Sleeper
+	(*Table)(nil),               // 48: teahouse.table.v1.Table
+	(*Roster)(nil),              // 49: teahouse.table.v1.Roster
+	(*Stay)(nil),                // 50: teahouse.table.v1.Stay
+	(*StayNews)(nil),            // 51: teahouse.table.v1.StayNews
+	(*Lineup)(nil),              // 52: teahouse.table.v1.Lineup
+	(*Arrive)(nil),              // 53: teahouse.table.v1.Arrive
+	(*Reported)(nil),            // 54: teahouse.table.v1.Reported
+	(*Bystanders)(nil),          // 55: teahouse.table.v1.Bystanders
+	(*EarlierPrompt)(nil),       // 56: teahouse.table.v1.EarlierPrompt
+	(*Correspondence)(nil),      // 57: teahouse.table.v1.Correspondence
+	(*TurnStart)(nil),           // 58: teahouse.table.v1.TurnStart
+	(*Period)(nil),              // 59: teahouse.table.v1.Period
+	(*Timer)(nil),               // 60: teahouse.table.v1.Timer
+	(*Turn)(nil),                // 61: teahouse.table.v1.Turn
+	(*Seat)(nil),                // 62: teahouse.table.v1.Seat
+	(*Conduct)(nil),             // 63: teahouse.table.v1.Conduct
+	(*Prompt)(nil),              // 64: teahouse.table.v1.Prompt
+	(*Transcript)(nil),          // 65: teahouse.table.v1.Transcript
+	(*Pending)(nil),             // 66: teahouse.table.v1.Pending
+	(*Clocks)(nil),              // 67: teahouse.table.v1.Clocks
+	(*Transfer_Tables)(nil),     // 68: teahouse.table.v1.Transfer.Tables
+	(*Inventories_Entry)(nil),   // 69: teahouse.table.v1.Inventories.Entry
+	(*linkpb.Forfeit)(nil),      // 70: teahouse.link.v1.Forfeit
+	(*linkpb.Cargo)(nil),        // 71: teahouse.link.v1.Cargo
+	(*linkpb.CreateTable)(nil),  // 72: teahouse.link.v1.CreateTable
+	(*linkpb.OpenSeats)(nil),    // 73: teahouse.link.v1.OpenSeats
+	(wirepb.AutoPlay)(0),        // 74: teahouse.v1.AutoPlay
+	(wirepb.TableAction)(0),     // 75: teahouse.v1.TableAction
+	(*wirepb.RatingChange)(nil), // 76: teahouse.v1.RatingChange
+	(*linkpb.MatchClocks)(nil),  // 77: teahouse.link.v1.MatchClocks
+	(*wirepb.ArchiveEntry)(nil), // 78: teahouse.v1.ArchiveEntry
+	(*wirepb.Revealed)(nil),     // 79: teahouse.v1.Revealed
+	(wirepb.Ending)(0),          // 80: teahouse.v1.Ending
+	(*wirepb.Bystander)(nil),    // 81: teahouse.v1.Bystander
+	(*linkpb.Attendance)(nil),   // 82: teahouse.link.v1.Attendance
+	(*linkpb.Arrival)(nil),      // 83: teahouse.link.v1.Arrival
+	(*wirepb.PreviousHand)(nil), // 84: teahouse.v1.PreviousHand
+	(*wirepb.SeatResult)(nil),   // 85: teahouse.v1.SeatResult
+	(*wirepb.HandInfo)(nil),     // 86: teahouse.v1.HandInfo
 }
 var file_node_table_tablepb_table_proto_depIdxs = []int32{
-	21, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
-	27, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
-	28, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
-	29, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
-	32, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
-	33, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
-	34, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
-	35, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
-	36, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
-	38, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
-	44, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
-	39, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
-	40, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
-	19, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
-	14, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
-	18, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
+	22, // 0: teahouse.table.v1.Command.create:type_name -> teahouse.table.v1.Create
+	28, // 1: teahouse.table.v1.Command.took_over:type_name -> teahouse.table.v1.TookOver
+	29, // 2: teahouse.table.v1.Command.attach:type_name -> teahouse.table.v1.Attach
+	30, // 3: teahouse.table.v1.Command.detach:type_name -> teahouse.table.v1.Detach
+	33, // 4: teahouse.table.v1.Command.move:type_name -> teahouse.table.v1.Move
+	34, // 5: teahouse.table.v1.Command.leave:type_name -> teahouse.table.v1.Leave
+	35, // 6: teahouse.table.v1.Command.deadline:type_name -> teahouse.table.v1.Deadline
+	36, // 7: teahouse.table.v1.Command.bot:type_name -> teahouse.table.v1.Bot
+	37, // 8: teahouse.table.v1.Command.settled:type_name -> teahouse.table.v1.Settled
+	39, // 9: teahouse.table.v1.Command.freed:type_name -> teahouse.table.v1.Freed
+	45, // 10: teahouse.table.v1.Command.deal:type_name -> teahouse.table.v1.Deal
+	40, // 11: teahouse.table.v1.Command.check:type_name -> teahouse.table.v1.Check
+	41, // 12: teahouse.table.v1.Command.void:type_name -> teahouse.table.v1.Void
+	20, // 13: teahouse.table.v1.Command.step:type_name -> teahouse.table.v1.Step
+	15, // 14: teahouse.table.v1.Command.pause:type_name -> teahouse.table.v1.Pause
+	19, // 15: teahouse.table.v1.Command.budget:type_name -> teahouse.table.v1.Budget
 	13, // 16: teahouse.table.v1.Command.end:type_name -> teahouse.table.v1.End
 	5,  // 17: teahouse.table.v1.Command.saved:type_name -> teahouse.table.v1.Saved
-	69, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
+	70, // 18: teahouse.table.v1.Command.forfeit:type_name -> teahouse.link.v1.Forfeit
 	6,  // 19: teahouse.table.v1.Command.restored:type_name -> teahouse.table.v1.Restored
 	7,  // 20: teahouse.table.v1.Command.part:type_name -> teahouse.table.v1.Part
 	8,  // 21: teahouse.table.v1.Command.transfer:type_name -> teahouse.table.v1.Transfer
 	9,  // 22: teahouse.table.v1.Command.thaw:type_name -> teahouse.table.v1.Thaw
-	66, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
-	52, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
-	53, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
-	54, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
-	15, // 27: teahouse.table.v1.Command.resign:type_name -> teahouse.table.v1.Resign
-	16, // 28: teahouse.table.v1.Command.inventories:type_name -> teahouse.table.v1.Inventories
-	30, // 29: teahouse.table.v1.Command.displace:type_name -> teahouse.table.v1.Displace
-	37, // 30: teahouse.table.v1.Command.delay_end:type_name -> teahouse.table.v1.DelayEnd
-	20, // 31: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
-	67, // 32: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
-	70, // 33: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
-	67, // 34: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
-	47, // 35: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
-	12, // 36: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
-	32, // 37: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
-	35, // 38: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
-	68, // 39: teahouse.table.v1.Inventories.entries:type_name -> teahouse.table.v1.Inventories.Entry
-	71, // 40: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
-	22, // 41: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
-	26, // 42: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
-	25, // 43: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
-	24, // 44: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
-	23, // 45: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
-	72, // 46: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
-	17, // 47: teahouse.table.v1.Rounds.inventories:type_name -> teahouse.table.v1.InventoryTerms
-	1,  // 48: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
-	31, // 49: teahouse.table.v1.Displace.span:type_name -> teahouse.table.v1.CreditSpan
-	73, // 50: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
-	74, // 51: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
-	75, // 52: teahouse.table.v1.Settled.ratings:type_name -> teahouse.v1.RatingChange
-	47, // 53: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
-	47, // 54: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
-	43, // 55: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
-	11, // 56: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
-	76, // 57: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
-	22, // 58: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
-	61, // 59: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
-	0,  // 60: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
-	77, // 61: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
-	65, // 62: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
-	78, // 63: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
-	60, // 64: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
-	41, // 65: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
-	42, // 66: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
-	58, // 67: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
-	79, // 68: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
-	56, // 69: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
-	48, // 70: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
-	61, // 71: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
-	61, // 72: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
-	80, // 73: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
-	50, // 74: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
-	51, // 75: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
-	81, // 76: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
-	38, // 77: teahouse.table.v1.Roster.unsettled:type_name -> teahouse.table.v1.Freed
-	49, // 78: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
-	82, // 79: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
-	80, // 80: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
-	57, // 81: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
-	14, // 82: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
-	76, // 83: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
-	83, // 84: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
-	59, // 85: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
-	59, // 86: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
-	63, // 87: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
-	55, // 88: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
-	49, // 89: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
-	84, // 90: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
-	31, // 91: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
-	62, // 92: teahouse.table.v1.Seat.conduct:type_name -> teahouse.table.v1.Conduct
-	2,  // 93: teahouse.table.v1.Conduct.missed:type_name -> teahouse.table.v1.Conduct.Missed
-	85, // 94: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
-	61, // 95: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
-	76, // 96: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
-	97, // [97:97] is the sub-list for method output_type
-	97, // [97:97] is the sub-list for method input_type
-	97, // [97:97] is the sub-list for extension type_name
-	97, // [97:97] is the sub-list for extension extendee
-	0,  // [0:97] is the sub-list for field type_name
+	67, // 23: teahouse.table.v1.Command.clocks:type_name -> teahouse.table.v1.Clocks
+	53, // 24: teahouse.table.v1.Command.arrive:type_name -> teahouse.table.v1.Arrive
+	54, // 25: teahouse.table.v1.Command.reported:type_name -> teahouse.table.v1.Reported
+	55, // 26: teahouse.table.v1.Command.bystanders:type_name -> teahouse.table.v1.Bystanders
+	16, // 27: teahouse.table.v1.Command.resign:type_name -> teahouse.table.v1.Resign
+	17, // 28: teahouse.table.v1.Command.inventories:type_name -> teahouse.table.v1.Inventories
+	31, // 29: teahouse.table.v1.Command.displace:type_name -> teahouse.table.v1.Displace
+	38, // 30: teahouse.table.v1.Command.delay_end:type_name -> teahouse.table.v1.DelayEnd
+	14, // 31: teahouse.table.v1.Command.stuck:type_name -> teahouse.table.v1.Stuck
+	21, // 32: teahouse.table.v1.Command.outcome:type_name -> teahouse.table.v1.Outcome
+	68, // 33: teahouse.table.v1.Transfer.freeze:type_name -> teahouse.table.v1.Transfer.Tables
+	71, // 34: teahouse.table.v1.Transfer.load:type_name -> teahouse.link.v1.Cargo
+	68, // 35: teahouse.table.v1.Transfer.finish:type_name -> teahouse.table.v1.Transfer.Tables
+	48, // 36: teahouse.table.v1.Cargo.tables:type_name -> teahouse.table.v1.Table
+	12, // 37: teahouse.table.v1.Transfers.open:type_name -> teahouse.table.v1.OpenTransfer
+	33, // 38: teahouse.table.v1.Pause.failed:type_name -> teahouse.table.v1.Move
+	36, // 39: teahouse.table.v1.Pause.failed_bot:type_name -> teahouse.table.v1.Bot
+	69, // 40: teahouse.table.v1.Inventories.entries:type_name -> teahouse.table.v1.Inventories.Entry
+	72, // 41: teahouse.table.v1.Create.spec:type_name -> teahouse.link.v1.CreateTable
+	23, // 42: teahouse.table.v1.Create.timing:type_name -> teahouse.table.v1.Timing
+	27, // 43: teahouse.table.v1.Timing.clock:type_name -> teahouse.table.v1.Clock
+	26, // 44: teahouse.table.v1.Timing.cover:type_name -> teahouse.table.v1.Cover
+	25, // 45: teahouse.table.v1.Timing.pinned:type_name -> teahouse.table.v1.Pinned
+	24, // 46: teahouse.table.v1.Timing.rounds:type_name -> teahouse.table.v1.Rounds
+	73, // 47: teahouse.table.v1.Rounds.open:type_name -> teahouse.link.v1.OpenSeats
+	18, // 48: teahouse.table.v1.Rounds.inventories:type_name -> teahouse.table.v1.InventoryTerms
+	1,  // 49: teahouse.table.v1.Clock.late:type_name -> teahouse.table.v1.Clock.Late
+	32, // 50: teahouse.table.v1.Displace.span:type_name -> teahouse.table.v1.CreditSpan
+	74, // 51: teahouse.table.v1.Move.auto_play:type_name -> teahouse.v1.AutoPlay
+	75, // 52: teahouse.table.v1.Move.action:type_name -> teahouse.v1.TableAction
+	76, // 53: teahouse.table.v1.Settled.ratings:type_name -> teahouse.v1.RatingChange
+	48, // 54: teahouse.table.v1.Check.checkpoint:type_name -> teahouse.table.v1.Table
+	48, // 55: teahouse.table.v1.Void.table:type_name -> teahouse.table.v1.Table
+	44, // 56: teahouse.table.v1.Kept.commands:type_name -> teahouse.table.v1.Applied
+	11, // 57: teahouse.table.v1.Shard.transfers:type_name -> teahouse.table.v1.Transfers
+	77, // 58: teahouse.table.v1.Shard.clocks:type_name -> teahouse.link.v1.MatchClocks
+	23, // 59: teahouse.table.v1.Table.timing:type_name -> teahouse.table.v1.Timing
+	62, // 60: teahouse.table.v1.Table.seats:type_name -> teahouse.table.v1.Seat
+	0,  // 61: teahouse.table.v1.Table.phase:type_name -> teahouse.table.v1.Phase
+	78, // 62: teahouse.table.v1.Table.entries:type_name -> teahouse.v1.ArchiveEntry
+	66, // 63: teahouse.table.v1.Table.pending:type_name -> teahouse.table.v1.Pending
+	79, // 64: teahouse.table.v1.Table.mixes:type_name -> teahouse.v1.Revealed
+	61, // 65: teahouse.table.v1.Table.turn:type_name -> teahouse.table.v1.Turn
+	42, // 66: teahouse.table.v1.Table.quarantine:type_name -> teahouse.table.v1.Quarantine
+	43, // 67: teahouse.table.v1.Table.kept:type_name -> teahouse.table.v1.Kept
+	59, // 68: teahouse.table.v1.Table.period:type_name -> teahouse.table.v1.Period
+	80, // 69: teahouse.table.v1.Table.ending:type_name -> teahouse.v1.Ending
+	57, // 70: teahouse.table.v1.Table.correspondence:type_name -> teahouse.table.v1.Correspondence
+	49, // 71: teahouse.table.v1.Table.roster:type_name -> teahouse.table.v1.Roster
+	62, // 72: teahouse.table.v1.Roster.bystanders:type_name -> teahouse.table.v1.Seat
+	62, // 73: teahouse.table.v1.Roster.departed:type_name -> teahouse.table.v1.Seat
+	81, // 74: teahouse.table.v1.Roster.shown:type_name -> teahouse.v1.Bystander
+	51, // 75: teahouse.table.v1.Roster.news:type_name -> teahouse.table.v1.StayNews
+	52, // 76: teahouse.table.v1.Roster.lineups:type_name -> teahouse.table.v1.Lineup
+	82, // 77: teahouse.table.v1.Roster.attendance:type_name -> teahouse.link.v1.Attendance
+	39, // 78: teahouse.table.v1.Roster.unsettled:type_name -> teahouse.table.v1.Freed
+	50, // 79: teahouse.table.v1.StayNews.stay:type_name -> teahouse.table.v1.Stay
+	83, // 80: teahouse.table.v1.Arrive.arrival:type_name -> teahouse.link.v1.Arrival
+	81, // 81: teahouse.table.v1.Bystanders.shown:type_name -> teahouse.v1.Bystander
+	58, // 82: teahouse.table.v1.Correspondence.turns:type_name -> teahouse.table.v1.TurnStart
+	15, // 83: teahouse.table.v1.Correspondence.pause:type_name -> teahouse.table.v1.Pause
+	77, // 84: teahouse.table.v1.Correspondence.clocks:type_name -> teahouse.link.v1.MatchClocks
+	84, // 85: teahouse.table.v1.Correspondence.previous:type_name -> teahouse.v1.PreviousHand
+	60, // 86: teahouse.table.v1.Period.timer:type_name -> teahouse.table.v1.Timer
+	60, // 87: teahouse.table.v1.Turn.clocks:type_name -> teahouse.table.v1.Timer
+	64, // 88: teahouse.table.v1.Seat.prompt:type_name -> teahouse.table.v1.Prompt
+	56, // 89: teahouse.table.v1.Seat.earlier:type_name -> teahouse.table.v1.EarlierPrompt
+	50, // 90: teahouse.table.v1.Seat.stay:type_name -> teahouse.table.v1.Stay
+	85, // 91: teahouse.table.v1.Seat.result:type_name -> teahouse.v1.SeatResult
+	32, // 92: teahouse.table.v1.Seat.credits:type_name -> teahouse.table.v1.CreditSpan
+	63, // 93: teahouse.table.v1.Seat.conduct:type_name -> teahouse.table.v1.Conduct
+	2,  // 94: teahouse.table.v1.Conduct.missed:type_name -> teahouse.table.v1.Conduct.Missed
+	86, // 95: teahouse.table.v1.Transcript.hand:type_name -> teahouse.v1.HandInfo
+	62, // 96: teahouse.table.v1.Pending.seats:type_name -> teahouse.table.v1.Seat
+	77, // 97: teahouse.table.v1.Clocks.orders:type_name -> teahouse.link.v1.MatchClocks
+	98, // [98:98] is the sub-list for method output_type
+	98, // [98:98] is the sub-list for method input_type
+	98, // [98:98] is the sub-list for extension type_name
+	98, // [98:98] is the sub-list for extension extendee
+	0,  // [0:98] is the sub-list for field type_name
 }
 
 func init() { file_node_table_tablepb_table_proto_init() }
@@ -7622,19 +7721,22 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Command_Inventories)(nil),
 		(*Command_Displace)(nil),
 		(*Command_DelayEnd)(nil),
+		(*Command_Stuck)(nil),
 	}
 	file_node_table_tablepb_table_proto_msgTypes[5].OneofWrappers = []any{
 		(*Transfer_Freeze)(nil),
 		(*Transfer_Load)(nil),
 		(*Transfer_Finish)(nil),
 	}
+	file_node_table_tablepb_table_proto_msgTypes[11].OneofWrappers = []any{}
+	file_node_table_tablepb_table_proto_msgTypes[34].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_table_tablepb_table_proto_rawDesc), len(file_node_table_tablepb_table_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   66,
+			NumMessages:   67,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

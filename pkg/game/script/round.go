@@ -81,7 +81,7 @@ func (r *run) answerEnding() (Result, error) {
 	// Without afterHand, this call is roundOver after a draw. A script written for release 0.5.0 may fail there because the hand has
 	// no result, so ignore the failure and continue the round.
 	afterDraw := errors.Is(err, ErrFailed) && !r.description.AfterHand
-	if afterDraw || r.forgivesEnding(e, err) {
+	if afterDraw || r.skipsEnding(e, err) {
 		reply, err = &Reply{}, nil
 	}
 	if err != nil {

@@ -37,9 +37,9 @@ type Task struct {
 	KeepCutShort bool
 	// DropAudiences must be set below cluster level 18. Only a table that began before its script had audiences can run there.
 	DropAudiences bool
-	// Forgiving is set by a table, and not by the tools that are to find a script's bugs. See forgive.go.
-	Forgiving bool
-	// MayForfeit means that a seat is to blame if the script fails. It needs Forgiving.
+	// AtTable is set by a table, and not by the tools that are to find a script's bugs. See failure.go.
+	AtTable bool
+	// MayForfeit means that a seat is to blame if the script fails. It needs AtTable.
 	MayForfeit bool
 	// Level17 marks a table that was created below cluster level 18. See level17.go.
 	Level17 bool
@@ -114,7 +114,7 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 		return Result{}, err
 	}
 	result, err := r.compute()
-	if t.MayForfeit && r.forgives(err) {
+	if t.MayForfeit && r.survives(err) {
 		return Result{Forfeits: true}, nil
 	}
 	return result, err
@@ -182,14 +182,12 @@ func (r *run) perform() (f turns.Frame, move []byte, err error) {
 	case op == Bot:
 		optional := r.frame.Seats[seat].Optional
 		f, move, err = r.bot()
-		if r.forgives(err) {
-			if optional {
-				return f, nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the bot has failed")
-			}
-			f, move, err = r.standIn(err)
+		failed := r.survives(err)
+		if failed && optional {
+			return f, nil, game.Errorf(wirepb.Code_NOT_OFFERED, "the bot has failed")
 		}
 		// If the bot has no move that the rules accept, the seat times out now. It would anyway at the deadline.
-		if refused := rejected(err) && r.d.Timeout && !optional; refused || errors.Is(err, turns.ErrForfeit) {
+		if refused := rejected(err) && r.d.Timeout && !optional; refused || failed {
 			f, err = r.timeouts(turns.SeatsOf(seat), false)
 			return f, nil, err
 		}
@@ -216,7 +214,7 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 	order := late.List()
 	listed, _ := json.Marshal(order) // cannot fail for numbers
 	r.random().Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
-	timeout := func(at *turns.Frame, seat int) (turns.Frame, error) {
+	answer := func(at *turns.Frame, seat int) (turns.Frame, error) {
 		r.frame, r.request.Seat, r.request.Late = *at, seat, listed
 		r.request.ElapsedMS = cmp.Or(at.Seats[seat].Limit, r.referee.Limit).Milliseconds()
 		if r.d.Timeout {
@@ -230,6 +228,13 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 		}
 		return f, err
 	}
+	timeout := func(at *turns.Frame, seat int) (turns.Frame, error) {
+		f, err := answer(at, seat)
+		if r.request.Op == Bot && r.survives(err) || r.forfeitsAtOldTable(err) {
+			err = turns.ErrForfeit
+		}
+		return f, err
+	}
 	var resign turns.Call
 	if r.d.Resign {
 		resign = func(at *turns.Frame, seat int) (turns.Frame, error) {
@@ -239,7 +244,7 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 	}
 	before, state := r.frame, r.request.State
 	r.referee.TimeoutFunc = r.d.Timeout
-	f, err := r.referee.Timeouts(before, order, early, r.withStandIn(timeout), resign)
+	f, err := r.referee.Timeouts(before, order, early, timeout, resign)
 	if errors.Is(err, turns.ErrBlocked) {
 		return f, fmt.Errorf("%w: %w", ErrFailed, err)
 	}

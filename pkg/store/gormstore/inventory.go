@@ -234,7 +234,7 @@ func (s *InventoryStore) SkippedChange(after time.Time) error {
 }
 
 // changeInventories applies the changes of hands that are being settled in their order, and logs those that it skips in
-// part. Its error may be store.ErrOverdrawn. It locks the rows in the order of their players, as every transaction does.
+// part. Its error may be a store.Overdraft. It locks the rows in the order of their players, as every transaction does.
 func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who currentNames) error {
 	type key struct {
 		player int64
@@ -273,8 +273,8 @@ func (s *InventoryStore) changeInventories(tx *gorm.DB, hands []*unsettled, who 
 		if !exists {
 			misfit = errors.New("the player has no inventory")
 		}
-		if errors.Is(misfit, game.ErrNotOwned) && !c.hand.Lost(c.seat) { // to refuse a loser's hand would be to undo the loss
-			return store.ErrOverdrawn
+		if errors.Is(misfit, game.ErrNotOwned) && !c.hand.Lost(c.seat) { // a loser has gained nothing by the item
+			return store.Overdraft{Seat: c.seat}
 		}
 		if misfit != nil {
 			s.cfg.Logger.Warn("skipped a hand's change to an inventory",

@@ -110,7 +110,7 @@ func testInventories(t *testing.T, dsn string) {
 			{[]int64{3, 0, 0, 0}, nil}, {[]int64{1, 2, 0, 0}, nil}, {[]int64{0, 0, 0, 0}, nil}, {[]int64{0, 3, 0, 0}, []int64{9, 3, 0, 0}},
 		} {
 			hand.Scores, hand.RoundTotals = c.scores, c.totals
-			if err := s.Results.Settle(ctx, hand); !errors.Is(err, store.ErrOverdrawn) {
+			if err := s.Results.Settle(ctx, hand); !errors.Is(err, store.Overdraft{Seat: 0}) || !errors.Is(err, store.ErrOverdrawn) {
 				t.Errorf("scores %v, totals %v: %v", c.scores, c.totals, err)
 			}
 		}
