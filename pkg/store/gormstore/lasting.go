@@ -17,8 +17,8 @@ import (
 	gormlogger "gorm.io/gorm/logger"
 )
 
-// The lasting changes are those that a restore must not undo, because they take access away: deletions, bans, password changes and
-// revocations. A restore carries them over from the database that it replaces.
+// The lasting changes are those that a restore must not undo, because they take access or content away: deletions, bans, takedowns, password
+// changes and revocations. A restore carries them over from the database that it replaces.
 
 // lastingBatch is how many rows of the replaced database are compared at a time.
 const lastingBatch = 500
@@ -45,7 +45,7 @@ type carrier struct {
 	// older backup. So the absence of a row from it means something only up to this time.
 	knownMs int64
 
-	deletions, bans, lifted, mutes, passwords, revocations int64
+	deletions, bans, lifted, mutes, passwords, revocations, takedowns int64
 }
 
 // carryLasting applies the lasting changes in a SQLite file to a backup of cluster, which has the current schema and is not yet renewed.
@@ -102,6 +102,8 @@ func (c *carrier) run(cluster string) (string, error) {
 		{"withdrawn token keys", func() error { return c.raiseMarks(TokenKeyMarks) }},
 		{"revoked S3 keys", func() error { return c.dropRevoked(&bucketKey{}, "access", "made_ms") }},
 		{"disabled replay links", func() error { return c.dropRevoked(&link{}, "token", "at_ms") }},
+		{"removed names", c.carryNames},
+		{"removed messages", c.carryRemovals},
 	} {
 		err := step.carry()
 		if _, damaged := errors.AsType[unreadable](err); damaged {
@@ -110,8 +112,8 @@ func (c *carrier) run(cluster string) (string, error) {
 			return "", fmt.Errorf("cannot carry over %s: %w", step.what, err)
 		}
 	}
-	fmt.Fprintf(&report, "carried over from the replaced database: %s, %s, %s, %s, %s and %s\n",
-		counted(c.deletions, "deletion"), counted(c.bans, "ban"), counted(c.lifted, "lifted ban"), counted(c.mutes, "mute"),
+	fmt.Fprintf(&report, "carried over from the replaced database: %s, %s, %s, %s, %s, %s and %s\n",
+		counted(c.deletions, "deletion"), counted(c.bans, "ban"), counted(c.lifted, "lifted ban"), counted(c.mutes, "mute"), counted(c.takedowns, "takedown"),
 		counted(c.passwords, "password change"), counted(c.revocations, "revocation"))
 	return report.String(), nil
 }
@@ -143,7 +145,7 @@ func (c *carrier) findKnown(theirs, ours birth) error {
 		return nil
 	}
 	us, err := progressOf(c.to)
-	if err != nil || them.AcceptedMs > us.AcceptedMs { // from has lost writes, and nobody knows which
+	if err != nil || them.AcceptedMs > us.AcceptedMs { // the replaced database has lost unknown writes
 		return err
 	}
 	knownMs, neededMs := them.WrittenMs, us.WrittenMs

@@ -44,7 +44,7 @@ const (
 		"codes=[a] logins=[1] revoked=[] mutes=[] certificates=[] token-keys=map[k:1] s3=[[dropped] [kept]] links=[[dropped] [kept]]"
 	asChanged = "1:old 2:guest,gone 3:new 4:old,gone,until-9 5:old,gone 6:old 7:old,gone,until-5 8:old 9:guest,gone,until-0 10:guest,gone,until-0 11:guest,gone " +
 		"codes=[b] logins=[2] revoked=[1] mutes=[[9]] certificates=[ab] token-keys=map[k:3 n:1] s3=[[kept]] links=[[kept]]"
-	allCarried = "carried over from the replaced database: 2 deletions, 4 bans, 1 lifted ban, 1 mute, 1 password change and 5 revocations\n"
+	allCarried = "carried over from the replaced database: 2 deletions, 4 bans, 1 lifted ban, 1 mute, 0 takedowns, 1 password change and 5 revocations\n"
 )
 
 // lived is a cluster's database with a backup.
@@ -232,7 +232,63 @@ func TestARestoreKeepsLastingChanges(t *testing.T) {
 	l.pass(4)
 	l.wantRestored(l.backup, false, allCarried, asChanged)
 	l.wantRestored(l.backup, true, "as requested", asBackedUp)
-	l.wantRestored(l.backup, false, "0 deletions, 0 bans, 0 lifted bans, 0 mutes, 0 password changes and 0 revocations", asBackedUp)
+	l.wantRestored(l.backup, false, "0 deletions, 0 bans, 0 lifted bans, 0 mutes, 0 takedowns, 0 password changes and 0 revocations", asBackedUp)
+}
+
+func TestARestoreKeepsTakedowns(t *testing.T) {
+	l, ctx := newLivedSQLite(t), t.Context()
+	later := time.Now().Add(time.Hour).UnixMilli()
+	for number, line := range []struct{ player, high, atMs int64 }{{1, 0, 1}, {1, 0, 1}, {4, 0, 1}, {4, 1, 1}, {4, 0, later}} {
+		l.exec("INSERT INTO chat_lines (low, high, number, player, name, text, emote, at_ms, say_key, hidden) VALUES (0, %d, %d, %d, 'n', 't', 0, %d, %[2]d, 0)",
+			line.high, number+1, line.player, line.atMs)
+	}
+	l.exec("INSERT INTO announcements (id, en, zh, at_ms, until_ms, at_login) VALUES (1, 'typo', '', 1, 0, 0), (2, 'news', '', 1, 0, 0)")
+	l.with(func(s *gormstore.Store) {
+		must(t, s.Accounts.SaveVisits(ctx, map[game.PlayerID]string{rowdyGuest: "rude"}, founding))
+	})
+	backup := l.backUp(2)
+	rename := func(s *gormstore.Store, player game.PlayerID, name string) {
+		l.change(s, player, func(a *store.Account) { a.Name, a.Key = name, name })
+	}
+	l.with(func(s *gormstore.Store) {
+		must(t, errors.Join(
+			s.Chat.RemoveMessage(ctx, 1), s.Chat.WithdrawMessages(ctx, cheat), s.People.RemoveAnnouncement(ctx, 1),
+			s.Accounts.WithdrawName(ctx, cheat, "p4", "r4", []string{"p4"}), s.Accounts.WithdrawName(ctx, robbed, "p3", "r3", []string{"p3"}),
+			s.Accounts.WithdrawName(ctx, rowdyGuest, "rude", "r9", nil),
+		))
+		rename(s, cheat, "r4")
+		rename(s, bystander, "other")
+	})
+	l.exec("DELETE FROM names WHERE name_key = 'p1'")
+	l.with(func(s *gormstore.Store) { rename(s, robbed, "p1") }) // the backup has this name for another account
+	l.pass(3)
+	shown := func() (all string) {
+		for _, query := range []string{
+			"SELECT number FROM chat_lines", "SELECT en FROM announcements", "SELECT name FROM accounts WHERE player IN (1, 3, 4)", "SELECT name FROM guests",
+		} {
+			all += fmt.Sprint(l.query("%s ORDER BY 1", query))
+		}
+		return all
+	}
+	for range 2 {
+		l.wantRestored(backup, false, "6 takedowns", asBackedUp)
+		if got, want := shown(), "[[2] [4] [5]][[news]][[p1] [r3] [r4]][[r9]]"; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+		l.with(func(s *gormstore.Store) {
+			for key, want := range map[string]game.PlayerID{"p1": bystander, "p3": robbed, "p4": cheat, "r4": cheat} {
+				if a, err := s.Accounts.Named(ctx, key); err != nil || a.Player != want {
+					t.Errorf("%s logs in as %d: %v", key, a.Player, err)
+				}
+			}
+		})
+	}
+	newer := l.backUp(4)
+	l.wantRestored(newer, false, "0 takedowns", asBackedUp)
+	l.wantRestored(backup, true, "as requested", asBackedUp)
+	if got, want := shown(), "[[1] [2] [3] [4] [5]][[news] [typo]][[p1] [p3] [p4]][[rude]]"; got != want {
+		t.Errorf("after undoing all: got %s, want %s", got, want)
+	}
 }
 
 // An operator may restore the wrong backup first, or accept a database that is behind.
@@ -242,7 +298,7 @@ func TestAnOlderDatabaseUndoesNothingInTheBackup(t *testing.T) {
 	l.exec("INSERT INTO bucket_keys VALUES ('new', 's', 'o', 0, %d)", day(2).UnixMilli())
 	newer := l.backUp(3)
 	want := strings.NewReplacer("10:guest", "10:old", "s3=[[kept]]", "s3=[[kept] [new]]", // the backup has these
-		"6:old", "6:old,gone,until-0", "until-5", "until-0").Replace(asChanged) // the longer ban counts if nobody knows which is newer
+		"6:old", "6:old,gone,until-0", "until-5", "until-0").Replace(asChanged) // the longer ban counts if the restore cannot tell which is newer
 	for name, then := range map[string]func(){
 		"unused": func() {},
 		"used": func() {
@@ -257,7 +313,7 @@ func TestAnOlderDatabaseUndoesNothingInTheBackup(t *testing.T) {
 		t.Log(name)
 		must(t, l.tryRestore(l.backup, true, io.Discard))
 		then()
-		l.wantRestored(newer, false, "0 deletions, 2 bans, 0 lifted bans, 0 mutes, 0 password changes and 0 revocations", want)
+		l.wantRestored(newer, false, "0 deletions, 2 bans, 0 lifted bans, 0 mutes, 0 takedowns, 0 password changes and 0 revocations", want)
 	}
 
 	must(t, l.tryRestore(l.backup, true, io.Discard))

@@ -180,8 +180,8 @@ func (r *Replacement) Run(ctx context.Context, aside string, progress io.Writer)
 	return os.Remove(filepath.Join(home, unfinishedNote))
 }
 
-// secureReplaced returns the SQLite file with the data that the restore replaces, or "" if there is none. It sees to it that a
-// repetition finds that data too, however much of the target is overwritten by then.
+// secureReplaced returns the SQLite file with the data that the restore replaces, or "" if there is none. It notes where the
+// file is kept, so that a restore that is repeated after an interruption finds it too.
 func (r *Replacement) secureReplaced(ctx context.Context, aside, scratch string, progress io.Writer) (file string, err error) {
 	home := filepath.Dir(aside)
 	note := filepath.Join(home, unfinishedNote)

@@ -46,20 +46,23 @@ func (s *AccountStore) WithdrawName(ctx context.Context, player game.PlayerID, w
 		if earlier.Name == withdrawn { // a repetition: a running round may still have the original name
 			row.Withdrawn = earlier.Withdrawn
 		}
-		return errors.Join(
-			upsert(tx, []replacedName{row}),
-			tx.Model(&name{}).Where("player = ? AND name_key IN ?", id, keys).Update("until_ms", int64(withdrawnName)).Error,
-			tx.Model(&ban{}).Where("player = ?", id).Update("name", replacement).Error,
-			tx.Model(&guest{}).Where("player = ?", id).Update("name", replacement).Error,
-			startCleanups(tx, id, replacement, renameInMessages, renameInMatches, renameInHands),
-			renamePlayer(tx, id, replacement),
-			recordTakedown(tx, store.NameTakenDown, uint64(player)),
-		)
+		return errors.Join(withdrawName(tx, row, keys), recordTakedown(tx, store.NameTakenDown, uint64(player)))
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: replace the name of player %d: %w", player, err)
 	}
 	return nil
+}
+
+func withdrawName(tx *gorm.DB, r replacedName, keys []string) error {
+	return errors.Join(
+		upsert(tx, []replacedName{r}),
+		tx.Model(&name{}).Where("player = ? AND name_key IN ?", r.Player, keys).Update("until_ms", int64(withdrawnName)).Error,
+		tx.Model(&ban{}).Where("player = ?", r.Player).Update("name", r.Name).Error,
+		tx.Model(&guest{}).Where("player = ?", r.Player).Update("name", r.Name).Error,
+		startCleanups(tx, r.Player, r.Name, renameInMessages, renameInMatches, renameInHands),
+		renamePlayer(tx, r.Player, r.Name),
+	)
 }
 
 // WithdrawMessages has CleanUp delete a player's messages in the lobby and in matches. It is safe to repeat.
@@ -126,13 +129,21 @@ func (s *ModerationStore) Takedowns(ctx context.Context, since time.Time) (all [
 		return nil, fmt.Errorf("gormstore: list takedowns: %w", err)
 	}
 	for _, row := range rows {
-		t := store.Takedown{At: time.UnixMilli(row.Reached).UTC()}
-		kind, id, _ := strings.Cut(strings.TrimPrefix(row.Name, takedownsAt(t.At)), ":")
-		t.Kind = store.TakedownKind(kind)
-		if t.ID, err = strconv.ParseUint(id, 10, 64); err != nil {
-			return nil, fmt.Errorf("gormstore: read the mark %q: %w", row.Name, err)
+		t, err := takedownOf(row)
+		if err != nil {
+			return nil, err
 		}
 		all = append(all, t)
 	}
 	return all, nil
+}
+
+func takedownOf(row mark) (t store.Takedown, err error) {
+	t.At = time.UnixMilli(row.Reached).UTC()
+	kind, id, _ := strings.Cut(strings.TrimPrefix(row.Name, takedownsAt(t.At)), ":")
+	t.Kind = store.TakedownKind(kind)
+	if t.ID, err = strconv.ParseUint(id, 10, 64); err != nil {
+		return t, fmt.Errorf("gormstore: read the mark %q: %w", row.Name, err)
+	}
+	return t, nil
 }
