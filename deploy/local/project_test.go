@@ -45,10 +45,12 @@ func TestProjectTestChecksTheQueues(t *testing.T) {
 	if _, err := starter.Create(starter.Config{Dir: dir, Language: "python"}); err != nil {
 		t.Fatal(err)
 	}
+	var out strings.Builder
 	test := func() error {
+		out.Reset()
 		cmd := withProjectFlag(testCommand())
 		cmd.SetArgs([]string{"--project", dir, "--hands", "4"})
-		cmd.SetOut(io.Discard)
+		cmd.SetOut(&out)
 		cmd.SetErr(io.Discard)
 		return cmd.ExecuteContext(t.Context())
 	}
@@ -63,7 +65,7 @@ func TestProjectTestChecksTheQueues(t *testing.T) {
 	if err := os.WriteFile(file, []byte(strings.Replace(string(queues), `"name"`, `"bot_after": "5s", "name"`, 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := test(); err == nil || !strings.Contains(err.Error(), "bot_after") {
-		t.Errorf("with a misspelt key: %v", err)
+	if err := test(); err == nil || !strings.Contains(err.Error(), "bot_after") || strings.Contains(out.String(), ": ok") {
+		t.Errorf("with a misspelt key: %v, after %q", err, &out)
 	}
 }

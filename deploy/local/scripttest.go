@@ -25,10 +25,12 @@ func testCommand() *cobra.Command {
 			if err := scripts.Check(); err != nil {
 				return err
 			}
-			if err := scripts.Test(cmd.Context(), cfg, cmd.OutOrStdout()); err != nil || queues == "" {
-				return err
+			if queues != "" { // first, so that no failure follows a game's "ok"
+				if err := scripts.CheckQueues(cmd.Context(), queues); err != nil {
+					return err
+				}
 			}
-			return scripts.CheckQueues(cmd.Context(), queues)
+			return scripts.Test(cmd.Context(), cfg, cmd.OutOrStdout())
 		},
 	}
 	f := cmd.Flags()

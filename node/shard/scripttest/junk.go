@@ -22,7 +22,7 @@ const (
 	junkAdvice = "declare moveShape/move_shape, or let move reject what it does not expect"
 )
 
-// spoiler is a player who sends junk once in a hand: a legal move in which one value has another type.
+// spoiler is a player who sends junk once in a hand: a legal move in which one value has another type or is missing.
 type spoiler struct {
 	*player
 	skip     int    // the prompts with free input that it still answers properly; negative once it has sent junk
@@ -95,7 +95,7 @@ func (p *spoiler) junk(h *hand, seat int) (all [][]byte) {
 	return all
 }
 
-// spoilt returns the copies of a decoded JSON value in which the value or one of its parts has another type.
+// spoilt returns the copies of a decoded JSON value in which the value or one of its parts has another type, or a key is missing.
 func spoilt(value any) (all []any) {
 	text, _ := json.Marshal(value) // cannot fail: it was decoded from JSON
 	for _, other := range []any{string(text), 1.0, true, nil, []any{}, map[string]any{}} {
@@ -112,6 +112,9 @@ func spoilt(value any) (all []any) {
 		}
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
+			without := maps.Clone(v)
+			delete(without, key)
+			all = append(all, without)
 			for _, member := range spoilt(v[key]) {
 				copied := maps.Clone(v)
 				copied[key] = member

@@ -2,6 +2,7 @@ package scripttest
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -221,44 +222,69 @@ func TestResultsInEachLanguage(t *testing.T) {
 	}
 }
 
-// In this game each bid passes the turn, within one phase of 5 s. The first seat leads.
-func TestTurnPassedBeforeAPhaseEnds(t *testing.T) {
+// In the game of goTurns, each bid passes the turn, within one phase of 5 s. The first seat leads. The table's data says whether the end
+// of the phase "fails", and whether the prompts are also "optional".
+func goTurns(*testing.T) game.Game {
 	type state struct {
-		Turn int
-		Over bool
+		Turn           int
+		Over, Optional bool
 	}
-	for _, c := range []struct {
-		name            string
-		fails, optional bool
-		afterMS         uint64 // when the second seat passes the turn back
-		want            string
-	}{
-		{"at the last moment", false, false, 4990, "[1 2] []"},
-		{"at the last moment, and expire fails", true, false, 3751, "void"},
-		{"in time, and expire fails", true, false, 3750, "[2 1] [0]"},
-		{"as an optional prompt, and expire fails", true, true, 1000, "[2 1] [0]"},
-	} {
-		g := typed.New(typed.Game[state, lotsMove, struct{}]{
-			Name: "lots", MinSeats: 2,
-			Setup:  func(typed.Table) state { return state{} },
-			Active: func(s *state, seat int) bool { return s.Turn%2 == seat },
-			Prompt: func(*state, int) typed.Prompt { return typed.Prompt{Optional: c.optional} },
-			Phase:  func(*state) typed.Phase { return typed.Phase{Key: "play", Limit: 5 * time.Second} },
-			Move:   func(_ typed.Table, s *state, _ int, _ lotsMove) error { s.Turn++; return nil },
-			Expire: func(_ typed.Table, s *state) {
-				if c.fails {
-					panic("the turn is open")
+	return typed.New(typed.Game[state, lotsMove, struct{}]{
+		Name: "lots", MinSeats: 2,
+		Setup:  func(t typed.Table) state { return state{Optional: string(t.Data) == `"optional"`} },
+		Active: func(s *state, seat int) bool { return s.Turn%2 == seat },
+		Prompt: func(s *state, _ int) typed.Prompt { return typed.Prompt{Optional: s.Optional} },
+		Phase:  func(*state) typed.Phase { return typed.Phase{Key: "play", Limit: 5 * time.Second} },
+		Move:   func(_ typed.Table, s *state, _ int, _ lotsMove) error { s.Turn++; return nil },
+		Expire: func(t typed.Table, s *state) {
+			if string(t.Data) != `""` {
+				panic("the turn is open")
+			}
+			s.Over = true
+		},
+		View:   func(*state, int) struct{} { return struct{}{} },
+		Result: func(s *state) ([]int64, bool) { return []int64{10, 0}, s.Over },
+	})
+}
+
+func TestTurnPassedBeforeAPhaseEnds(t *testing.T) {
+	games := map[string]func(*testing.T) game.Game{
+		"Go": goTurns, "JavaScript": scriptedLots("node", "./testdata/turns.js"), "Python": scriptedLots("python3", "testdata/turns.py"),
+	}
+	for language, start := range games {
+		t.Run(language, func(t *testing.T) {
+			g := start(t)
+			for _, c := range []struct {
+				name, data string
+				afterMS    uint64 // when the second seat passes the turn back
+				want       string
+			}{
+				{"at the last moment", "", 4990, "[1 2] []"},
+				{"at the last moment, and expire fails", "fails", 3751, "void"},
+				{"in time, and expire fails", "fails", 3750, "[2 1] [0]"},
+				{"as an optional prompt, and expire fails", "optional", 1000, "[2 1] [0]"},
+			} {
+				for _, match := range []bool{false, true} {
+					a := newAuction(t, g, c.data, match)
+					a.bid(0, "1")
+					a.now += c.afterMS
+					if end, _ := a.table.NextDeadline(); match && c.afterMS > 3750 { // a match has longer phases
+						a.now = end - 10
+					}
+					if got := a.play("1:1"); got != c.want {
+						t.Errorf("%s, match = %t: the places and quitters are %s, want %s", c.name, match, got, c.want)
+					}
 				}
-				s.Over = true
-			},
-			View:   func(*state, int) struct{} { return struct{}{} },
-			Result: func(s *state) ([]int64, bool) { return []int64{10, 0}, s.Over },
+			}
 		})
-		a := newAuction(t, g, "", false)
-		a.bid(0, "1")
-		a.now += c.afterMS
-		if got := a.play("1:1"); got != c.want {
-			t.Errorf("%s: the places and quitters are %s, want %s", c.name, got, c.want)
+	}
+}
+
+func TestJunkLacksEachKey(t *testing.T) {
+	all, _ := json.Marshal(spoilt(map[string]any{"bid": 3.0, "on": map[string]any{"lot": 1.0}}))
+	for _, want := range []string{`{"on":{"lot":1}}`, `{"bid":3}`, `{"bid":3,"on":{}}`} {
+		if !strings.Contains(string(all), want) {
+			t.Errorf("%s lacks %s", all, want)
 		}
 	}
 }
