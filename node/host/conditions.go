@@ -65,6 +65,7 @@ func observeStatus(c *health.Conditions, s Status) {
 	c.When(s.DatabaseBehind != "", health.DatabaseBehind, "the database is behind this node: %s", s.DatabaseBehind)
 	c.When(s.Redis.Degraded, health.RedisDegraded, "cannot use Redis: %s", s.Redis.Problem)
 	c.When(s.Disk.Low, health.DiskLow, "its disk is nearly full, so it accepts no new tables")
+	c.When(s.Restore.Refused > 0, health.GameUnavailable, "cannot restore %d correspondence matches, whose game may be missing", s.Restore.Refused)
 	c.When(s.Restore.Waiting > 0, health.MatchesNotRestored, "%d correspondence matches wait for a restore", s.Restore.Waiting)
 	c.When(s.Revocations.Unsaved > 0, health.RevocationsUnsaved, "%d revoked logins are not saved in the database", s.Revocations.Unsaved)
 	c.When(s.Revocations.Usage > manyRevocations, health.RevocationsNearLimit, "revoked logins have reached 80%% of a limit")

@@ -45,6 +45,7 @@ func TestStatusShowsConditions(t *testing.T) {
 		health.WebhookBacklogHigh:   func(s *Status, _ *GroupStatus) { s.Backend.Webhooks.Usage = 0.51 },
 		health.IdentityProviderDown: func(s *Status, _ *GroupStatus) { s.Backend.ProviderDown = true },
 		health.ArchivesMissing:      func(s *Status, _ *GroupStatus) { s.Packs.Missing = 1 },
+		health.GameUnavailable:      func(s *Status, _ *GroupStatus) { s.Restore.Refused = 1 },
 		health.ObjectsThin:          func(s *Status, _ *GroupStatus) { s.Objects.Thin = 1 },
 		health.ReplicaHalted:        func(s *Status, g *GroupStatus) { g.Halted, s.Replicas[1].Halted = "new", "new" },
 		health.GameIncompatible:     func(s *Status, _ *GroupStatus) { s.Replicas[1].Incompatible = 1 },

@@ -14,7 +14,7 @@ import (
 // An inventory has one holder at a time. A live table holds its players' inventories from the pairing until it can no longer change
 // them. A correspondence match does so if its game spends. No table that would hold an inventory starts while another one does.
 //
-// A hold follows from the records of tables and matches, so it ends with them, whatever ends them.
+// The coordinator stores no holds. It derives them from its records of tables and matches, so a hold ends when that record is removed.
 
 // noteSpending applies the command Spending.
 func (s *State) noteSpending(m *coordpb.Spending) game.Code {
