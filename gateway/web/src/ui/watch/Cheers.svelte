@@ -1,5 +1,6 @@
 <!-- What those who watch say to each other. Who plays does not see it. -->
 <script lang="ts">
+  import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
   import { TalkReplySchema, TalkRequestSchema, type ChatLine } from "../../proto/people";
   import { checkLength } from "../people/length";
@@ -8,17 +9,20 @@
   import { toast } from "../toasts.svelte";
   import { t } from "./words";
 
-  let { client, table, lines }: { client: Client; table: bigint; lines: readonly ChatLine[] } = $props();
+  let { client, table, lines }: { client: Client; table: TableState; lines: readonly ChatLine[] } = $props();
 
   const people = $derived(peopleOf(client));
   $effect(() => void people.loadBlocked()); // a table tells everybody everything
   const seen = $derived(lines.filter((l) => !people.blocked.some((b) => b.player === l.player)));
 
-  const draft = $derived(people.draft(`spectators ${table}`));
+  // The server withholds the chat from the table's players. A player who has left an open table is a spectator.
+  const plays = $derived(table.seats.some((s) => s.player === $client.player?.id && !(s.left && s.chair)));
+
+  const draft = $derived(people.draft(`spectators ${table.id}`));
   async function say(text: string): Promise<boolean> {
     const key = crypto.getRandomValues(new BigUint64Array(1))[0]!;
     try {
-      await client.ask("table.cheer", TalkRequestSchema, { text, key }, TalkReplySchema, table);
+      await client.ask("table.cheer", TalkRequestSchema, { text, key }, TalkReplySchema, table.id);
       return true;
     } catch (err) {
       toast(people.refusal(err));
@@ -36,12 +40,12 @@
     {#each seen as l (l.number)}
       <p><b><bdi>{playerName(l.name)}</bdi></b> {l.text}</p>
     {:else}
-      <p class="quiet">{t("quiet")}</p>
+      <p class="quiet">{t(plays ? "ownTable" : "quiet")}</p>
     {/each}
     {#if draft.sending}<p class="quiet"><b>{common("sending")}</b> {draft.sending}</p>{/if}
   </div>
   <form onsubmit={(e) => (e.preventDefault(), void draft.send(say))}>
-    <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
+    <input class="field" disabled={plays} autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
     <button class="button" disabled={!!draft.sending || draft.text.trim() === ""}>{t("send")}</button>
   </form>
 </section>

@@ -41,10 +41,10 @@
   </Ask>
 {/snippet}
 {#snippet side()}
-  {#if settings.chat && entry.has("chat") && !over && !chatting}<Cheers {client} table={table.id} lines={watching.said} />{/if}
+  {#if settings.chat && entry.has("chat") && !over && !chatting}<Cheers {client} {table} lines={watching.said} />{/if}
 {/snippet}
 
 <Mahjong client={lone.client} state={told} {mute} talk={() => (chatting = entry.has("chat"))} spectator={{ seat, status, side }} />
 {#if chatting}
-  <Dialog title={t("watchers")} close={() => (chatting = false)}><Cheers {client} table={table.id} lines={watching.said} /></Dialog>
+  <Dialog title={t("watchers")} close={() => (chatting = false)}><Cheers {client} {table} lines={watching.said} /></Dialog>
 {/if}

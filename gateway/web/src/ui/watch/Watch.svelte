@@ -100,7 +100,7 @@
         {#if news.tile !== undefined}<span class="tile-of"><Tile kind={news.tile} /></span>{/if}
       {/if}
     </div>
-    {#if settings.chat && entry.has("chat") && !watching.seen?.over}<Cheers {client} table={table.id} lines={watching.said} />{/if}
+    {#if settings.chat && entry.has("chat") && !watching.seen?.over}<Cheers {client} {table} lines={watching.said} />{/if}
   </div>
 {/if}
 {#if asked && isReachable(asked)}<ProfileDialog {client} player={asked.player} name={asked.name} close={() => (asked = undefined)} />{/if}

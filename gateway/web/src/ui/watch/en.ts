@@ -1,5 +1,6 @@
 export const en = {
   watchers: "Spectator chat",
+  ownTable: "You play at this table, so you can't see or join its spectator chat.",
   quiet: "Chat with other spectators. Players can't see this chat.",
   saySomething: "Type a message",
   send: "Send",

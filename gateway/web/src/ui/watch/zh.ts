@@ -3,6 +3,7 @@ import type { en } from "./en";
 
 export const zh: Translation<typeof en> = {
   watchers: "观众聊天",
+  ownTable: "你是本桌玩家，不能查看或参与观众聊天。",
   quiet: "与其他观众聊天，对局玩家看不到。",
   saySomething: "输入消息",
   send: "发送",
