@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os/exec"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"teahouse/node/shard/scriptpool"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/game/typed"
@@ -26,6 +28,7 @@ import (
 type sealedBids struct {
 	unscorable bool // the second bid always fails
 	words      bool // the game expects words, and fails on different numbers
+	passes     bool // the game lists the bid "pass"
 	talks      bool // the first seat stays active, and may repeat its bid
 }
 
@@ -61,13 +64,17 @@ func (g sealedBids) result(s *bids) ([]int64, bool) {
 }
 
 func (g sealedBids) typed() game.Game {
-	return typed.New(typed.Game[bids, map[string]any, struct{}]{
+	def := typed.Game[bids, map[string]any, struct{}]{
 		Name: "tiny", MinSeats: 2, Limit: time.Minute, Active: g.active, Result: g.result,
 		Setup:   func(typed.Table) bids { return bids{} },
 		Move:    func(_ typed.Table, s *bids, seat int, move map[string]any) error { return g.bid(s, seat, move) },
 		View:    func(*bids, int) struct{} { return struct{}{} },
 		Timeout: func(t typed.Table, _ *bids, _ int) { t.Forfeit() },
-	})
+	}
+	if g.passes {
+		def.Moves, def.PartialMoves = func(*bids, int) []map[string]any { return []map[string]any{{"bid": "pass"}} }, true
+	}
+	return typed.New(def)
 }
 
 func (g sealedBids) Describe() *script.Description {
@@ -202,6 +209,44 @@ func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 		t.Run(c.name+"/Go", func(t *testing.T) { wantBlamed(t, c.game, nil, c.first, c.second, c.loser) })
 		t.Run(c.name+"/script", func(t *testing.T) { wantBlamed(t, c.game, c.game, c.first, c.second, c.loser) })
 	}
+}
+
+// The game fails on a number after a pass. It has offered the pass, which the second player could have chosen too.
+func TestListedMoveIsNoJunk(t *testing.T) {
+	wantBlamed(t, sealedBids{passes: true}, nil, `"pass"`, `5`, 1)
+}
+
+// A node of the previous release does not know the command Stuck.
+func TestOldTableGetsNoStuckCommand(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, level := guarded(t, sealedBids{}.typed()), new(atomic.Uint32)
+		level.Store(versions.TrueResults.Level() - 1)
+		cluster, log := faultCluster(t, level, g, g)
+		defer cluster.close()
+		b := brittleTable{cluster: cluster, log: log}
+		b.seatScripted(createTable(1, "bench", ``, 1, 1, 2))
+		time.Sleep(10 * time.Second)
+		b.bid(1, `"3"`, wirepb.Code_OK)
+		b.bid(2, `5`, wirepb.Code_INTERNAL)
+		time.Sleep(time.Minute)
+		b.wantLoser(1)
+	})
+}
+
+// The leader examines a paused match again and again, and resumes it only once the player can move.
+func TestStuckMatchStaysPaused(t *testing.T) {
+	eachBrittle(t, []string{"pass"}, func(t *testing.T, b brittleTable) {
+		if !b.match {
+			return
+		}
+		b.failing.Store("move")
+		b.say(1, "pass", wirepb.Code_INTERNAL)
+		time.Sleep(time.Minute)
+		b.wantPaused(1)
+		b.failing.Store("")
+		time.Sleep(2 * maxProbePause)
+		b.wantPaused(0)
+	})
 }
 
 func TestStoredJunkInEachLanguage(t *testing.T) {

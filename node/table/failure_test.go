@@ -1,9 +1,11 @@
 package table_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,7 +22,8 @@ import (
 // The function that is named in fails panics after a deadline.
 type ballot struct {
 	game.Game
-	fails string
+	fails   string
+	damaged *bool // the next Restore fails
 }
 
 type votes struct {
@@ -29,8 +32,9 @@ type votes struct {
 }
 
 func newBallot(seats int, fails string) ballot {
+	damaged := new(bool)
 	enter := func(function string) {
-		if function == fails {
+		if *damaged = fails == function+" and Restore"; *damaged || function == fails {
 			panic("a vote is missing")
 		}
 	}
@@ -67,14 +71,20 @@ func newBallot(seats int, fails string) ballot {
 			s.Voted, s.Expired, s.Over = []int{0, 1, 2}, true, s.Expired || fails != "second expire"
 		}
 	}
-	return ballot{typed.New(def), fails}
+	return ballot{typed.New(def), fails, damaged}
 }
 
 func (g ballot) Traits() game.Traits { return game.TraitsOf(g.Game) }
 
 func (g ballot) Deal(s game.Setup) (game.Hand, error) { return g.wrap(g.Game.Deal(s)) }
 
-func (g ballot) Restore(snapshot []byte) (game.Hand, error) { return g.wrap(g.Game.Restore(snapshot)) }
+func (g ballot) Restore(snapshot []byte) (game.Hand, error) {
+	if *g.damaged {
+		*g.damaged = false
+		return nil, errors.New("the snapshot is damaged")
+	}
+	return g.wrap(g.Game.Restore(snapshot))
+}
 
 func (g ballot) wrap(h game.Hand, err error) (game.Hand, error) {
 	if err == nil && (g.fails == "Result" || g.fails == "Prompt") {
@@ -120,6 +130,7 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 		{"a single player", 1, "timeout", "", "[] [0]"},
 		{"only a resigned seat is late", 3, "afterHand", "0:vote 1:vote 2:resign", "[2] []"},
 		{"a resignation", 3, "resign", "2:resign", "[2] []"},
+		{"the hand cannot be put back", 2, "expire and Restore", "0:vote", "void"},
 		{"all are late", 2, "expire", "", "void"},
 		{"all that still play are late", 3, "expire", "2:vote 2:resign", "void"},
 		{"no seat is late", 2, "expire", "0:vote 1:vote", "void"},
@@ -146,6 +157,9 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 				deadline := &tablepb.Command_Deadline{Deadline: r.table.Due(r.now)[0]}
 				out := r.table.Apply(table.Entry{NowMS: r.now, Room: 1, Command: &tablepb.Command{Table: uint64(tableID), Body: deadline}})
 				reported = reported || out.Forgiven != "" || out.Void != ""
+				if c.fails == "expire and Restore" && !strings.Contains(out.Void, "snapshot") {
+					t.Errorf("the operator is told %q", out.Void)
+				}
 			}
 			if !reported {
 				t.Error("the operator is not told of the failure")

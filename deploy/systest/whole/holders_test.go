@@ -71,7 +71,7 @@ func (ws *writers) trade(r *rand.Rand, write func(context.Context, rockets.Actio
 	}
 }
 
-// play starts and finishes tables in random order. Only a rocket at a table that had no hold may void its round.
+// play starts and finishes tables in random order. Only a rocket at a table that had no hold may forfeit its round.
 func (ws *writers) play(r *rand.Rand, p *rockets.Player, matches []game.TableID) {
 	held := make(map[game.TableID]bool)
 	finish := func(kind string, id game.TableID) {
@@ -85,7 +85,7 @@ func (ws *writers) play(r *rand.Rand, p *rockets.Player, matches []game.TableID)
 			return move
 		})
 		if move == rockets.Rocket && !held[id] {
-			ws.note(kind+" "+string(move), err, rockets.ErrVoided)
+			ws.note(kind+" "+string(move), err, rockets.ErrForfeited)
 		} else {
 			ws.note(kind+" "+string(move), err)
 		}

@@ -63,7 +63,7 @@ func (c checker) firstSpendingIsChecked(ctx context.Context) {
 	first, second, third := c.dealt(ctx, true), c.dealt(ctx, true), c.dealt(ctx, true)
 	c.want("a purchase", c.Shop(ctx, Buy), nil)
 	c.finish(ctx, first, Rocket, nil)
-	c.finish(ctx, second, Rocket, ErrVoided)
+	c.finish(ctx, second, Rocket, ErrForfeited)
 	c.want("a purchase during the last match", c.Shop(ctx, Buy), ErrHeld)
 	c.finish(ctx, third, Run, nil)
 	c.want("a purchase after the matches", c.Shop(ctx, Buy), nil)

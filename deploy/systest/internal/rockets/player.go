@@ -20,9 +20,9 @@ import (
 
 // The refusals that a Player's methods return. They repeat a call after any other error, until it has a definite outcome.
 var (
-	ErrHeld     = errors.New("a table holds the inventory")
-	ErrRejected = errors.New("the player cannot afford it")
-	ErrVoided   = errors.New("the round was voided")
+	ErrHeld      = errors.New("a table holds the inventory")
+	ErrRejected  = errors.New("the player cannot afford it")
+	ErrForfeited = errors.New("the player has forfeited the round")
 )
 
 // Player writes one inventory, and keeps a model of it. Play, Shop and Write may each run on a goroutine of its own.
@@ -94,14 +94,18 @@ func (p *Player) Play(ctx context.Context, id game.TableID, choose func(rocket b
 		return err
 	})
 	var move Action
-	var voided bool
+	var forfeited bool
 	for err == nil {
 		var e client.Event
 		e, err = table.Receive(ctx)
 		if err != nil {
 			break
 		}
-		voided = voided || e.Event.GetRoundEnded().GetVoided() || e.View.GetVoided()
+		if e.Event.GetRoundEnded().GetVoided() || e.View.GetVoided() {
+			return fmt.Errorf("table %v is voided", id)
+		}
+		results := slices.Concat(e.Event.GetRoundEnded().GetSeatResults(), e.View.GetSeatResults())
+		forfeited = forfeited || slices.ContainsFunc(results, (*wirepb.SeatResult).GetForfeited)
 		number, prompt := e.View.GetPrompt().GetNumber(), e.View.GetPrompt().GetPrompt()
 		if e.Event.GetPrompt() != nil {
 			number, prompt = e.Number, e.Event.GetPrompt()
@@ -109,8 +113,8 @@ func (p *Player) Play(ctx context.Context, id game.TableID, choose func(rocket b
 		switch {
 		case e.Event.GetReleased() != nil || e.View.GetReleased():
 			_ = table.Leave(ctx) // the table may be gone already
-			if voided {
-				return ErrVoided
+			if forfeited {
+				return ErrForfeited
 			}
 			p.accept(move)
 			return nil
