@@ -319,8 +319,8 @@ func (tr *Trial) Suggest(w Caller, s *Awaited) (move []byte) {
 // repeatSteps is the most steps that Repeat plays.
 const repeatSteps = 64
 
-// Repeat deals the hand again on a copy, and lets the seats take turns: one makes the move first, and all repeat the move then, until
-// the game rejects it or the hand ends. It reports whether the game has accepted first, and how it has failed.
+// Repeat deals the hand again on a copy, and lets the seats take turns. The first move is first, and every later one is then, until
+// the game rejects one or the hand ends. Repeat reports whether the game has accepted the first move, and how it has failed.
 func (tr *Trial) Repeat(w Caller, first, then []byte, nowMS uint64) (accepted bool, err error) {
 	t, err := tr.copy()
 	if err != nil {
@@ -371,8 +371,9 @@ func (t *Table) nextRepetition(step int, move []byte) *tablepb.Command {
 			return &tablepb.Command{Body: &tablepb.Command_Move{Move: s.nextMove(move)}}
 		}
 	}
-	if at, ok := t.NextDeadline(); ok && t.Position() != 0 { // the end of a phase
-		return &tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: t.Due(at)[0]}}
+	at, _ := t.NextDeadline()
+	if due := t.Due(at); len(due) > 0 && t.Position() != 0 { // the end of a phase
+		return &tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: due[0]}}
 	}
 	return nil
 }
