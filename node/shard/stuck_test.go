@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os/exec"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -29,7 +30,9 @@ type sealedBids struct {
 	unscorable bool // the second bid always fails
 	words      bool // the game expects words, and fails on different numbers
 	passes     bool // the game lists the bid "pass"
-	talks      bool // the first seat stays active, and may repeat its bid
+	// check replaces the check for 0. It gets the other seat's bid, or nil.
+	check func(first, bid any) error
+	talks bool // the first seat stays active, and may repeat its bid
 }
 
 type bids struct{ Bids [2]any }
@@ -39,7 +42,11 @@ func (g sealedBids) bid(s *bids, seat int, move map[string]any) error {
 	if !present || bid == 13.0 {
 		panic(hiddenState)
 	}
-	if bid == 0.0 {
+	if g.check != nil {
+		if err := g.check(s.Bids[1-seat], bid); err != nil {
+			return err
+		}
+	} else if bid == 0.0 {
 		return errors.New("too low")
 	}
 	s.Bids[seat] = bid
@@ -208,6 +215,39 @@ func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 	} {
 		t.Run(c.name+"/Go", func(t *testing.T) { wantBlamed(t, c.game, nil, c.first, c.second, c.loser) })
 		t.Run(c.name+"/script", func(t *testing.T) { wantBlamed(t, c.game, c.game, c.first, c.second, c.loser) })
+	}
+}
+
+// The first bid is 3, and the script fails on the second, which is 7. What it does with other bids decides whether 7 is well formed.
+func TestWhichFailingBidIsWellFormed(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		fails, rejects string // pairs of the other seat's bid and the new one; * = all that follow 3
+		loser          int
+	}{
+		{"nothing is rejected", "* 7,8", "", noLoser},
+		{"a new hand rejects it", "*", "<nil>,7", noLoser},
+		{"a new hand fails on it", "* <nil>,7", "", 1},
+		{"others are rejected, and it is harmless", "3,7", "*", noLoser},
+		{"others are rejected, and it breaks a new hand", "3,7 7,8", "*", 1},
+		{"another fails too, and it breaks a new hand", "3,7 3,8 7,8", "*", noLoser},
+		{"another fails too, and a new hand fails on it", "3,7 3,8 <nil>,7", "*", 1},
+	} {
+		g := sealedBids{check: func(first, bid any) error {
+			has := func(pairs string) bool {
+				return slices.ContainsFunc(strings.Fields(pairs), func(pair string) bool {
+					return pair == fmt.Sprint(first, ",", bid) || pair == "*" && first == 3.0
+				})
+			}
+			if has(c.fails) {
+				panic(hiddenState)
+			}
+			if has(c.rejects) {
+				return errors.New("no")
+			}
+			return nil
+		}}
+		t.Run(c.name, func(t *testing.T) { wantBlamed(t, g, g, `3`, `7`, c.loser) })
 	}
 }
 
