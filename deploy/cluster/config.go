@@ -78,6 +78,8 @@ type Config struct {
 	Holds         string
 	DesertedAfter time.Duration
 	WatchDelay    time.Duration
+	// KeptSignals limits the bytes of a table's kept signals; default 256 KiB.
+	KeptSignals int
 
 	// Unsettled is the backlog of finished hands not yet in the database at which a shard stops accepting
 	// tables and dealing hands; default 256.

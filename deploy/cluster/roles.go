@@ -92,6 +92,7 @@ type roleSpec struct {
 	Keep                      map[string]int    `json:",omitempty"`
 	Cost                      login.Cost        // cost of password hashing
 	Watch                     time.Duration     `json:",omitempty"` // how far spectators lag behind a table
+	KeptSignals               int               `json:",omitempty"`
 	Disable                   []string          `json:",omitempty"`
 	Hidden                    string            `json:",omitempty"` // blocklist file for chat and player names
 	TimeZone                  string            `json:",omitempty"`
@@ -181,7 +182,7 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 	spec := roleSpec{
 		Name: n.name(), Role: roleNode, Data: s.data, Registry: s.registry, Zone: n.Zone,
 		Expect: s.nodes.expect(n), Sync: s.cfg.Sync, KeepLog: s.cfg.KeepLog, Database: s.dsn(), Redis: s.redis.URL, Password: s.redis.PasswordFile, Access: s.cfg.RedisAccess,
-		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay,
+		Holds: s.cfg.Holds, Deserted: s.cfg.DesertedAfter, Watch: s.cfg.WatchDelay, KeptSignals: s.cfg.KeptSignals,
 		Queues: s.cfg.Queues, Bots: s.cfg.BotsAfter, Strength: s.cfg.BotStrength, Pace: s.cfg.BotPace,
 		MaxTables: s.cfg.MaxTables, MaxShardTables: s.cfg.MaxShardTables, MatchLimits: s.cfg.MatchLimits, Commit: s.cfg.Commit, Overcommit: s.cfg.Overcommit, Capacity: s.cfg.Capacity,
 		Backend: s.cfg.Backend, Scripts: s.cfg.Scripts,
@@ -483,7 +484,7 @@ func (r roleSpec) run(ctx context.Context, logger *slog.Logger, ready func(map[s
 		return host.Run(ctx, host.Config{
 			Certs: keys.Certs(r.Name), InsecurePeers: r.Insecure, Expect: r.Expect, Zone: r.Zone, Registry: connect.Config{Addr: r.Registry, TokenFile: r.Token}, Database: r.Database, Pool: r.Pool, Keep: r.Keep, PasswordCost: r.Cost, Redis: r.Redis, RedisPasswordFile: r.Password, RedisAccess: r.Access, Unsettled: r.Unsettled,
 			MaxTables: r.MaxTables, MaxShardTables: r.MaxShardTables, MatchLimits: r.MatchLimits, Commit: r.Commit, Overcommit: r.Overcommit, Capacity: r.Capacity,
-			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, GiveUpAfter: r.GiveUp, ShrinkAfter: r.ShrinkAfter, TimeoutMultiplier: r.Multiplier, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
+			Holds: r.Holds, DesertedAfter: r.Deserted, WatchDelay: r.Watch, KeptSignals: r.KeptSignals, GiveUpAfter: r.GiveUp, ShrinkAfter: r.ShrinkAfter, TimeoutMultiplier: r.Multiplier, HiddenWords: r.Hidden, TimeZone: r.TimeZone, Disable: r.Disable,
 			Archive: r.Archive, ArchiveAfter: r.After, StopWait: r.stopWait(), Hurry: r.hurry,
 			LinkListen: r.at("0"), Data: filepath.Join(r.Data, r.Name), Sync: r.Sync, KeepLog: r.KeepLog, MinFree: r.MinFree, MaxLevel: r.MaxLevel, Queues: r.Queues, BotsAfter: r.Bots, BotStrength: r.Strength, BotPace: r.Pace,
 			Backend: r.Backend, RPCs: r.rpcs, Scripts: r.Scripts,

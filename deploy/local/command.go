@@ -55,6 +55,7 @@ func copyNodeFlags(cfg *cluster.Config, node host.Config) error {
 	cfg.TimeoutMultiplier, cfg.Overcommit, cfg.Capacity = node.TimeoutMultiplier, node.Overcommit, node.Capacity
 	cfg.BotsAfter, cfg.BotStrength, cfg.BotPace = node.BotsAfter, node.BotStrength, node.BotPace
 	cfg.Holds, cfg.DesertedAfter, cfg.WatchDelay = node.Holds, node.DesertedAfter, node.WatchDelay
+	cfg.KeptSignals = node.KeptSignals
 	cfg.Echo, cfg.Pool, cfg.Keep, cfg.PasswordCost = node.Echo, node.Pool, node.Keep, node.PasswordCost
 	return nil
 }

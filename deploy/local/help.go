@@ -20,7 +20,7 @@ var flagGroups = []process.FlagGroup{
 	{Title: "Common", Flags: "nodes gateways listen data project game build playground tls"},
 	{Title: "Cluster", Flags: "state binary respawn autoscale shrink-after give-up-after stop-wait timeout-multiplier full-at cores overcommit max-tables max-shard-tables shards-per-node commit-interval"},
 	{Title: "Gateway", Flags: "web origin drain engine gateway-flag"},
-	{Title: "Game", Flags: "game-* cases queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone disable"},
+	{Title: "Game", Flags: "game-* cases queues bot-* bots-after holds deserted-after watch-delay max-kept-signals hidden-words time-zone disable"},
 	{Title: "Account", Flags: "password-* guest* *-names no-*-login oidc-*"},
 	{Title: "Backend", Flags: "backend-* webhook-* app-*"},
 	{Title: "Database", Flags: "db db-* keep unsettled"},

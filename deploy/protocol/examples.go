@@ -343,6 +343,8 @@ func connectionExamples() []*wirepb.Envelope {
 		{Body: &wirepb.Envelope_Bye{Bye: &wirepb.Bye{
 			Code: wirepb.Code_SHUTTING_DOWN, Detail: "this gateway is shutting down", Reconnect: true, AfterMs: 180,
 		}}},
+		{Body: &wirepb.Envelope_Signal{Signal: &wirepb.Signal{Value: []byte(`{"x":3,"y":4}`), Keep: true, After: 12}}},
+		{Body: &wirepb.Envelope_SignalsDropped{SignalsDropped: &wirepb.SignalsDropped{Reason: wirepb.SignalsDropped_RATE, Count: 3}}},
 	}
 }
 

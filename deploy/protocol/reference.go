@@ -69,13 +69,14 @@ func (p *protocol) reference(root string, frames *vectors.Frames, scripts []vect
 	d.printf("## Frames\n\n%s", source.section("Frame"))
 	d.printf("## WebSocket\n\n%s", source.section("WebSocket"))
 	d.printf("## Flow\n\n%s", source.section("Flow"))
+	d.printf("## Signals\n\n%s", source.section("Signals"))
 	d.printf("## View deltas\n\n%s", source.section("View deltas"))
 	d.printf("## Time\n\n%s", source.section("Time"))
 	d.printf("## Limits\n\n%sThese are the fields of `wire.Limits`. `Welcome` reports the ones that a client needs.\n\n%s", source.section("Limits"), source.limits)
 	d.printf("## Connection messages\n\n")
 	d.messages("Envelope", "Hello", "Welcome", "Ping", "Pong", "GoingAway", "Bye", "Signal", "SignalsDropped")
 	d.printf("## Connection examples\n\n")
-	for _, body := range []string{"hello", "welcome", "ping", "pong", "going_away", "bye"} {
+	for _, body := range []string{"hello", "welcome", "ping", "pong", "going_away", "bye", "signal", "signals_dropped"} {
 		d.example(body)
 	}
 

@@ -70,6 +70,7 @@ type Edge struct {
 	access    *access.Recorder
 	successor *successor // the new process after a hot restart; nil = none; owned by Run
 
+	signals   load.Rate
 	readiness readiness
 	state     availability.Tracker // see conditions
 	others    fleet.View

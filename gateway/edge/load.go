@@ -57,6 +57,7 @@ func (e *Edge) currentLoad() *linkpb.Load {
 	}
 	return &linkpb.Load{
 		Clients: uint32(door.Conns), Limit: uint32(door.MaxConns), Waiting: uint32(e.gate.Stats().Waiting), Logins: e.state.Admitted.Load(),
+		Signals: e.signals.Sample(e.hub.Signals(), time.Now()),
 		Refusal: refusal, Health: report, Rebalance: e.rebalance.Progress(),
 		Drained: state.Has(availability.Drained), Suspended: state.Has(availability.Suspended), Stranded: state.Has(availability.Stranded),
 		Entry: e.others.Own(), Unlinked: unlinked, Unsteady: e.up.Suspects(),

@@ -26,6 +26,9 @@
 // the result to the table with each attach and move, and the table gives the seat that much extra time (see lag). A
 // client's lag is not sent anywhere else and is not logged.
 //
+// The session passes signals between its client and the table's leader, as its gateway/relay.Session decides (see port). They use only
+// the spare room of the client's output, and have limits of their own.
+//
 // # Drivers
 //
 // A session does no I/O itself. Its driver reads into the session's input, has the frames handled, and writes the pending
@@ -60,6 +63,7 @@
 //   - Limits.MaxCalls calls in flight, and the number of unread replies: BUSY.
 //   - Config.Calls, Attaches and Hints: TOO_OFTEN.
 //   - Config.Frames: Bye TOO_OFTEN.
+//   - Config.Signals: the signal is dropped, and the client gets SignalsDropped.
 //   - Limits.MaxFrame bytes per frame: Bye FRAME_TOO_LONG. A longer reply is replaced by INTERNAL.
 //   - MaxOutbound pending bytes: Bye TOO_SLOW.
 //

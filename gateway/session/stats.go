@@ -103,6 +103,9 @@ func (h *Hub) Stats() Stats {
 	return s
 }
 
+// Signals returns how many signals the gateway has received from clients and delivered to them.
+func (h *Hub) Signals() uint64 { return h.stats.signalsIn.Load() + h.stats.signalsOut.Load() }
+
 // schemes name the transports, in the order of session.transport.
 var schemes = [...]string{"tcp", "tls", "ws", "wss"}
 

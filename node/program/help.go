@@ -9,7 +9,7 @@ var flagGroups = []process.FlagGroup{
 	{Title: "Storage", Flags: "sync min-free archive*"},
 	{Title: "Database", Flags: "db-* keep unsettled workers"},
 	{Title: "Redis", Flags: "redis*"},
-	{Title: "Game", Flags: "game game-* queues bot-* bots-after holds deserted-after watch-delay hidden-words time-zone disable"},
+	{Title: "Game", Flags: "game game-* queues bot-* bots-after holds deserted-after watch-delay max-kept-signals hidden-words time-zone disable"},
 	{Title: "Account", Flags: "password-* guest* *-names no-*-login oidc-*"},
 	{Title: "Backend", Flags: "backend-* webhook-* app-*"},
 	{Title: "Monitoring", Flags: "status* log-* trace*"},

@@ -36,7 +36,7 @@ type Stats struct {
 	Dropped   map[wirepb.SignalsDropped_Reason]uint64 `metric:"label=reason" help:"Signals that the node has dropped."`
 	Unshown   uint64                                  `help:"Public signals that spectators missed because too many were waiting."`
 	Syncs     uint64                                  `help:"Requests of sessions for the kept signals that they lack."`
-	KeptBytes int                                     `help:"Size of the kept signals, and of those that wait for spectators."`
+	KeptBytes int                                     `help:"Size of the kept signals, and of those that wait for spectators, in bytes."`
 }
 
 // Stats returns the current counters.

@@ -26,6 +26,7 @@
 //	seat notes (soft)  the tables       whether each attachment is confirmed or lost; dropped with the table or the leadership
 //	shows (soft)       spectators       maxShows tables, each with one hand and the recordings yet to be shown; dropped after
 //	                                    20 s without a request
+//	signals (soft)     the tables       Config.Signals; dropped with the hand or the leadership
 //	response times     a queue          soft state: the last 512 of two kinds; 64 queues, and one shared key for the rest
 //
 // A caller without a seat at a table adds nothing to the state or the log. A request that no later entry could make valid is refused

@@ -116,6 +116,24 @@
 // A write in doubt also stays in doubt after a rejection that is not about that request; the client
 // rules list those codes.
 //
+// # Signals
+//
+// A client that sets Hello.signals may send a Signal to its table if Welcome has max_signal. The comments
+// of Signal and SignalsDropped have the rules. Signals do not count toward the limits on messages and
+// calls: by default a client may send a burst of 600, then 120 a second, and the excess is dropped.
+//
+// Set Signal.after to the number of the last event or snapshot that the application has seen. With 0,
+// the gateway takes the last one that it has sent, so a signal may reach an audience that the player
+// did not know of yet.
+//
+// In JSON, value is the JSON value itself once the connection's payloads are objects, and base64 before:
+//
+//	{"signal": {"value": {"x": 3, "y": 4}, "keep": true, "after": "12"}}
+//	{"signal": {"seat": 0, "value": {"x": 3, "y": 4}, "number": "1", "series": "7"}}
+//
+// A spectator gets the public signals in Watched.signals. The kept ones follow the reply to table.watch
+// and may be repeated later, so skip a numbered signal that is not later than its seat's last in that hand.
+//
 // # View deltas
 //
 // A client that sets Hello.view_deltas may get large events and snapshots as deltas. Each connection

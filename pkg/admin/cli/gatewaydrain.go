@@ -47,7 +47,8 @@ func printGateways(w io.Writer, n operator.Nodes) {
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\n", g.Name, load,
 			marks("up", mark{g.Drained, drain}, mark{g.Forced, "forced"}, mark{!g.Reported && !g.Lost, "no report"},
-				mark{gatewayTrouble(g) != "", gatewayTrouble(g)}, mark{g.Refusal != "", inert(g.Refusal)}))
+				mark{gatewayTrouble(g) != "", gatewayTrouble(g)}, mark{g.Refusal != "", inert(g.Refusal)},
+				mark{g.Signals > 0, fmt.Sprintf("%d signals/s", g.Signals)}))
 	}
 }
 

@@ -30,10 +30,11 @@ type Gateway struct {
 	Reported  bool   `json:"reported"` // false = the fields below are unknown
 	Clients   uint32 `json:"clients"`
 	Limit     uint32 `json:"limit"`
-	Refusal   string `json:"refusal"`   // why it takes no new clients, apart from a drain
-	Confirmed bool   `json:"confirmed"` // it reports that its drain is in effect
-	Suspended bool   `json:"suspended"` // it is drained, but serves because no other gateway has room, or as Stranded says
-	Stranded  bool   `json:"stranded"`  // the clients that it refused have arrived at no other gateway
+	Signals   uint32 `json:"signals,omitempty"` // received from clients and delivered to them, per second
+	Refusal   string `json:"refusal"`           // why it takes no new clients, apart from a drain
+	Confirmed bool   `json:"confirmed"`         // it reports that its drain is in effect
+	Suspended bool   `json:"suspended"`         // it is drained, but serves because no other gateway has room, or as Stranded says
+	Stranded  bool   `json:"stranded"`          // the clients that it refused have arrived at no other gateway
 
 	Lost        bool   `json:"lost,omitempty"`         // the coordinator's leader no longer hears it, although it has not shut down gracefully
 	LastClients uint32 `json:"last_clients,omitempty"` // of a lost gateway, in its last report
@@ -51,7 +52,7 @@ func (n *Nodes) addTraffic(t *linkpb.Traffic) {
 	for _, g := range t.GetGateways() {
 		n.Gateways = append(n.Gateways, Gateway{
 			Name: g.Gateway, Drained: g.Drained, Forced: g.Forced, Reported: g.Load != nil,
-			Clients: g.Load.GetClients(), Limit: g.Load.GetLimit(), Refusal: g.Load.GetRefusal(),
+			Clients: g.Load.GetClients(), Limit: g.Load.GetLimit(), Signals: g.Load.GetSignals(), Refusal: g.Load.GetRefusal(),
 			Confirmed: g.Load.GetDrained(), Suspended: g.Drained && g.Load.GetSuspended(), Stranded: g.Drained && g.Load.GetStranded(),
 			Lost: g.Lost, LastClients: g.LastClients, Problems: strings.Join(g.Problems, "; "),
 		})
