@@ -24,3 +24,13 @@ func TestConnectionsText(t *testing.T) {
 		}
 	}
 }
+
+func TestWhySumsUpSignals(t *testing.T) {
+	text := connectionsText(&operator.Connections{Recent: []operator.Connection{
+		{SignalsSent: 9, SignalsReceived: 1, SignalsDropped: map[string]uint64{"SIZE": 1, "RATE": 2}},
+		{SignalsSent: 3, SignalsDropped: map[string]uint64{"RATE": 3}},
+	}})
+	if want := "signals: 12 sent, 1 received, 5 dropped for RATE, 1 dropped for SIZE\n"; !strings.HasSuffix(text, want) {
+		t.Errorf("the text is %q, want it to end with %q", text, want)
+	}
+}
