@@ -229,7 +229,7 @@ func (h *Hub) askTable(st *watchedTable) {
 	}
 	st.asking = true
 	table := st.table
-	ask := &linkpb.Watch{Hand: st.seen.GetWatched().GetHand(), From: uint32(len(st.seen.GetWatched().GetItems())), Said: st.said, Release: st.signals.release}
+	ask := &linkpb.Watch{Hand: st.seen.GetWatched().GetHand(), From: uint32(len(st.seen.GetWatched().GetItems())), Said: st.said, Release: max(1, st.signals.release)}
 	w.mu.Unlock()
 	payload, err := proto.Marshal(ask)
 	if err != nil {

@@ -113,10 +113,11 @@ func (r *Relay) Release(id game.TableID, hand uint32, until time.Duration) uint6
 	return r.release
 }
 
-// Released returns the signals of the releases after the given one. For 0, or a release of another term, it returns all kept ones.
+// Released returns the signals of the releases after the given one. For a release of another term, it returns all kept ones.
+// For 0, which a gateway without signals asks for, it returns none.
 func (r *Relay) Released(id game.TableID, after uint64) (signals []*wirepb.Signal) {
 	f := r.feeds[id]
-	if f == nil {
+	if f == nil || after == 0 {
 		return nil
 	}
 	continues := after>>32 == r.release>>32

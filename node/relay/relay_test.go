@@ -271,12 +271,13 @@ func TestSpectatorsGetPublicSignalsLate(t *testing.T) {
 	f.now = 30
 	f.say(0, 3, "")
 	first := f.Release(id, 0, 100)
-	shows(0, "")
+	shows(1, "")
 	second := f.Release(id, 1, 19)
 	shows(first, "1:a:false 0:b:false ")
 	f.Release(id, 1, 20)
 	shows(second, "0:live:false ")
-	shows(0, "1:a:false 0:b:false ")
+	shows(1, "1:a:false 0:b:false ")
+	shows(0, "")
 	for range liveReleases - 1 {
 		f.Release(id, 1, 30)
 	}

@@ -101,6 +101,25 @@ test("a spectator gets no message of a blocked player", async () => {
   client.close();
 });
 
+test("a spectator gets each kept signal once, also with a late listener", async () => {
+  const { client, replies, notice } = await online();
+  const items = [{ body: { case: "view" as const, value: {} } }];
+  replies["table.watch"] = bytes(protocol.WatchReplySchema, { watched: { table: 9n, hand: 1, items } });
+  const spectator = await client.watch(9n);
+  const signal = (number: bigint, text: string) => ({ seat: 2, series: number && 5n, number, clear: !text, value: new TextEncoder().encode(text) });
+  const send = (...signals: ReturnType<typeof signal>[]) => notice({ case: "watched", value: { table: 9n, hand: 1, from: 1, signals } });
+  send(signal(1n, "1"), signal(0n, "0"));
+  await pass();
+  const got: unknown[] = [];
+  spectator.on("signal", (...values) => got.push(values));
+  spectator.on("signalsCleared", (seat) => got.push(seat));
+  send(signal(1n, "1"), signal(0n, "[]"), signal(2n, ""), signal(3n, "3"));
+  notice({ case: "watched", value: { table: 9n, hand: 2, items } });
+  await pass();
+  expect(got).toEqual([[1, 2, true], [[], 2, false], 2, [3, 2, true], 2]);
+  client.close();
+});
+
 test("the package exports the messages that core.ask needs after a login", () => {
   expect(methods.length).toBeGreaterThan(90);
   const incomplete = methods.filter(({ messages }) => messages.some((name) => !(`${name}Schema` in protocol)));

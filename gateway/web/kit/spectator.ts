@@ -5,7 +5,7 @@ import type { TableState } from "../src/model/state";
 import { stepwise, watch, type Seen } from "../src/model/watch";
 import type { Client } from "../src/net/client";
 import { BlockedReplySchema, BlockedRequestSchema, type ChatLine } from "../src/proto/people";
-import { Code, UnwatchReplySchema, UnwatchRequestSchema, WatchReplySchema, WatchRequestSchema, type Watched } from "../src/proto/wire";
+import { Code, UnwatchReplySchema, UnwatchRequestSchema, WatchReplySchema, WatchRequestSchema, type Signal, type Watched } from "../src/proto/wire";
 import { messageOf, say, type ChatMessage } from "./chat";
 import { explained } from "./errors";
 import { resultOf, type Result } from "./result";
@@ -18,6 +18,10 @@ export interface SpectatorEvents<View> {
   end: (result: Result<View>) => void;
   /** A message among the spectators, including the own, unless the player has blocked its sender. */
   chat: (message: ChatMessage) => void;
+  /** A seat has sent a public signal. A new listener first gets the hand's kept signals so far. Validate the value. */
+  signal: (value: unknown, seat: number, kept: boolean) => void;
+  /** The seat's kept signals are void: its player has cleared them, or another hand is shown. */
+  signalsCleared: (seat: number) => void;
   /** The table cannot be watched any longer, and no event follows. */
   error: (err: Refused) => void;
 }
@@ -34,6 +38,8 @@ export class Spectator<View = unknown> {
   readonly #listeners = new Set<{ name: string; run: (...values: never[]) => void }>();
   readonly #said = new Set<string>(); // ids of the newest messages
   readonly #blocks = new Map<bigint, boolean>(); // by player: true = blocked
+  readonly #kept = new Map<number, { last: Signal; values: unknown[] }>(); // by seat, in the hand of #seen
+  readonly #early: Watched[] = []; // signals that have overtaken the handling of the reply
   #stops: (() => void)[] = [];
   #seen?: Seen;
   #delayMs = 0;
@@ -93,6 +99,7 @@ export class Spectator<View = unknown> {
     const entry = { name, run: listener };
     this.#listeners.add(entry);
     this.#report(undefined, [entry]);
+    for (const [seat, { values }] of this.#kept) for (const value of values) this.#emit("signal", [value, seat, true], [entry]);
     return () => void this.#listeners.delete(entry);
   }
 
@@ -134,6 +141,7 @@ export class Spectator<View = unknown> {
     if (this.#closed) return;
     this.#delayMs = delayMs;
     if (watched) this.#take(watched);
+    for (const part of this.#early.splice(0)) this.#take(part);
     if (this.#missed) this.#renew();
   }
 
@@ -154,6 +162,8 @@ export class Spectator<View = unknown> {
   }
 
   #take(part: Watched): void {
+    if (part.signals.length > 0 && (this.#asking || !this.#seen)) return void this.#early.push(part);
+    if (part.signals.length > 0) return this.#takeSignals(part);
     for (const line of part.said) this.#hear(line);
     let states;
     try {
@@ -167,9 +177,36 @@ export class Spectator<View = unknown> {
     if (!states?.[0]) return this.#renew();
     for (const seen of states) {
       const before = this.table;
+      if (seen.hand !== this.#seen?.hand) this.#forgetSignals();
       this.#seen = seen;
       this.#report(before);
     }
+  }
+
+  /** The gateway sends signals without items, and repeats the kept ones after each table.watch. */
+  #takeSignals({ hand, signals }: Watched): void {
+    if (hand !== this.#seen?.hand) return this.#renew();
+    for (const signal of signals) {
+      const { seat, series, number } = signal;
+      const { last, values = [] } = this.#kept.get(seat) ?? {};
+      if (number && last && (series === last.series ? number <= last.number : series < last.series)) continue;
+      if (signal.clear) {
+        this.#kept.set(seat, { last: signal, values: [] });
+        this.#emit("signalsCleared", [seat]);
+        continue;
+      }
+      const value: unknown = JSON.parse(new TextDecoder().decode(signal.value)); // the sender's gateway has checked it
+      if (number) {
+        values.push(value);
+        this.#kept.set(seat, { last: signal, values });
+      }
+      this.#emit("signal", [value, seat, number > 0n]);
+    }
+  }
+
+  #forgetSignals(): void {
+    for (const [seat, { values }] of this.#kept) if (values.length > 0) this.#emit("signalsCleared", [seat]);
+    this.#kept.clear();
   }
 
   #hear(line: ChatLine): ChatMessage {

@@ -253,7 +253,7 @@ type Watch struct {
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`       // the newest hand that the caller knows; 0 = none
 	From          uint32                 `protobuf:"varint,2,opt,name=from,proto3" json:"from,omitempty"`       // how many items of that hand the caller has
 	Said          uint64                 `protobuf:"varint,3,opt,name=said,proto3" json:"said,omitempty"`       // number of the last spectator chat message that the caller has
-	Release       uint64                 `protobuf:"varint,4,opt,name=release,proto3" json:"release,omitempty"` // WatchAnswer.release of the last answer; 0 = the caller wants only the kept signals
+	Release       uint64                 `protobuf:"varint,4,opt,name=release,proto3" json:"release,omitempty"` // WatchAnswer.release of the last answer; 1 = none yet; 0 = the caller knows no signals
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
