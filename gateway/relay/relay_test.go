@@ -207,6 +207,17 @@ func TestNextLeaderGetsTheKeptSignals(t *testing.T) {
 	}
 }
 
+// A grant may be lost with a link, and a new leader knows nothing of a hand that has ended.
+func TestSyncBringsTheGrant(t *testing.T) {
+	f := newFixture(t)
+	for _, g := range []*linkpb.SignalGrant{grantOf(1, 1, 8), {}} {
+		f.Led()
+		f.sync(&linkpb.SyncSignalsReply{Grant: g})
+		f.say(&wirepb.Signal{Value: []byte("1")})
+	}
+	f.expect("up 1 0.0 after 0.0 for 8")
+}
+
 func TestListenerCatchesUp(t *testing.T) {
 	f := newFixture(t)
 	if !f.hear("a", 1, 0) || !f.hear("a", 1, 0) || !f.hear("b", 2, 1) || !f.hear("live", 0, 2) {

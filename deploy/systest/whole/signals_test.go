@@ -21,18 +21,24 @@ import (
 
 const sketchDelay = 20 * time.Second
 
-// withSketch adds a game for four in which seat 0 moves. Seat 0 is heard by seats 1 and 2 and by spectators, and seat 1 by seat 2.
+// withSketch adds a game for four in which seat 0 moves. Seat 0 is heard by seats 1 and 2 and by spectators, and seat 1 by seat 2. After
+// the move 2, seat 0 is heard by seats 1 and 3. The move 3 ends the hand.
 func withSketch(c *host.Config) {
-	type state struct{ Moves int }
+	type state struct{ Last int }
 	c.WatchDelay = sketchDelay
 	c.Games = []game.Game{typed.New(typed.Game[state, int, state]{
-		Name: "sketch", MinSeats: 4, Limit: 5 * time.Minute,
-		Setup:    func(typed.Table) state { return state{} },
-		Active:   func(_ *state, seat int) bool { return seat == 0 },
-		Move:     func(_ typed.Table, s *state, _, _ int) error { s.Moves++; return nil },
-		View:     func(s *state, _ int) state { return *s },
-		Result:   func(*state) ([]int64, bool) { return nil, false },
-		SignalTo: func(_ *state, seat int) []int { return [][]int{{1, 2, game.Public}, {2}, nil, nil}[seat] },
+		Name: "sketch", MinSeats: 4, Limit: 5 * time.Minute, Hands: 2,
+		Setup:  func(typed.Table) state { return state{} },
+		Active: func(_ *state, seat int) bool { return seat == 0 },
+		Move:   func(_ typed.Table, s *state, _, move int) error { s.Last = move; return nil },
+		View:   func(s *state, _ int) state { return *s },
+		Result: func(s *state) ([]int64, bool) { return make([]int64, 4), s.Last == 3 },
+		SignalTo: func(s *state, seat int) []int {
+			if seat == 0 && s.Last == 2 {
+				return []int{1, 3}
+			}
+			return [][]int{{1, 2, game.Public}, {2}, nil, nil}[seat]
+		},
 	})}
 }
 
@@ -168,7 +174,7 @@ func (c *rawClient) has(who string, want ...string) {
 
 // sketch seats four clients, alternately at two gateways, and waits for the deal. Seat 2 does not understand signals.
 func (w *world) sketch(key string) (table game.TableID, seats []*rawClient) {
-	order := operator.TableOrder{Key: key, Game: "sketch", Spectators: new(true)}
+	order := operator.TableOrder{Key: key, Game: "sketch", Hands: 2, Spectators: new(true)}
 	for seat := range 4 {
 		seats = append(seats, w.connect(seat%2, seat != 2, nil))
 		order.Players = append(order.Players, strconv.FormatUint(seats[seat].login.Player, 10))
@@ -250,6 +256,30 @@ func TestPictureSurvivesFailoversAndReconnects(t *testing.T) {
 		seats[2].has("the older client")
 		seats[3].has("the seat outside the audience")
 		w.connect(0, true, seats[3]).attach(table).has("that seat after a reload")
+	})
+}
+
+func TestAudienceFollowsTheMoves(t *testing.T) {
+	simulate(t, 1, 1, 2, withSketch, func(w *world) {
+		table, seats := w.sketch("audience")
+		drawer := seats[0]
+		keep := func(value string, after uint64) {
+			drawer.send(&wirepb.Envelope{Body: &wirepb.Envelope_Signal{Signal: &wirepb.Signal{Value: []byte(value), Keep: true, After: after}}})
+		}
+		move := func(number, prompt uint64, move string) (next uint64) {
+			drawer.call(wirepb.MethodTableMove, table, &wirepb.MoveRequest{Number: number, Prompt: prompt, Move: []byte(move)}, new(wirepb.MoveReply))
+			return drawer.promptAfter(prompt)
+		}
+		first := drawer.promptAfter(0)
+		second := move(1, first, "2")
+		keep(`"late"`, first)
+		keep(`"at the first event of the step"`, first+1)
+		seats[1].has("the seat in both audiences", `"late"`, `"at the first event of the step"`)
+		seats[3].has("the seat that has joined the audience", `"at the first event of the step"`)
+		third := move(2, second, "3")
+		keep(`"of the last hand"`, second)
+		keep(`"of this hand"`, third)
+		w.connect(0, true, seats[1]).attach(table).has("a listener in the next hand", `"of this hand"`)
 	})
 }
 

@@ -103,7 +103,7 @@ test("a spectator gets no message of a blocked player", async () => {
 
 test("a spectator gets each kept signal once, also with a late listener", async () => {
   const { client, replies, notice } = await online();
-  const items = [{ body: { case: "view" as const, value: {} } }];
+  const items = [{ body: { case: "view" as const, value: { opened: { game: "sketch", json: true } } } }];
   replies["table.watch"] = bytes(protocol.WatchReplySchema, { watched: { table: 9n, hand: 1, items } });
   const spectator = await client.watch(9n);
   const signal = (number: bigint, text: string) => ({ seat: 2, series: number && 5n, number, clear: !text, value: new TextEncoder().encode(text) });

@@ -177,7 +177,7 @@ export class Spectator<View = unknown> {
     if (!states?.[0]) return this.#renew();
     for (const seen of states) {
       const before = this.table;
-      if (seen.hand !== this.#seen?.hand) this.#forgetSignals();
+      if (seen?.hand !== this.#seen?.hand) this.#forgetSignals();
       this.#seen = seen;
       this.#report(before);
     }

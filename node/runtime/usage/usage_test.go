@@ -140,6 +140,22 @@ func TestManyTablesAreSampled(t *testing.T) {
 	})
 }
 
+func TestSignalsCountForTheirTable(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		meter := New(Config{
+			CPU:    func() (time.Duration, time.Duration, float64) { return time.Duration(time.Now().UnixNano() / 5), 0, 1 },
+			Paused: func(time.Duration) time.Duration { return 0 },
+		})
+		meter.sample()
+		meter.Relayed(game.MakeTableID(1, 1), 90*ms)
+		time.Sleep(time.Second)
+		meter.sample()
+		if tables := meter.Report().Resources[0].Tables; len(tables) != 1 || fmt.Sprintf("%.2f %v", tables[0].Busy, tables[0].Moves) != "0.09 0" {
+			t.Errorf("the tables are %v, want one that uses 9%% and has no moves", tables)
+		}
+	})
+}
+
 func TestAveragesAndStaleness(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		if r := measure(second{cores: 1}, 0).Report(); r != nil {
