@@ -162,7 +162,7 @@ func openLarge(t *testing.T, addr, name string) *largeTable {
 	defer cancel()
 	lt := &largeTable{game: name}
 	for i := range game.MaxSeats {
-		s := &largeSeat{cfg: client.Config{Addr: addr, ViewDeltas: i%2 == 0, BackoffMax: time.Second}}
+		s := &largeSeat{cfg: client.Config{Addr: addr, WholeViews: i%2 != 0, BackoffMax: time.Second}}
 		s.cfg.Hooks.Received = s.countPush
 		s.does("attaches")
 		if err := s.dial(ctx); err != nil {

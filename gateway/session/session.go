@@ -13,6 +13,7 @@ import (
 	"teahouse/gateway/conn/limit"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/delta"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -76,7 +77,7 @@ type caller struct {
 	stream     stream
 	deferred   *deferral // a Released push that is being held back; nil = none
 	alias      alias
-	base       []byte // the last large view sent, which is the base of the next delta; nil = none
+	views      delta.Stream
 	binding    binding
 	room       membership
 	often      limit.Bucket // rate limit on all calls
@@ -484,7 +485,7 @@ func (s *session) push(p *linkpb.Push) {
 			Kind: p.Kind, Table: p.Table, Number: p.Number, Payload: p.Payload, TimeMs: ago(now, p.AgeMs),
 		}, now)
 		if s.stream.released {
-			s.base = nil
+			*s.viewsLocked() = delta.Stream{}
 		}
 	} else {
 		stats.pushesDropped.Add(1)

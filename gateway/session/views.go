@@ -1,7 +1,6 @@
 package session
 
 import (
-	"bytes"
 	"time"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -20,8 +19,12 @@ const (
 	viewsBehind = game.MaxSeats + 2
 	// maxSkipped is how many views in a row a client may miss without reading anything.
 	maxSkipped = 250
-	// fieldPrompt is the number of TableEvent.prompt.
-	fieldPrompt = 4
+	// smallView is the payload size in bytes from which a JSON view may be sent as a delta.
+	smallView = 96
+	// codingSize is the size of the field Push.coding in bytes.
+	codingSize = 2
+	// The numbers of TableEvent.game and TableEvent.prompt.
+	fieldGame, fieldPrompt = 3, 4
 )
 
 // skipsLocked reports whether the client is too far behind for a table's next push. The stream then waits until the
@@ -47,17 +50,42 @@ func (s *session) congestedLocked() bool {
 
 // forwardLocked sends a node's push, as a delta if the client has asked for that and it is shorter.
 func (s *session) forwardLocked(p wire.Push, now time.Time) {
-	field, _, _ := protowire.ConsumeTag(p.Payload)
-	if !s.deltas || len(p.Payload) <= largeView || p.Kind == wirepb.Push_NOTICE || p.Kind == wirepb.Push_EVENT && field == fieldPrompt {
-		s.pushLocked(p, now)
-		return
-	}
-	base := s.base
-	s.base, p.Coding = bytes.Clone(p.Payload), wirepb.Push_BASE
-	if base != nil {
-		if d := delta.Diff(base, p.Payload); len(d) < len(p.Payload) {
+	switch {
+	case !s.deltas || !isView(p):
+	case s.viewsLocked() != &s.views:
+		p.Coding = wirepb.Push_BASE // the framer makes the delta
+	case !s.views.Rests():
+		p.Coding = wirepb.Push_BASE
+		if d := s.views.Next(p.Payload, len(p.Payload)-codingSize-1); d != nil {
 			p.Payload, p.Coding = d, wirepb.Push_DELTA
 		}
 	}
 	s.pushLocked(p, now)
+}
+
+// viewsLocked returns the connection's stream of deltas, which the framer of the JSON subprotocol holds itself.
+func (s *session) viewsLocked() *delta.Stream {
+	if f, ok := s.framer.(interface{ Views() *delta.Stream }); ok && f.Views() != nil {
+		return f.Views()
+	}
+	return &s.views
+}
+
+// isView reports whether a push is likely to resemble the last one of which that was true. A connection has one base, so a prompt is
+// never such a push: the next view would have to be sent whole. The events of a protobuf game are changes already.
+func isView(p wire.Push) bool {
+	if p.Kind == wirepb.Push_NOTICE || len(p.Payload) < smallView {
+		return false
+	}
+	field, _, n := protowire.ConsumeTag(p.Payload)
+	switch {
+	case p.Kind == wirepb.Push_EVENT && field == fieldPrompt:
+		return false
+	case p.Kind == wirepb.Push_EVENT && field == fieldGame:
+		view, _ := protowire.ConsumeBytes(p.Payload[n:])
+		if isJSON := len(view) > 0 && (view[0] == '{' || view[0] == '['); isJSON {
+			return true
+		}
+	}
+	return len(p.Payload) > largeView
 }

@@ -71,6 +71,7 @@ func Dial(ctx context.Context, cfg Config) (*Client, error) {
 		rand:   rand.New(rand.NewPCG(seed, 0)),
 		engine: engine.New(engine.Config{
 			Name: cfg.Name, Password: cfg.Password, Register: cfg.Register, Guest: cfg.Guest, IDToken: cfg.IDToken, Token: cfg.Token, Device: rand.Uint64(), MaxEvents: cfg.MaxEvents,
+			Signals: cfg.Signals,
 		}),
 		changed: make(chan struct{}),
 	}

@@ -35,8 +35,13 @@ type Config struct {
 	IDToken string
 	// Program is the program and version shown in the operator's logs. Default: "teahouse-go".
 	Program string
-	// ViewDeltas asks the gateway to send only the changes of large views. Events and hooks still get whole views.
+	// WholeViews asks the gateway to send each view whole. By default it sends only the changes where that saves bytes; events and hooks
+	// get whole views either way.
+	WholeViews bool
+	// ViewDeltas has no effect, because deltas are the default.
 	ViewDeltas bool
+	// Signals declares that the program handles Event.Signal, and lets it call Table.Signal.
+	Signals bool
 	// OpenTables declares that the program follows Seating events, which renumber the seats between hands. Without it, open queues and
 	// rooms answer VERSION_UNSUPPORTED.
 	OpenTables bool
@@ -62,7 +67,7 @@ type Config struct {
 	Now func() time.Time
 
 	// Hooks must not block. They are called on the client's own goroutines: Disconnected, Resumed,
-	// Departed, Noticed, FriendChanged and Invited on one; Received and Sent on any, each of them one at a time; MoveAnswered on the
+	// Departed, Noticed, FriendChanged, Invited and SignalsDropped on one; Received and Sent on any, each of them one at a time; MoveAnswered on the
 	// caller's.
 	Hooks Hooks
 	// Logger gets lost connections, and why the client is not let in. Default: no logging.
@@ -93,6 +98,8 @@ type Hooks struct {
 	FriendChanged func(*wirepb.Friend)
 	// Invited gets a friend's invitation. To accept it, pass Client.AskRoom a RoomEnterRequest with the room's code.
 	Invited func(*wirepb.Invited)
+	// SignalsDropped gets the number of this client's signals that the cluster has dropped for one reason since the previous call.
+	SignalsDropped func(reason wirepb.SignalsDropped_Reason, count int)
 	// Consume gets each event and snapshot of the attached table once, in order and not yet decoded. Receive skips those for which
 	// it returns true, and so does the view of Config.Games. It runs under the client's lock and must not call the client.
 	Consume func(seat int, p *wirepb.Push) bool

@@ -46,6 +46,9 @@ type conn struct {
 	hearing  sync.Mutex // held while received is called
 	replaced bool       // guarded by hearing: another connection has taken over
 
+	windowMu sync.Mutex
+	window   engine.Window // guarded by windowMu
+
 	mu  sync.Mutex // serialises writes
 	buf []byte     // reused between writes
 
@@ -97,6 +100,7 @@ func (c *conn) welcomed() {
 	c.mu.Unlock()
 	c.every = min(limits.Heartbeat, limits.Idle/2) // a late Ping still arrives in time
 	c.quiet, c.idle = limits.Heartbeat/2+headStart, limits.Idle
+	c.window = engine.NewWindow(&c.clock)
 	c.watched.Store(true)
 }
 
@@ -356,6 +360,9 @@ func (c *conn) next() (*wirepb.Envelope, error) {
 			}
 		case *wirepb.Envelope_Pong:
 			c.clock.Pong(b.Pong, c.now())
+			if b.Pong.Nonce == engine.ProbeNonce {
+				c.useWindow(func(w *engine.Window) { w.Confirm(c.now()) })
+			}
 		case *wirepb.Envelope_Bye:
 			return nil, &engine.ByeError{Bye: b.Bye}
 		default:

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// expand turns a push into what the gateway would have sent without Config.ViewDeltas. p may be nil.
+// expand turns a push into what the gateway would have sent with Config.WholeViews. p may be nil.
 func (c *conn) expand(p *wirepb.Push) (err error) {
 	switch p.GetCoding() {
 	case wirepb.Push_DELTA:

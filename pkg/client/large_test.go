@@ -11,7 +11,6 @@ import (
 func TestDeltasAreExpandedBeforeHooks(t *testing.T) {
 	pushes, lost, asked := make(chan *wirepb.Push, 9), make(chan error, 9), make(chan bool, 9)
 	_, p := startGateway(t).dial(func(c *Config) {
-		c.ViewDeltas = true
 		c.Hooks.Disconnected = func(err error) { lost <- err }
 		c.Hooks.Sent = func(e *wirepb.Envelope) {
 			if e.GetHello() != nil {

@@ -145,8 +145,11 @@ type greeting struct {
 func (c *Client) greet(nc net.Conn) (greeting, error) {
 	conn := newConn(nc, c.cfg)
 	hello := &wirepb.Hello{Version: wire.Version, Client: c.cfg.Program}
-	if c.cfg.ViewDeltas {
+	if !c.cfg.WholeViews {
 		hello.ViewDeltas = new(true)
+	}
+	if c.cfg.Signals {
+		hello.Signals = new(true)
 	}
 	if c.cfg.OpenTables {
 		hello.OpenTables, hello.TableMoves = new(true), new(true)
@@ -237,6 +240,11 @@ func (c *Client) read(conn *conn, d *departure) error {
 				conn.localize(b.Push)
 				c.engine.Push(b.Push)
 			}
+		case *wirepb.Envelope_Signal:
+			if c.conn == conn {
+				c.engine.Signal(b.Signal)
+			}
+		case *wirepb.Envelope_SignalsDropped: // its hook runs below, without the lock
 		case *wirepb.Envelope_GoingAway:
 			conn.goesAway(b.GoingAway)
 		default:
@@ -245,6 +253,9 @@ func (c *Client) read(conn *conn, d *departure) error {
 		c.unlock()
 		if err != nil {
 			return err
+		}
+		if dropped := e.GetSignalsDropped(); dropped != nil && c.cfg.Hooks.SignalsDropped != nil {
+			c.cfg.Hooks.SignalsDropped(dropped.Reason, int(dropped.Count))
 		}
 	}
 }

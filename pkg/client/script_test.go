@@ -73,7 +73,7 @@ func newScripted(t *testing.T, start vectors.Start) *scripted {
 	s.reading, s.stop = context.WithCancel(s.ctx)
 	go func() {
 		c, err := Dial(s.ctx, Config{
-			Addr: "192.0.2.1:1", Name: start.Name, Token: start.Token, MaxEvents: cmp.Or(start.Keeps, 1024), Seed: 1, Dial: s.dial,
+			Addr: "192.0.2.1:1", Name: start.Name, Token: start.Token, MaxEvents: cmp.Or(start.Keeps, 1024), Seed: 1, Dial: s.dial, Signals: true,
 			Hooks: Hooks{Disconnected: func(error) { s.tell(vectors.Told{Offline: true}) }},
 		})
 		s.mu.Lock()
@@ -218,6 +218,10 @@ func (s *scripted) Do(o *vectors.Op, request proto.Message) {
 			told.Number, err = tab.move(ctx, request.(*wirepb.MoveRequest))
 			return told, err
 		})
+	case o.Signal != nil:
+		if _, err := s.table(o).signal(proto.CloneOf(request.(*wirepb.Signal))); err != nil {
+			s.t.Error(err)
+		}
 	case o.Leave != nil:
 		tab := s.table(o)
 		later(func() (told vectors.Told, err error) { return told, tab.Leave(ctx) })
@@ -287,8 +291,12 @@ func (s *scripted) read(tab *Table) {
 				s.over(tab.ID(), err)
 				return
 			}
+			read := vectors.Event{Number: e.Number, Snapshot: e.View != nil}
+			if e.Signal != nil {
+				read = vectors.SignalEvent(e.Signal.Seat, e.Signal.Value, e.Signal.Kept)
+			}
 			s.mu.Lock()
-			s.did.Events = append(s.did.Events, vectors.Event{Number: e.Number, Snapshot: e.View != nil})
+			s.did.Events = append(s.did.Events, read)
 			s.mu.Unlock()
 		}
 	}()

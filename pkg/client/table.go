@@ -21,6 +21,8 @@ type Event struct {
 	// the seat may know now.
 	Event *wirepb.TableEvent
 	View  *wirepb.TableView
+	// Signal is set instead of all other fields, and only with Config.Signals.
+	Signal *Signal
 	// At is when it happened, by this client's clock (Config.Now), right to half of a round trip
 	// even if the event comes late, after a resume: a prompt's time is over at At + its limit_ms. Of
 	// a View it is when that was made. While the gateway's clock is not known it is the time of
@@ -110,6 +112,10 @@ func (t *Table) Receive(ctx context.Context) (Event, error) {
 // needs no goroutine for each idle table.
 func (t *Table) Poll() (e Event, ok bool, err error) {
 	t.c.mu.Lock()
+	if s := t.seat.ReceiveSignal(); s != nil {
+		t.c.unlock()
+		return Event{Signal: signalOf(s)}, true, nil
+	}
 	p, err := t.seat.Receive()
 	t.c.unlock()
 	if p == nil {
@@ -142,7 +148,8 @@ func (t *Table) View() *engine.View { return t.view }
 
 // Move answers a prompt and returns the move's number once it is acknowledged. It is resent under
 // the same number until the answer is definite. A refusal is an error that carries the code, and
-// uses up no number. Moves of one Table wait for each other.
+// uses up no number. Moves of one Table wait for each other. One whose prompt has been answered
+// meanwhile, or is older than that of a later move, gets PROMPT_GONE without being sent.
 func (t *Table) Move(ctx context.Context, prompt uint64, move []byte) (number uint64, err error) {
 	return t.move(ctx, &wirepb.MoveRequest{Prompt: prompt, Move: move})
 }

@@ -136,13 +136,17 @@
 //
 // # View deltas
 //
-// A client that sets Hello.view_deltas may get large events and snapshots as deltas. Each connection
+// A client that sets Hello.view_deltas may get events and snapshots as deltas. Each connection
 // has one base, which is empty at first; Push.coding says how a push uses and replaces it. Decode every
 // push, even one that is then dropped. If a delta does not apply, reconnect.
 //
 // A delta is the length of the result, followed by pairs of a literal (length, bytes) and a copy
 // (length, offset). Numbers are unsigned varints. An offset points into the base followed by the result
 // so far, and a copy may overlap its own output. A copy of length 0 has no offset and ends the delta.
+//
+// In the JSON subprotocol a client sets Hello.json_deltas instead, and the base is a whole message: the UTF-8 text of the
+// last Envelope whose push has the coding BASE. A push with the coding DELTA has only a payload, in base64. Applying it
+// yields the text of such an Envelope, which the client handles as if it had arrived.
 //
 // # Time
 //

@@ -161,7 +161,7 @@ func (p *player) connect(ctx context.Context, token string) error {
 		name = ""
 	}
 	c, err := client.Dial(ctx, client.Config{
-		ViewDeltas: true, OpenTables: true, Token: token,
+		OpenTables: true, Token: token,
 		Addr: p.s.addr, Name: name, Program: program, Games: p.viewed, Logger: p.s.cfg.Logger, Dial: p.phone.wrap(p.s.dialer()),
 		Hooks: client.Hooks{
 			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed, Consume: p.consume, Receivable: p.parking.wake,

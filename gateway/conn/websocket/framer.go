@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/delta"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -23,7 +24,9 @@ type framer struct {
 	have  int // bytes of that payload
 	valid int // how many bytes of that payload are known to be valid UTF-8
 
-	calls jsonCalls // unused in the binary subprotocol
+	// Unused in the binary subprotocol.
+	calls jsonCalls
+	views delta.Stream // owned by the writer
 
 	fault atomic.Uint32 // the close status after a WebSocket protocol violation; 0 = none
 }
@@ -159,7 +162,7 @@ func (f *framer) Parse(message []byte) (*wirepb.Envelope, error) {
 	}
 	e, err := f.calls.parse(message)
 	if hello := e.GetHello(); hello != nil {
-		hello.ViewDeltas = nil // a delta cannot be shown as JSON
+		hello.ViewDeltas = hello.JsonDeltas // the session knows one kind of deltas
 	}
 	return e, err
 }
@@ -182,9 +185,7 @@ func (f *framer) Append(dst []byte, e *wirepb.Envelope) ([]byte, error) {
 
 func (f *framer) AppendPush(dst []byte, p wire.Push) ([]byte, error) {
 	if f.data == text {
-		return f.Append(dst, &wirepb.Envelope{Body: &wirepb.Envelope_Push{Push: &wirepb.Push{
-			Kind: p.Kind, Table: p.Table, Number: p.Number, Payload: p.Payload, TimeMs: p.TimeMs,
-		}}})
+		return f.appendJSONPush(dst, p)
 	}
 	size := p.Size()
 	return f.split(p.Append(appendHeader(dst, binaryData, size)), len(dst), size), nil

@@ -4,6 +4,7 @@ import { Refused } from "../src/engine/outcome";
 import { mayAcceptDraw } from "../src/model/offers";
 import type { TableState, Turn } from "../src/model/state";
 import type { ChallengeAsk, Client, ClientState, Connection, MatchWish, Player, TableAct, Told, Wish } from "../src/net/client";
+import type { DropReason, SignalNews } from "../src/net/signals";
 import {
   AskFriendReplySchema, AskFriendRequestSchema, BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema, DropFriendReplySchema,
   DropFriendRequestSchema, FriendsReplySchema, FriendsRequestSchema, InviteReplySchema, InviteRequestSchema,
@@ -101,6 +102,12 @@ export interface Events<View, Move> {
   table: (table: TableState | undefined) => void;
   /** A draw offer waits for the player's answer, with the seats that have agreed; undefined when that ends. */
   draw: (seats: number[] | undefined) => void;
+  /** Another seat has sent a signal. A new listener first gets the hand's kept signals so far, including the player's own. Validate the value. */
+  signal: (value: unknown, seat: number, kept: boolean) => void;
+  /** The seat's kept signals are void: its player has cleared them, or another hand or table is shown. */
+  signalsCleared: (seat: number) => void;
+  /** The cluster has dropped so many of the player's signals for one reason since the previous report. */
+  signalsDropped: (reason: DropReason, count: number) => void;
   /** The round is over for this player. */
   end: (result: Result<View>) => void;
   /** A round that the player has left with a finished seat is over. */
@@ -152,6 +159,7 @@ export class GameClient<View = unknown, Move = unknown> {
   readonly #chatListeners = new Set<Events<View, Move>["chat"]>();
   #lastTable = 0n;
   #resigned = 0n;
+  #closed = false;
   #playsMatches = false; // the program has shown that it can find a match that a room starts
 
   /** `core` is the full client, with accounts, the complete state, and `ask` for any other method. */
@@ -237,10 +245,11 @@ export class GameClient<View = unknown, Move = unknown> {
     if (name === "announcement") return followAnnouncements(this.core, listener as Events<View, Move>["announcement"]);
     if (name === "match") this.#playsMatches = true;
     if (name in noticed) return this.#onNotice(noticed[name as keyof typeof noticed], listener as (notice: unknown) => void);
+    if (name in signaled) return this.#onSignals(signaled[name as keyof typeof signaled], listener as (...values: unknown[]) => void);
     let last: unknown = name === "lost" ? read.lost(this.core.state)[0] : undefined; // an earlier loss is not news
     return this.core.subscribe((state) => {
       const [key, ...values] = read[name as keyof typeof read](state);
-      if (key === last) return;
+      if (key === last || this.#closed) return;
       last = key;
       // In a task of its own, so that a listener that throws does not keep the others from running.
       if (key !== undefined || mayBeAbsent.includes(name)) queueMicrotask(() => (listener as (...values: unknown[]) => void)(...values));
@@ -270,6 +279,18 @@ export class GameClient<View = unknown, Move = unknown> {
       const notice = convert(told);
       if (notice) queueMicrotask(() => listener(notice));
     });
+  }
+
+  #onSignals(convert: (news: SignalNews) => unknown[] | false, listener: (...values: unknown[]) => void): () => void {
+    let listens = true; // the kept signals must not reach a listener that was removed at once
+    const stop = this.core.listenToSignals((news) => {
+      const values = convert(news);
+      if (values) queueMicrotask(() => listens && listener(...values));
+    });
+    return () => {
+      listens = false;
+      stop();
+    };
   }
 
   /** Lists the queues for live tables. */
@@ -442,7 +463,7 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /**
    * Answers the open prompt. The move is resent until its outcome is known, and is applied at most once.
-   * Returns false if the prompt has closed first. After an illegal move, which throws, the prompt stays open.
+   * Returns false if the prompt has closed first, also through an earlier move. After an illegal move, which throws, the prompt stays open.
    */
   async move(move: Move): Promise<boolean> {
     try {
@@ -452,6 +473,20 @@ export class GameClient<View = unknown, Move = unknown> {
       if (err instanceof Refused && err.code === Code.PROMPT_GONE) return false;
       throw err;
     }
+  }
+
+  /**
+   * Sends a JSON value to the seats that the game's signalTo names. There is no reply, and it arrives at most once. With `keep`, a client
+   * that attaches later in the hand gets it too. Returns false while the table is not attached or the connection is congested, and if the
+   * gateway has no signals. Throws if the value is not JSON or too long.
+   */
+  signal(value: unknown, options?: { keep?: boolean }): boolean {
+    return this.core.signal(value, !!options?.keep);
+  }
+
+  /** Voids the player's kept signals. Returns what `signal` does. */
+  clearSignals(): boolean {
+    return this.core.clearSignals();
   }
 
   /** Stops auto-play, or starts it. A table without auto-play throws NOT_OFFERED. */
@@ -722,7 +757,9 @@ export class GameClient<View = unknown, Move = unknown> {
     return this.core.app(name, argument, options) as Promise<Reply>;
   }
 
+  /** Closes the connection. Open calls throw, with OUTCOME_UNKNOWN if they may have taken effect. */
   close(): void {
+    this.#closed = true;
     this.core.close();
   }
 }
@@ -768,11 +805,18 @@ const noticed = {
   rematch: ({ case: kind, value }: Told) => kind === "rematchOffered" && { table: value.table, player: value.by?.player ?? 0n, name: value.by?.name ?? "" },
 };
 
+/** For each event about signals: the listener's arguments, or false for other news. */
+const signaled = {
+  signal: (news: SignalNews) => news.kind === "signal" && [news.value, news.seat, news.kept],
+  signalsCleared: (news: SignalNews) => news.kind === "cleared" && [news.seat],
+  signalsDropped: (news: SignalNews) => news.kind === "dropped" && [news.reason, news.count],
+};
+
 /** The events whose listeners also get undefined. */
 const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "capacityWait", "inventoryWait", "autoPlay", "standby", "maintenance"];
 
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
-const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | "announcement" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
+const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | "announcement" | keyof typeof noticed | keyof typeof signaled>, (state: ClientState) => unknown[]> = {
   view: ({ table }) => [table?.view, table?.view, table],
   prompt: ({ table }) => {
     const q = table?.question;

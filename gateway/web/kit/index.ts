@@ -21,6 +21,7 @@ export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./ma
 export type { LateResult, Result, Standing } from "./result";
 export type { LeftRoom, ListedRoom, Room, RoomList, RoomMember, RoomQuery, RoomSettings } from "./room";
 export type { Spectator, SpectatorEvents } from "./spectator";
+export type { DropReason, SignalNews } from "../src/net/signals";
 export type { Bystander, Ending, PreviousHand, Seat, SeatClock, SeatResult, TableState, Turn } from "../src/model/state";
 export type { Client, ClientState, Connection, MatchWish, Options, Player, Told, Wish } from "../src/net/client";
 
@@ -49,7 +50,7 @@ export interface ConnectOptions {
   timeout?: number;
   /** Name and version of your program, for the operator's logs. */
   program?: string;
-  /** Receive only the changes of large views. Events still have whole views. Default: false. */
+  /** Receive only the changes of a view where that saves bytes. Events have whole views either way. Default: true. */
   viewDeltas?: boolean;
   /** Default: the global WebSocket, or in Node.js that of the package ws. */
   WebSocket?: new (url: string, protocol: string) => unknown;

@@ -23,7 +23,7 @@ const known = new Api(location.origin).resume(); // while the rest is loaded
 const client = late(known, async () => {
   const [{ openClient }, { browserTab }] = await Promise.all([import("./net/open"), import("./page/tab")]);
   const tab = browserTab(location.origin, () => needsSession(start(location)));
-  const real = openClient({ url: location.origin, known, viewDeltas: true, tab });
+  const real = openClient({ url: location.origin, known, tab });
   void real.resume();
   return real;
 });

@@ -130,7 +130,8 @@ export function fakeClient(state: Partial<ClientState> = {}): FakeClient {
       return () => runs.delete(run);
     },
     guest: did("guest"), enter: did("enter"), mine: nothing, resume: did("resume"), logout: did("logout"), join: did("join"), cancel: did("cancel"), answer: did("answer"),
-    place: did("place"), play: async (move) => void calls.push(["play", move]), app: nothing, autoPlay: did("autoPlay"), ready: did("ready"), leave: did("leave"), resign: did("resign"), room: did("room"), ask: nothing, listen: () => () => {}, report: did("report"),
+    place: did("place"), play: async (move) => void calls.push(["play", move]), app: nothing, autoPlay: did("autoPlay"), ready: did("ready"), leave: did("leave"), resign: did("resign"), room: did("room"), ask: nothing, listen: () => () => {},
+    signal: () => false, clearSignals: () => false, listenToSignals: () => () => {}, report: did("report"),
     takeOver: () => void calls.push(["takeOver"]), now: () => void calls.push(["now"]), close: () => void calls.push(["close"]),
     finishedMatches: nothing, finishedMatch: nothing,
     matches: nothing, joinMatch: nothing, cancelMatch: nothing, dismissMatch: nothing, openMatch: did("openMatch"), closeMatch: () => void calls.push(["closeMatch"]),

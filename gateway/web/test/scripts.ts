@@ -41,9 +41,12 @@ export interface Step {
   sends?: Written[];
   pings?: boolean;
   tells?: Told[];
-  events?: (number | { snapshot: number })[];
+  events?: Read[];
   then?: Partial<Now>;
 }
+
+/** An event or a signal that the user has read. */
+type Read = number | { snapshot: number } | { signal: string };
 
 /** A message with its payload written out. */
 interface Written {
@@ -60,6 +63,7 @@ export interface Op {
   cancel?: JsonValue;
   sit?: object;
   move?: JsonValue;
+  signal?: JsonValue;
   leave?: object;
   detach?: object;
   call?: { method: string; payload?: JsonValue; repeat?: boolean };
@@ -99,7 +103,7 @@ export interface Played {
   do(op: Op, request?: Message): void | Promise<void>;
   pass(ms: number): void | Promise<void>;
   /** What has happened since it was called last. */
-  did(): { sent: Envelope[]; told: Told[]; events: (number | { snapshot: number })[] };
+  did(): { sent: Envelope[]; told: Told[]; events: Read[] };
   now(): Now;
 }
 
@@ -148,7 +152,7 @@ class Player {
     if (online !== undefined) {
       const payload: JsonObject = this.token ? { token: this.token } : { name: this.script.start.name ?? "" };
       const call = { as: "its login", method: this.token ? "auth.resume" : "auth.guest", payload };
-      const welcome = { version: 2, gateway: "gateway-1", heartbeatMs: 10_000, idleMs: 30_000, maxFrame: 65536 };
+      const welcome = { version: 2, gateway: "gateway-1", heartbeatMs: 10_000, idleMs: 30_000, maxFrame: 65536, maxSignal: 1024 };
       return [
         { connect: {}, sends: [{ hello: {} }] },
         { receive: [{ welcome }], sends: [{ call }] },
@@ -246,7 +250,7 @@ class Player {
     const got = clone(EnvelopeSchema, e);
     if (got.body.case === "hello" && want.body.case === "hello") {
       got.body.value.client = "";
-      got.body.value.openTables = got.body.value.tableMoves = undefined;
+      got.body.value.openTables = got.body.value.tableMoves = got.body.value.viewDeltas = got.body.value.signals = undefined;
       if (want.body.value.version === 0) got.body.value.version = 0;
     }
     return equals(EnvelopeSchema, got, want);
@@ -257,6 +261,7 @@ function request(o: Op): Message | undefined {
   if (o.join !== undefined) return fromJson(JoinRequestSchema, o.join);
   if (o.cancel !== undefined) return fromJson(CancelRequestSchema, o.cancel);
   if (o.move !== undefined) return fromJson(MoveRequestSchema, o.move);
+  if (o.signal !== undefined) return fromJson(wire.SignalSchema, o.signal);
   if (o.call) return fromJson(method(o.call.method).input, o.call.payload ?? {});
   return undefined;
 }

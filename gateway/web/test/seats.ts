@@ -28,12 +28,20 @@ export class Seats {
   read(): void {
     for (const seat of this.all) {
       try {
-        for (let p; !this.idle && (p = seat.receive()); ) this.received(p.kind === Push_Kind.SNAPSHOT ? { snapshot: Number(p.number) } : Number(p.number));
+        while (!this.idle && this.readNext(seat));
       } catch (err) {
         if (!this.engine().err && !(err instanceof Left || err instanceof Detached)) this.over(Number(seat.id), err);
         this.all = this.all.filter((s) => s !== seat);
       }
     }
+  }
+
+  private readNext(seat: SeatAt): boolean {
+    const s = seat.receiveSignal();
+    if (s) this.received({ signal: s.clear ? `${s.seat} clear` : `${s.seat} ${s.number ? "kept" : "live"} ${new TextDecoder().decode(s.value)}` });
+    const p = s ? undefined : seat.receive();
+    if (p) this.received(p.kind === Push_Kind.SNAPSHOT ? { snapshot: Number(p.number) } : Number(p.number));
+    return !!(s ?? p);
   }
 
   now(): { seat: number; watching: boolean; attached: boolean } {

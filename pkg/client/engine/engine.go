@@ -37,6 +37,7 @@ type Config struct {
 	Token     string // resumes the session of a player; empty = log in with the fields above
 	Device    uint64 // random id of this running client, so that the cluster can order its resume attempts; 0 = none
 	MaxEvents int    // maximum events that a table buffers for Receive; further ones are dropped and fetched again
+	Signals   bool   // the owner passes signals to Signal, and takes them with Table.ReceiveSignal
 }
 
 // Stats counts what happened to a client.
@@ -48,6 +49,8 @@ type Stats struct {
 	Duplicates  uint64 // events dropped because they had already been received
 	Gaps        uint64 // events that arrived out of order, causing a new attach
 	Overflows   uint64 // times that a table's event buffer was full
+
+	MissedSignals uint64 // signals that were not kept, and were dropped because too many were unread
 }
 
 // Engine is one player's session across all its connections.
@@ -69,6 +72,10 @@ type Engine struct {
 	faults faults
 	queue  queue
 	room   *wirepb.Room // the newest known state of the player's room; nil = none
+
+	firstEpoch uint64                 // of the first login
+	listener   *Table                 // the table of the latest successful attach on this connection; nil = none
+	series     *[game.MaxSeats]uint64 // by sender: the latest Signal.series on this connection; nil without Config.Signals
 
 	out Output
 }
@@ -146,6 +153,12 @@ func (e *Engine) Up(login *wirepb.LoginReply) (resumed bool) {
 	if login.Token == "" {
 		login.Token = e.login.Token
 	}
+	if !resumed {
+		e.firstEpoch = login.Epoch
+	}
+	if e.cfg.Signals {
+		e.series = new([game.MaxSeats]uint64)
+	}
 	e.gen++
 	e.up, e.late = true, false
 	e.login = proto.CloneOf(login)
@@ -172,7 +185,7 @@ func (e *Engine) Down(err error) {
 
 // lose fails the connection's calls in flight with OUTCOME_UNKNOWN.
 func (e *Engine) lose(err error) {
-	e.up, e.held = false, false
+	e.up, e.held, e.listener = false, false, nil
 	e.out.Calls = nil
 	calls := e.calls
 	e.calls = map[uint64]*Request{}
@@ -205,7 +218,7 @@ func (e *Engine) Release() {
 		if t.attached != e.gen {
 			t.attach()
 		}
-		if t.behind {
+		if t.behind || t.lacks {
 			t.wakeUp() // dropped events are fetched once the buffered ones are read
 		}
 	}

@@ -64,7 +64,7 @@ type timer struct {
 func newScripted(t *testing.T, s vectors.Start) *scripted {
 	return &scripted{
 		t: t, asked: map[string]*engine.Request{},
-		engine: engine.New(engine.Config{Name: s.Name, Token: s.Token, Device: 5, MaxEvents: cmp.Or(s.Keeps, 1024)}),
+		engine: engine.New(engine.Config{Name: s.Name, Token: s.Token, Device: 5, MaxEvents: cmp.Or(s.Keeps, 1024), Signals: true}),
 	}
 }
 
@@ -109,6 +109,8 @@ func (c *scripted) Receive(e *wirepb.Envelope, _ bool) {
 		c.engine.Up(login)
 	case *wirepb.Envelope_Push:
 		c.engine.Push(b.Push)
+	case *wirepb.Envelope_Signal:
+		c.engine.Signal(b.Signal)
 	default:
 		c.lost(errors.New("what no gateway sends"))
 	}
@@ -164,6 +166,12 @@ func (c *scripted) Do(o *vectors.Op, request proto.Message) {
 		c.asked[o.As] = c.table(o).Move(request.(*wirepb.MoveRequest), func(number uint64, _ bool, err error) {
 			c.tell(vectors.Told{Answer: o.As, Number: number, Code: codeOf(err)})
 		})
+	case o.Signal != nil:
+		signal, attached := proto.CloneOf(request.(*wirepb.Signal)), false
+		signal.After, attached = c.table(o).SignalAfter()
+		if attached {
+			c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Signal{Signal: signal}})
+		}
 	case o.Leave != nil:
 		c.asked[o.As] = c.table(o).Leave(answer)
 	case o.Call != nil:
@@ -208,6 +216,10 @@ func (c *scripted) read() {
 
 func (c *scripted) readAt(t *engine.Table) {
 	for !c.idle {
+		if s := t.ReceiveSignal(); s != nil {
+			c.did.Events = append(c.did.Events, vectors.SignalEvent(int(s.Seat), s.Value, s.Number != 0))
+			continue
+		}
 		p, err := t.Receive()
 		switch {
 		case err != nil:

@@ -94,13 +94,18 @@ func (t *Table) accept(p *wirepb.Push) (kept bool) {
 		t.reseats, t.moves.open = true, true
 	}
 	t.followMove(p)
+	if t.heard != nil {
+		t.heard.followHand(p)
+	}
 	if c, ok := t.owner.(consumer); ok && c.Consume(t.newestSeat, p) {
 		if assigned {
 			t.seat = seat
 		}
+		t.read = p.Number
 		return false
 	}
 	t.events = append(t.events, p)
+	t.buffered++
 	return true
 }
 

@@ -54,6 +54,14 @@ type moves struct {
 	next uint64 // number of the next move
 	open bool   // the table is an open table, where players come and go
 	over bool   // the player has left and returned to the table, so this state is obsolete
+
+	spent uint64 // the last prompt that a reply has shown to be closed; 0 = none
+	asked uint64 // the prompt of the newest move that has one
+}
+
+// outdated reports whether a move for this prompt would only hold up the next one for a round trip.
+func (m *moves) outdated(prompt uint64) bool {
+	return prompt != 0 && (prompt == m.spent || prompt < m.asked)
 }
 
 // movesAt returns the move state for a new Table: that of a request still open at the same table, or else a fresh one.

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"time"
 
@@ -40,6 +41,12 @@ type Table struct {
 	seat       int  // the player's seat, as of the events that Receive has returned
 	newestSeat int  // the player's seat as of the newest event, which may still be buffered
 	reseats    bool // a Seating has arrived, so events rather than attach replies determine the seat
+
+	heard    *heard // nil without Config.Signals
+	buffered uint64 // counts the pushes that were added to events
+	read     uint64 // number of the newest event that the owner has
+	deaf     bool   // an event or a kept signal was dropped, so signals are ignored until the next attach is answered
+	lacks    bool   // a kept signal was dropped: attach again once the others have been received
 }
 
 // Owner is woken when there is something to receive.
@@ -56,6 +63,9 @@ func (e *Engine) Use(id game.TableID, owner Owner) *Table {
 	t := e.tables[id]
 	if t == nil {
 		t = &Table{e: e, id: id, owner: owner, moves: e.movesAt(id)}
+		if e.cfg.Signals {
+			t.heard = &heard{}
+		}
 	}
 	switches := e.current() != t
 	e.nextID++
@@ -91,7 +101,8 @@ func (t *Table) Ready() (bool, error) { return t.e.up && t.attached == t.e.gen, 
 // connection.
 func (t *Table) attach() {
 	e := t.e
-	if !e.up || e.held || t.pending == e.gen || t.attached == e.gen && !t.behind || e.current() != t {
+	complete := t.attached == e.gen && !t.behind && !t.lacks
+	if !e.up || e.held || t.pending == e.gen || complete || e.current() != t {
 		return // not needed or not possible now; Up attaches on the next connection
 	}
 	gen := e.gen
@@ -100,7 +111,7 @@ func (t *Table) attach() {
 		t.end(err)
 		return
 	}
-	t.pending, t.behind, t.doubtful = gen, false, false
+	t.pending, t.behind, t.lacks, t.doubtful = gen, false, false, false
 	reply := &wirepb.AttachReply{}
 	r := e.request("table.attach", t.id, payload, reply, nil, true)
 	r.done = func(err error) { t.answered(gen, reply, err) }
@@ -121,6 +132,8 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 	case err == nil || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_RESUME_INVALID:
 		// RESUME_INVALID attaches too; a snapshot will correct the last number.
 		t.attachedAs(reply)
+		e.listener, t.deaf, t.lacks = t, t.behind, false // the gateway sends the kept signals again
+		t.moves.spent = 0                                // the stream may have been replaced
 		t.match = game.TableID(reply.Match)
 		if t.waiting { // end the wait for a leader here, because a new gateway does not know of it
 			t.waiting = false
@@ -167,12 +180,12 @@ func (t *Table) push(p *wirepb.Push) {
 		return // the event belongs to the old stream, which the attach in flight replaces
 	case p.Kind == wirepb.Push_EVENT && p.Number > t.last+1:
 		e.stats.Gaps++
-		t.behind = true
+		t.behind, t.deaf = true, true
 	case p.Kind != wirepb.Push_EVENT && p.Kind != wirepb.Push_SNAPSHOT:
 		return
 	case len(t.events) >= e.cfg.MaxEvents:
 		e.stats.Overflows++
-		t.behind = true
+		t.behind, t.deaf = true, true
 	default:
 		if !t.accept(p) {
 			return
@@ -190,6 +203,7 @@ func (t *Table) Receive() (*wirepb.Push, error) {
 		if len(t.events) == 0 {
 			t.events = nil
 		}
+		t.read = p.Number
 		t.received(p)
 		return p, nil
 	}
@@ -205,17 +219,22 @@ func (t *Table) Receive() (*wirepb.Push, error) {
 }
 
 // Move sends a move, or a switch of auto-play, under the seat's next number until its answer is
-// definite, also after the table is detached. Moves of one seat wait for each other. done gets the number it was sent under, 0 if it
+// definite, also after the table is detached. Moves of one seat wait for each other, and one that is outdated by then fails with
+// PROMPT_GONE without being sent. done gets the number it was sent under, 0 if it
 // never was, and whether the error is an answer of the cluster.
 func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered bool, err error)) *Request {
 	e := t.e
 	req = proto.CloneOf(req)
+	t.moves.asked = cmp.Or(req.Prompt, t.moves.asked)
 	var payload []byte
 	r := e.request("table.move", t.id, nil, &wirepb.MoveReply{}, nil, false)
 	r.lane, r.moves = &t.moves.lane, t.moves
 	r.ready = func() (bool, error) {
 		if t.moves.over {
 			return false, ErrDetached
+		}
+		if !r.sent && t.moves.outdated(req.Prompt) {
+			return false, game.Errorf(wirepb.Code_PROMPT_GONE, "table.move: prompt %d is closed", req.Prompt)
 		}
 		if r.sent && errors.Is(t.err, ErrDetached) {
 			return e.up, nil // a resent move need not wait for an attach: the table recognizes it by its number
@@ -235,10 +254,14 @@ func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered 
 		}
 	}
 	r.done = func(err error) {
-		switch code := game.CodeOf(err, wirepb.Code_OK); {
+		code := game.CodeOf(err, wirepb.Code_OK)
+		if closed := err == nil || code == wirepb.Code_PROMPT_GONE; closed && r.replied {
+			t.moves.spent = cmp.Or(req.Prompt, t.moves.spent)
+		}
+		switch {
 		case err == nil:
 			t.moves.next = max(t.moves.next, req.Number+1)
-		case r.replied && numberIsWrong(code), !r.replied && t.err == nil && e.err == nil:
+		case r.replied && numberIsWrong(code), r.sent && !r.replied && t.err == nil && e.err == nil:
 			r.doubt()
 		case wire.SendAgain(code): // the reply was not about this move
 			r.replied = false

@@ -137,7 +137,7 @@ func (c *compiler) online(s *Step) error {
 		return err
 	}
 	welcome, err := protojson.Marshal(&wirepb.Welcome{
-		Version: wire.Version, Gateway: "gateway-1", HeartbeatMs: 10_000, IdleMs: 30_000, MaxFrame: 64 << 10,
+		Version: wire.Version, Gateway: "gateway-1", HeartbeatMs: 10_000, IdleMs: 30_000, MaxFrame: 64 << 10, MaxSignal: new(uint32(1 << 10)),
 	})
 	if err != nil {
 		return err
@@ -292,6 +292,7 @@ func single(e Envelope) error {
 	n := 0
 	for _, is := range []bool{
 		e.Call != nil, e.Reply != nil, e.Push != nil, e.Hello != nil, e.Welcome != nil, e.Ping != nil, e.Pong != nil, e.Bye != nil, e.GoingAway != nil,
+		e.Signal != nil,
 	} {
 		if is {
 			n++
@@ -328,7 +329,8 @@ func codeOf(name string) (wirepb.Code, error) {
 
 // op validates a user's action, and parses its request, if it has one.
 func (c *compiler) op(o *Op) (request proto.Message, err error) {
-	n, table, answered := 0, false, true
+	var n int
+	var table, answered bool
 	read := func(text json.RawMessage, m proto.Message) {
 		if text != nil {
 			n++
@@ -338,7 +340,8 @@ func (c *compiler) op(o *Op) (request proto.Message, err error) {
 	read(o.Join, &wirepb.JoinRequest{})
 	read(o.Cancel, &wirepb.CancelRequest{})
 	read(o.Move, &wirepb.MoveRequest{})
-	table = o.Move != nil
+	read(o.Signal, &wirepb.Signal{})
+	table, answered = o.Move != nil || o.Signal != nil, o.Signal == nil
 	if o.Sit != nil {
 		n, table, answered = n+1, true, false
 	}
@@ -378,7 +381,7 @@ func (c *compiler) op(o *Op) (request proto.Message, err error) {
 	case n != 1:
 		return nil, fmt.Errorf("%d things at once, want one", n)
 	case (o.Table != 0) != table:
-		return nil, errors.New("a table goes with sit, move, leave and detach")
+		return nil, errors.New("a table goes with sit, move, signal, leave and detach")
 	case (o.As != "") != answered:
 		return nil, errors.New("what is answered has a name, and nothing else has")
 	case c.answers[o.As]:

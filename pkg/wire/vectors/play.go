@@ -153,7 +153,7 @@ func (p *player) sent(s step, sent []*wirepb.Envelope) {
 func (p *player) same(got, want *wirepb.Envelope) bool {
 	got = proto.CloneOf(got)
 	if h := got.GetHello(); h != nil && want.GetHello() != nil {
-		h.Client, h.OpenTables, h.TableMoves = "", nil, nil
+		h.Client, h.OpenTables, h.TableMoves, h.ViewDeltas, h.Signals = "", nil, nil, nil, nil
 		if want.GetHello().Version == 0 {
 			h.Version = 0
 		}

@@ -20,8 +20,8 @@ type Script struct {
 }
 
 // Needs lists the optional client features that a Script may require: a heartbeat timer, a limit on buffered events, a second
-// connection alongside the first, switching between tables, and open tables.
-func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switches", "open"} }
+// connection alongside the first, switching between tables, open tables, and signals.
+func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switches", "open", "signals"} }
 
 // Start is what a client knows before its first connection.
 type Start struct {
@@ -80,6 +80,7 @@ type Envelope struct {
 	Pong      json.RawMessage `json:"pong,omitempty"`
 	Bye       json.RawMessage `json:"bye,omitempty"`
 	GoingAway json.RawMessage `json:"goingAway,omitempty"`
+	Signal    json.RawMessage `json:"signal,omitempty"`
 }
 
 type Call struct {
@@ -106,12 +107,13 @@ type Push struct {
 // Op is a user's action. Exactly one field other than As and Table is set.
 type Op struct {
 	As    string `json:"as,omitempty"`    // the label under which the client reports the answer
-	Table uint64 `json:"table,omitempty"` // the table of Sit, Move, Leave and Detach
+	Table uint64 `json:"table,omitempty"` // the table of Sit, Move, Signal, Leave and Detach
 
 	Join   json.RawMessage `json:"join,omitempty"`   // JoinRequest without its sequence number
 	Cancel json.RawMessage `json:"cancel,omitempty"` // CancelRequest without its sequence number
 	Sit    *Nothing        `json:"sit,omitempty"`
-	Move   json.RawMessage `json:"move,omitempty"` // MoveRequest without its sequence number
+	Move   json.RawMessage `json:"move,omitempty"`   // MoveRequest without its sequence number
+	Signal json.RawMessage `json:"signal,omitempty"` // Signal without after
 	Leave  *Nothing        `json:"leave,omitempty"`
 	Detach *Nothing        `json:"detach,omitempty"`
 	Call   *Asked          `json:"call,omitempty"`
@@ -139,10 +141,22 @@ type Told struct {
 	Code string `json:"code,omitempty"` // the code that comes with Answer, Over or Ended; absent = OK
 }
 
-// Event identifies a table event or snapshot that the user has read, by its event number.
+// Event identifies a table event or snapshot that the user has read, by its event number, or a signal.
 type Event struct {
 	Number   uint64
 	Snapshot bool
+	Signal   string // from SignalEvent
+}
+
+// SignalEvent returns the Event for a signal that the user has read. A clear has no value.
+func SignalEvent(seat int, value []byte, kept bool) Event {
+	switch {
+	case len(value) == 0:
+		return Event{Signal: fmt.Sprintf("%d clear", seat)}
+	case kept:
+		return Event{Signal: fmt.Sprintf("%d kept %s", seat, value)}
+	}
+	return Event{Signal: fmt.Sprintf("%d live %s", seat, value)}
 }
 
 // State is the client's expected state. Absent fields are not compared.
@@ -163,9 +177,14 @@ func (e *Event) UnmarshalJSON(raw []byte) error {
 	}
 	var s struct {
 		Snapshot *uint64 `json:"snapshot"`
+		Signal   string  `json:"signal"`
 	}
 	if err := strict(raw, &s); err != nil {
 		return err
+	}
+	if s.Signal != "" {
+		e.Signal = s.Signal
+		return nil
 	}
 	if s.Snapshot == nil {
 		return fmt.Errorf("%s is neither a number nor a snapshot", raw)
@@ -175,6 +194,9 @@ func (e *Event) UnmarshalJSON(raw []byte) error {
 }
 
 func (e Event) String() string {
+	if e.Signal != "" {
+		return e.Signal
+	}
 	if e.Snapshot {
 		return fmt.Sprintf("snapshot %d", e.Number)
 	}

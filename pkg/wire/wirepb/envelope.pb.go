@@ -1068,11 +1068,12 @@ type Hello struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Version       uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"`                               // highest protocol version that the client supports
 	Client        string                 `protobuf:"bytes,2,opt,name=client,proto3" json:"client,omitempty"`                                  // program and version, for the operator's logs
-	ViewDeltas    *bool                  `protobuf:"varint,3,opt,name=view_deltas,json=viewDeltas,proto3,oneof" json:"view_deltas,omitempty"` // the client understands Push.coding; ignored in the JSON subprotocol
+	ViewDeltas    *bool                  `protobuf:"varint,3,opt,name=view_deltas,json=viewDeltas,proto3,oneof" json:"view_deltas,omitempty"` // the client understands Push.coding; the JSON subprotocol has json_deltas instead
 	JsonViews     *bool                  `protobuf:"varint,4,opt,name=json_views,json=jsonViews,proto3,oneof" json:"json_views,omitempty"`    // in the JSON subprotocol: send payloads as objects, and final views as JSON values
 	OpenTables    *bool                  `protobuf:"varint,5,opt,name=open_tables,json=openTables,proto3,oneof" json:"open_tables,omitempty"` // the client understands Seating; without it, the player is never sent to an open table
 	TableMoves    *bool                  `protobuf:"varint,6,opt,name=table_moves,json=tableMoves,proto3,oneof" json:"table_moves,omitempty"` // the client keeps playing after a Released with the reason "moved"; without it, the gateway sends Matched first and defers that event
 	Signals       *bool                  `protobuf:"varint,7,opt,name=signals,proto3,oneof" json:"signals,omitempty"`                         // the client understands Signal and SignalsDropped; without it, the gateway sends neither
+	JsonDeltas    *bool                  `protobuf:"varint,8,opt,name=json_deltas,json=jsonDeltas,proto3,oneof" json:"json_deltas,omitempty"` // in the JSON subprotocol: the client understands Push.coding, which there applies to the whole message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1152,6 +1153,13 @@ func (x *Hello) GetTableMoves() bool {
 func (x *Hello) GetSignals() bool {
 	if x != nil && x.Signals != nil {
 		return *x.Signals
+	}
+	return false
+}
+
+func (x *Hello) GetJsonDeltas() bool {
+	if x != nil && x.JsonDeltas != nil {
+		return *x.JsonDeltas
 	}
 	return false
 }
@@ -1483,7 +1491,7 @@ type Push struct {
 	Number        uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
 	Payload       []byte                 `protobuf:"bytes,4,opt,name=payload,proto3" json:"payload,omitempty"`
 	TimeMs        uint64                 `protobuf:"varint,5,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"`                      // when it happened, by the same clock as Pong.time_ms
-	Coding        *Push_Coding           `protobuf:"varint,6,opt,name=coding,proto3,enum=teahouse.v1.Push_Coding,oneof" json:"coding,omitempty"` // only after Hello.view_deltas
+	Coding        *Push_Coding           `protobuf:"varint,6,opt,name=coding,proto3,enum=teahouse.v1.Push_Coding,oneof" json:"coding,omitempty"` // only after Hello.view_deltas or json_deltas
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2183,7 +2191,7 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\x06signal\x18\n" +
 	" \x01(\v2\x13.teahouse.v1.SignalH\x00R\x06signal\x12F\n" +
 	"\x0fsignals_dropped\x18\v \x01(\v2\x1b.teahouse.v1.SignalsDroppedH\x00R\x0esignalsDroppedB\x06\n" +
-	"\x04body\"\xb9\x02\n" +
+	"\x04body\"\xef\x02\n" +
 	"\x05Hello\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x16\n" +
 	"\x06client\x18\x02 \x01(\tR\x06client\x12$\n" +
@@ -2195,13 +2203,16 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"openTables\x88\x01\x01\x12$\n" +
 	"\vtable_moves\x18\x06 \x01(\bH\x03R\n" +
 	"tableMoves\x88\x01\x01\x12\x1d\n" +
-	"\asignals\x18\a \x01(\bH\x04R\asignals\x88\x01\x01B\x0e\n" +
+	"\asignals\x18\a \x01(\bH\x04R\asignals\x88\x01\x01\x12$\n" +
+	"\vjson_deltas\x18\b \x01(\bH\x05R\n" +
+	"jsonDeltas\x88\x01\x01B\x0e\n" +
 	"\f_view_deltasB\r\n" +
 	"\v_json_viewsB\x0e\n" +
 	"\f_open_tablesB\x0e\n" +
 	"\f_table_movesB\n" +
 	"\n" +
-	"\b_signals\"\xc9\x01\n" +
+	"\b_signalsB\x0e\n" +
+	"\f_json_deltas\"\xc9\x01\n" +
 	"\aWelcome\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\agateway\x18\x02 \x01(\tR\agateway\x12!\n" +

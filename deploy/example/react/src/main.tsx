@@ -10,7 +10,7 @@ import { Lobby } from "./Lobby";
 
 const query = new URLSearchParams(location.search);
 const watched = query.get("watch");
-const client = await connect(location.origin, { name: query.get("name") ?? "", viewDeltas: true });
+const client = await connect(location.origin, { name: query.get("name") ?? "" });
 
 const Game = Client({ game: Duel, board: Board, multiplayer: Teahouse(client), debug: false });
 

@@ -1,4 +1,4 @@
-var hg = Object.defineProperty, e = (e, t, n) => () => {
+var gg = Object.defineProperty, e = (e, t, n) => () => {
 	if (n) throw n[0];
 	try {
 		return e && (t = e(e = 0)), t;
@@ -7,13 +7,13 @@ var hg = Object.defineProperty, e = (e, t, n) => () => {
 	}
 }, t = (e, t) => {
 	let n = Object.setPrototypeOf({}, null);
-	for (var r in e) hg(n, r, {
+	for (var r in e) gg(n, r, {
 		get: e[r],
 		enumerable: !0
 	});
-	return t & 1 || hg(n, Symbol.toStringTag, { value: "Module" }), t & 2 ? n : Object.preventExtensions(n);
-}, z, i = e((() => {
-	z = /* @__PURE__ */ function(e) {
+	return t & 1 || gg(n, Symbol.toStringTag, { value: "Module" }), t & 2 ? n : Object.preventExtensions(n);
+}, R, i = e((() => {
+	R = /* @__PURE__ */ function(e) {
 		return e[e.OK = 0] = "OK", e[e.INTERNAL = 1] = "INTERNAL", e[e.BAD_FRAME = 2] = "BAD_FRAME", e[e.FRAME_TOO_LONG = 3] = "FRAME_TOO_LONG", e[e.VERSION_UNSUPPORTED = 4] = "VERSION_UNSUPPORTED", e[e.HANDSHAKE_TIMEOUT = 5] = "HANDSHAKE_TIMEOUT", e[e.IDLE_TIMEOUT = 6] = "IDLE_TIMEOUT", e[e.TOO_SLOW = 7] = "TOO_SLOW", e[e.SHUTTING_DOWN = 8] = "SHUTTING_DOWN", e[e.SERVER_FULL = 9] = "SERVER_FULL", e[e.BAD_REQUEST = 20] = "BAD_REQUEST", e[e.UNKNOWN_METHOD = 21] = "UNKNOWN_METHOD", e[e.NOT_LOGGED_IN = 22] = "NOT_LOGGED_IN", e[e.ALREADY_LOGGED_IN = 23] = "ALREADY_LOGGED_IN", e[e.TOKEN_INVALID = 24] = "TOKEN_INVALID", e[e.TOKEN_EXPIRED = 25] = "TOKEN_EXPIRED", e[e.SUPERSEDED = 26] = "SUPERSEDED", e[e.BUSY = 27] = "BUSY", e[e.OUTCOME_UNKNOWN = 28] = "OUTCOME_UNKNOWN", e[e.NOT_SENT = 29] = "NOT_SENT", e[e.NOT_LEADER = 30] = "NOT_LEADER", e[e.MOVED = 31] = "MOVED", e[e.NOT_FOUND = 32] = "NOT_FOUND", e[e.UNAVAILABLE = 33] = "UNAVAILABLE", e[e.SESSION_FORGOTTEN = 34] = "SESSION_FORGOTTEN", e[e.TOO_OFTEN = 35] = "TOO_OFTEN", e[e.LOGGED_OUT = 36] = "LOGGED_OUT", e[e.LEVEL_LOW = 37] = "LEVEL_LOW", e[e.QUEUE_UNKNOWN = 40] = "QUEUE_UNKNOWN", e[e.ALREADY_QUEUED = 41] = "ALREADY_QUEUED", e[e.AT_TABLE = 42] = "AT_TABLE", e[e.NO_TICKET = 43] = "NO_TICKET", e[e.QUEUE_FULL = 44] = "QUEUE_FULL", e[e.STAKE_UNKNOWN = 45] = "STAKE_UNKNOWN", e[e.HANDS_UNKNOWN = 46] = "HANDS_UNKNOWN", e[e.WAS_AWAY = 47] = "WAS_AWAY", e[e.QUEUE_CLOSED = 48] = "QUEUE_CLOSED", e[e.POINTS_LOW = 49] = "POINTS_LOW", e[e.ROOM_UNKNOWN = 80] = "ROOM_UNKNOWN", e[e.ROOM_FULL = 81] = "ROOM_FULL", e[e.IN_ROOM = 82] = "IN_ROOM", e[e.NO_ROOM = 83] = "NO_ROOM", e[e.NOT_HOST = 84] = "NOT_HOST", e[e.ROOM_UNREADY = 85] = "ROOM_UNREADY", e[e.ROOM_CHANGED = 86] = "ROOM_CHANGED", e[e.ROOM_TRIES = 87] = "ROOM_TRIES", e[e.KICKED = 88] = "KICKED", e[e.PARTY_ENDED = 89] = "PARTY_ENDED", e[e.ROOM_GONE = 140] = "ROOM_GONE", e[e.ROOM_LIST_FULL = 141] = "ROOM_LIST_FULL", e[e.MAINTENANCE = 110] = "MAINTENANCE", e[e.BARRED = 111] = "BARRED", e[e.NAME_TAKEN = 50] = "NAME_TAKEN", e[e.NAME_INVALID = 51] = "NAME_INVALID", e[e.PASSWORD_WEAK = 52] = "PASSWORD_WEAK", e[e.LOGIN_WRONG = 53] = "LOGIN_WRONG", e[e.HAS_ACCOUNT = 54] = "HAS_ACCOUNT", e[e.NO_ACCOUNT = 55] = "NO_ACCOUNT", e[e.BANNED = 56] = "BANNED", e[e.BOTS_FULL = 57] = "BOTS_FULL", e[e.TABLE_GONE = 60] = "TABLE_GONE", e[e.TABLE_UNAVAILABLE = 61] = "TABLE_UNAVAILABLE", e[e.NOT_SEATED = 62] = "NOT_SEATED", e[e.NUMBER_REUSED = 63] = "NUMBER_REUSED", e[e.ALREADY_DECIDED = 64] = "ALREADY_DECIDED", e[e.NUMBER_GAP = 65] = "NUMBER_GAP", e[e.PROMPT_UNKNOWN = 66] = "PROMPT_UNKNOWN", e[e.PROMPT_GONE = 67] = "PROMPT_GONE", e[e.RESUME_INVALID = 68] = "RESUME_INVALID", e[e.MOVE_IN_FLIGHT = 69] = "MOVE_IN_FLIGHT", e[e.MOVE_MALFORMED = 70] = "MOVE_MALFORMED", e[e.NOT_OFFERED = 71] = "NOT_OFFERED", e[e.TILE_NOT_HELD = 72] = "TILE_NOT_HELD", e[e.MUST_DISCARD_VOID = 73] = "MUST_DISCARD_VOID", e[e.SETTLEMENT_DELAYED = 74] = "SETTLEMENT_DELAYED", e[e.RULES_INVALID = 75] = "RULES_INVALID", e[e.NOT_OVER = 76] = "NOT_OVER", e[e.NOT_PRACTICE = 77] = "NOT_PRACTICE", e[e.RECORD_INVALID = 78] = "RECORD_INVALID", e[e.TABLE_FULL = 79] = "TABLE_FULL", e[e.MUTED = 90] = "MUTED", e[e.FRIENDS_FULL = 91] = "FRIENDS_FULL", e[e.MATCHES_FULL = 130] = "MATCHES_FULL", e[e.MATCHES_ADDRESS_FULL = 131] = "MATCHES_ADDRESS_FULL", e[e.MATCHES_CLUSTER_FULL = 132] = "MATCHES_CLUSTER_FULL", e[e.CHALLENGE_GONE = 133] = "CHALLENGE_GONE", e[e.CHALLENGES_FULL = 134] = "CHALLENGES_FULL", e[e.APP_REFUSED = 120] = "APP_REFUSED", e[e.INVENTORY_CHANGED = 121] = "INVENTORY_CHANGED", e;
 	}({});
 }));
@@ -762,11 +762,11 @@ function ft(e, t) {
 		edition: function(e) {
 			switch (e.syntax) {
 				case "":
-				case "proto2": return Tt;
-				case "proto3": return Et;
+				case "proto2": return Et;
+				case "proto3": return en;
 				case "editions":
-					if (e.edition === en) return vn;
-					if (e.edition in yn) return e.edition;
+					if (e.edition === tn) return yn;
+					if (e.edition in bn) return e.edition;
 					throw Error(`${e.name}: unsupported edition`);
 				default: throw Error(`${e.name}: unsupported syntax "${e.syntax}"`);
 			}
@@ -791,7 +791,7 @@ function ft(e, t) {
 			return r.get(e);
 		},
 		add(e) {
-			y(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
+			v(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
 		}
 	};
 	for (let r of e.enumType) ht(r, n, void 0, t);
@@ -834,7 +834,7 @@ function mt(e, t, n) {
 		};
 	}(t, e)), i = /* @__PURE__ */ new Set();
 	for (let a of e.proto.field) {
-		let o = St(a, r), s = yt(a, e, t, o, n);
+		let o = Ct(a, r), s = yt(a, e, t, o, n);
 		e.fields.push(s), e.field[s.localName] = s, o === void 0 ? e.members.push(s) : (o.fields.push(s), i.has(o) || (i.add(o), e.members.push(o)));
 	}
 	for (let t of r.filter((e) => i.has(e))) e.oneofs.push(t);
@@ -866,7 +866,7 @@ function ht(e, t, n, r) {
 			return `enum ${this.typeName}`;
 		}
 	};
-	c.open = gn == wt("enumType", {
+	c.open = _n == Tt("enumType", {
 		proto: c.proto,
 		parent: c.parent ?? c.file
 	}), r.add(c);
@@ -935,8 +935,8 @@ function _t(e, t, n) {
 function vt(e, t, n) {
 	let r;
 	r = e.clientStreaming && e.serverStreaming ? "bidi_streaming" : e.clientStreaming ? "client_streaming" : e.serverStreaming ? "server_streaming" : "unary";
-	let i = n.getMessage(v(e.inputType)), a = n.getMessage(v(e.outputType));
-	y(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), y(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
+	let i = n.getMessage(St(e.inputType)), a = n.getMessage(St(e.outputType));
+	v(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), v(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
 	let s = e.name;
 	return {
 		kind: "rpc",
@@ -948,7 +948,7 @@ function vt(e, t, n) {
 		methodKind: r,
 		input: i,
 		output: a,
-		idempotency: e.options?.idempotencyLevel ?? un,
+		idempotency: e.options?.idempotencyLevel ?? dn,
 		toString() {
 			return `rpc ${t.typeName}.${s}`;
 		}
@@ -965,16 +965,16 @@ function yt(e, t, n, r, i) {
 		message: void 0,
 		enum: void 0,
 		presence: function(e, t, n, r) {
+			if (e.label == ln) return mn;
 			if (e.label == cn) return pn;
-			if (e.label == sn) return fn;
-			if (t || e.proto3Optional || n) return dn;
-			let i = wt("fieldPresence", {
+			if (t || e.proto3Optional || n) return fn;
+			let i = Tt("fieldPresence", {
 				proto: e,
 				parent: r
 			});
-			return i == fn && (e.type == rn || e.type == nn) ? dn : i;
+			return i == pn && (e.type == an || e.type == rn) ? fn : i;
 		}(e, r, s, t),
-		utf8Validation: _n == wt("utf8Validation", {
+		utf8Validation: vn == Tt("utf8Validation", {
 			proto: e,
 			parent: t
 		}),
@@ -989,11 +989,11 @@ function yt(e, t, n, r, i) {
 	if (s) {
 		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = xt(e, i, r);
 		c.kind = "extension", c.file = r, c.parent = i, c.oneof = void 0, c.typeName = a, c.jsonName = `[${a}]`, l = () => `extension ${a}`;
-		let o = n.getMessage(v(e.extendee));
-		y(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
+		let o = n.getMessage(St(e.extendee));
+		v(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
 	} else {
 		let n = t;
-		y(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
+		v(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
 	}
 	Object.defineProperty(c, "toString", {
 		value: l,
@@ -1002,13 +1002,13 @@ function yt(e, t, n, r, i) {
 		configurable: !0
 	});
 	let u = e.label, d = e.type, f = e.options?.jstype;
-	if (u === sn) {
-		let r = d == rn ? i?.get(v(e.typeName)) : void 0;
+	if (u === cn) {
+		let r = d == an ? i?.get(St(e.typeName)) : void 0;
 		if (r) {
 			c.fieldKind = "map";
 			let { key: e, value: t } = function(e) {
 				let t = e.fields.find((e) => e.number === 1), n = e.fields.find((e) => e.number === 2);
-				return y(t && t.fieldKind == "scalar" && t.scalar != m.BYTES && t.scalar != m.FLOAT && t.scalar != m.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
+				return v(t && t.fieldKind == "scalar" && t.scalar != m.BYTES && t.scalar != m.FLOAT && t.scalar != m.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
 					key: t,
 					value: n
 				};
@@ -1016,41 +1016,41 @@ function yt(e, t, n, r, i) {
 			return c.mapKey = e.scalar, c.mapKind = t.fieldKind, c.message = t.message, c.delimitedEncoding = !1, c.enum = t.enum, c.scalar = t.scalar, c;
 		}
 		switch (c.fieldKind = "list", d) {
+			case an:
 			case rn:
-			case nn:
-				c.listKind = "message", c.message = n.getMessage(v(e.typeName)), y(c.message), c.delimitedEncoding = Ct(e, t);
+				c.listKind = "message", c.message = n.getMessage(St(e.typeName)), v(c.message), c.delimitedEncoding = wt(e, t);
 				break;
-			case on:
-				c.listKind = "enum", c.enum = n.getEnum(v(e.typeName)), y(c.enum);
+			case sn:
+				c.listKind = "enum", c.enum = n.getEnum(St(e.typeName)), v(c.enum);
 				break;
-			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == ln;
+			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == un;
 		}
 		return c.packed = function(e, t) {
-			if (e.label != sn) return !1;
+			if (e.label != cn) return !1;
 			switch (e.type) {
-				case tn:
-				case an:
 				case nn:
-				case rn: return !1;
+				case on:
+				case rn:
+				case an: return !1;
 			}
 			let n = e.options;
-			return n && fe(n, "packed") ? n.packed : mn == wt("repeatedFieldEncoding", {
+			return n && fe(n, "packed") ? n.packed : hn == Tt("repeatedFieldEncoding", {
 				proto: e,
 				parent: t
 			});
 		}(e, t), c;
 	}
 	switch (d) {
+		case an:
 		case rn:
-		case nn:
-			c.fieldKind = "message", c.message = n.getMessage(v(e.typeName)), y(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = Ct(e, t), c.getDefaultValue = () => void 0;
+			c.fieldKind = "message", c.message = n.getMessage(St(e.typeName)), v(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = wt(e, t), c.getDefaultValue = () => void 0;
 			break;
-		case on: {
-			let t = n.getEnum(v(e.typeName));
-			y(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(v(e.typeName)), c.getDefaultValue = () => fe(e, "defaultValue") ? ve(t, e.defaultValue) : void 0;
+		case sn: {
+			let t = n.getEnum(St(e.typeName));
+			v(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(St(e.typeName)), c.getDefaultValue = () => fe(e, "defaultValue") ? ve(t, e.defaultValue) : void 0;
 			break;
 		}
-		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == ln, c.getDefaultValue = () => fe(e, "defaultValue") ? ye(d, e.defaultValue) : void 0;
+		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == un, c.getDefaultValue = () => fe(e, "defaultValue") ? ye(d, e.defaultValue) : void 0;
 	}
 	return c;
 }
@@ -1069,39 +1069,39 @@ function bt(e) {
 function xt(e, t, n) {
 	return t ? `${t.typeName}.${e.name}` : n.proto.package.length > 0 ? `${n.proto.package}.${e.name}` : `${e.name}`;
 }
-function v(e) {
+function St(e) {
 	return e.startsWith(".") ? e.substring(1) : e;
 }
-function St(e, t) {
+function Ct(e, t) {
 	if (!fe(e, "oneofIndex") || e.proto3Optional) return;
 	let n = t[e.oneofIndex];
-	return y(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
+	return v(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
 }
-function Ct(e, t) {
-	return e.type == nn || hn == wt("messageEncoding", {
+function wt(e, t) {
+	return e.type == rn || gn == Tt("messageEncoding", {
 		proto: e,
 		parent: t
 	});
 }
-function wt(e, t) {
+function Tt(e, t) {
 	let n = t.proto.options?.features;
 	if (n) {
 		let t = n[e];
 		if (t != 0) return t;
 	}
 	if ("kind" in t) {
-		if (t.kind == "message") return wt(e, t.parent ?? t.file);
-		let n = yn[t.edition];
+		if (t.kind == "message") return Tt(e, t.parent ?? t.file);
+		let n = bn[t.edition];
 		if (!n) throw Error(`feature default for edition ${t.edition} not found`);
 		return n[e];
 	}
-	return wt(e, t.parent);
+	return Tt(e, t.parent);
 }
-function y(e, t) {
+function v(e, t) {
 	if (!e) throw Error(t);
 }
-var Tt, Et, en, tn, nn, rn, an, on, sn, cn, ln, un, dn, fn, pn, mn, hn, gn, _n, vn, yn, bn = e((() => {
-	h(), xe(), he(), c(), ut(), Tt = 998, Et = 999, en = 9999, tn = 9, nn = 10, rn = 11, an = 12, on = 14, sn = 3, cn = 2, ln = 1, un = 0, dn = 1, fn = 2, pn = 3, mn = 1, hn = 2, gn = 1, _n = 2, vn = 1002, yn = {
+var Et, en, tn, nn, rn, an, on, sn, cn, ln, un, dn, fn, pn, mn, hn, gn, _n, vn, yn, bn, xn = e((() => {
+	h(), xe(), he(), c(), ut(), Et = 998, en = 999, tn = 9999, nn = 9, rn = 10, an = 11, on = 12, sn = 14, cn = 3, ln = 2, un = 1, dn = 0, fn = 1, pn = 2, mn = 3, hn = 1, gn = 2, _n = 1, vn = 2, yn = 1002, bn = {
 		998: {
 			fieldPresence: 1,
 			enumType: 2,
@@ -1159,21 +1159,21 @@ var Tt, Et, en, tn, nn, rn, an, on, sn, cn, ln, un, dn, fn, pn, mn, hn, gn, _n, 
 		}
 	};
 }));
-function xn(e) {
+function Sn(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.DescriptorProto",
 		name: e.name,
-		field: e.field?.map(Sn) ?? [],
+		field: e.field?.map(Cn) ?? [],
 		extension: [],
-		nestedType: e.nestedType?.map(xn) ?? [],
-		enumType: e.enumType?.map(Cn) ?? [],
+		nestedType: e.nestedType?.map(Sn) ?? [],
+		enumType: e.enumType?.map(wn) ?? [],
 		extensionRange: e.extensionRange?.map((e) => Object.assign({ $typeName: "google.protobuf.DescriptorProto.ExtensionRange" }, e)) ?? [],
 		oneofDecl: [],
 		reservedRange: [],
 		reservedName: []
 	});
 }
-function Sn(e) {
+function Cn(e) {
 	var t;
 	return Object.assign(Object.create({
 		label: 1,
@@ -1199,7 +1199,7 @@ function Sn(e) {
 		uninterpretedOption: []
 	}))) : void 0 }));
 }
-function Cn(e) {
+function wn(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.EnumDescriptorProto",
 		name: e.name,
@@ -1208,27 +1208,27 @@ function Cn(e) {
 		value: e.value.map((e) => Object.assign({ $typeName: "google.protobuf.EnumValueDescriptorProto" }, e))
 	});
 }
-var wn = e((() => {
-	_e(), bn();
-})), Tn = e((() => {
+var Tn = e((() => {
+	_e(), xn();
+})), En = e((() => {
 	he();
-})), En, er, tr, nr = e((() => {
-	En = Uint8Array.prototype.setFromBase64;
-})), rr, ir = e((() => {
-	rr = class extends Error {
+})), er, tr, nr, rr = e((() => {
+	er = Uint8Array.prototype.setFromBase64;
+})), ir, ar = e((() => {
+	ir = class extends Error {
 		constructor(e, t, n = "FieldValueInvalidError") {
 			super(t), this.name = n, this.field = () => e;
 		}
 	};
 }));
-function ar(e, t) {
+function or(e, t) {
 	return typeof e == "object" && e && "$typeName" in e && typeof e.$typeName == "string" ? t === void 0 || t.typeName === e.$typeName : !1;
 }
-function or(e) {
+function sr(e) {
 	return typeof e == "object" && !!e && !Array.isArray(e);
 }
-function sr(e, t) {
-	if (or(e) && g in e && "add" in e && "field" in e && typeof e.field == "function") {
+function cr(e, t) {
+	if (sr(e) && g in e && "add" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = e.field();
 			return t.listKind == n.listKind && t.scalar === n.scalar && t.message?.typeName === n.message?.typeName && t.enum?.typeName === n.enum?.typeName;
@@ -1237,8 +1237,8 @@ function sr(e, t) {
 	}
 	return !1;
 }
-function cr(e, t) {
-	if (or(e) && g in e && "has" in e && "field" in e && typeof e.field == "function") {
+function lr(e, t) {
+	if (sr(e) && g in e && "has" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = e.field();
 			return t.mapKey === n.mapKey && t.mapKind == n.mapKind && t.scalar === n.scalar && t.message?.typeName === n.message?.typeName && t.enum?.typeName === n.enum?.typeName;
@@ -1247,21 +1247,21 @@ function cr(e, t) {
 	}
 	return !1;
 }
-function lr(e, t) {
-	return or(e) && g in e && "desc" in e && or(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
+function ur(e, t) {
+	return sr(e) && g in e && "desc" in e && sr(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
 }
-var ur = e((() => {
+var dr = e((() => {
 	he();
 }));
-function dr(e) {
-	let t = e.fields[0];
-	return fr(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
-}
 function fr(e) {
-	return pr.has(e);
+	let t = e.fields[0];
+	return pr(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
 }
-var pr, mr = e((() => {
-	pr = /*@__PURE__*/ new Set([
+function pr(e) {
+	return mr.has(e);
+}
+var mr, hr = e((() => {
+	mr = /*@__PURE__*/ new Set([
 		"google.protobuf.DoubleValue",
 		"google.protobuf.FloatValue",
 		"google.protobuf.Int64Value",
@@ -1273,60 +1273,60 @@ var pr, mr = e((() => {
 		"google.protobuf.BytesValue"
 	]);
 }));
-function b(e, t) {
-	return ar(t, e) ? t : hr(e)(t);
+function y(e, t) {
+	return or(t, e) ? t : gr(e)(t);
 }
-function hr(e) {
-	let t = Cr.get(e);
+function gr(e) {
+	let t = wr.get(e);
 	return t === void 0 && (t = function(e) {
 		let t = e.typeName, { properties: n, prototype: r } = function(e) {
 			let t = [], n = {}, r = function(e) {
 				switch (e.file.edition) {
-					case br: return !1;
-					case xr: return !0;
-					default: return e.fields.some((e) => e.presence != Sr && e.fieldKind != "message" && !e.oneof);
+					case xr: return !1;
+					case Sr: return !0;
+					default: return e.fields.some((e) => e.presence != Cr && e.fieldKind != "message" && !e.oneof);
 				}
 			}(e);
 			for (let i of e.members) {
 				let e = i.localName;
 				if (i.kind == "oneof") t.push({
 					name: e,
-					kind: ei,
+					kind: ti,
 					constant: void 0,
-					convert: gr(i)
+					convert: _r(i)
 				});
 				else switch (i.fieldKind) {
 					case "message":
 						t.push({
 							name: e,
-							kind: wr,
+							kind: Tr,
 							constant: void 0,
-							convert: _r(i)
+							convert: vr(i)
 						});
 						break;
 					case "list":
 						t.push({
 							name: e,
-							kind: Tr,
+							kind: Er,
 							constant: void 0,
-							convert: i.listKind == "message" ? _r(i) ?? ((e) => e) : i.scalar == m.BYTES ? vr : void 0
+							convert: i.listKind == "message" ? vr(i) ?? ((e) => e) : i.scalar == m.BYTES ? yr : void 0
 						});
 						break;
 					case "map":
 						t.push({
 							name: e,
-							kind: Er,
+							kind: ei,
 							constant: void 0,
-							convert: i.mapKind == "message" ? _r(i) ?? ((e) => e) : i.scalar == m.BYTES ? vr : void 0
+							convert: i.mapKind == "message" ? vr(i) ?? ((e) => e) : i.scalar == m.BYTES ? yr : void 0
 						});
 						break;
 					default: {
-						let a = yr(i);
+						let a = br(i);
 						t.push({
 							name: e,
-							kind: wr,
-							constant: i.presence == Sr ? a : void 0,
-							convert: i.fieldKind == "scalar" && i.scalar == m.BYTES ? vr : void 0
+							kind: Tr,
+							constant: i.presence == Cr ? a : void 0,
+							convert: i.fieldKind == "scalar" && i.scalar == m.BYTES ? yr : void 0
 						}), r && (n[e] = a);
 					}
 				}
@@ -1342,21 +1342,21 @@ function hr(e) {
 			for (let t = 0; t < n.length; t++) {
 				let r = n[t], a = r.name, o = e?.[a];
 				switch (r.kind) {
-					case wr:
+					case Tr:
 						o == null ? r.constant !== void 0 && (i[a] = r.constant) : i[a] = r.convert === void 0 ? o : r.convert(o);
 						break;
-					case Tr:
+					case Er:
 						i[a] = r.convert !== void 0 && Array.isArray(o) ? o.map(r.convert) : o ?? [];
 						break;
-					case Er:
-						if (r.convert === void 0 || !or(o)) i[a] = o ?? {};
+					case ei:
+						if (r.convert === void 0 || !sr(o)) i[a] = o ?? {};
 						else {
 							let e = {}, t = Object.keys(o);
 							for (let n = 0; n < t.length; n++) pe(e, t[n], r.convert(o[t[n]]));
 							i[a] = e;
 						}
 						break;
-					case ei:
+					case ti:
 						if (o?.case != null) {
 							let e = r.convert.get(o.case);
 							if (e !== void 0) {
@@ -1372,42 +1372,42 @@ function hr(e) {
 			}
 			return i;
 		};
-	}(e), Cr.set(e, t)), t;
+	}(e), wr.set(e, t)), t;
 }
-function gr(e) {
+function _r(e) {
 	let t = /* @__PURE__ */ new Map();
 	for (let n of e.fields) {
 		let e;
-		n.fieldKind == "message" ? e = _r(n) : n.fieldKind == "scalar" && n.scalar == m.BYTES && (e = vr), t.set(n.localName, e ?? ((e) => e));
+		n.fieldKind == "message" ? e = vr(n) : n.fieldKind == "scalar" && n.scalar == m.BYTES && (e = yr), t.set(n.localName, e ?? ((e) => e));
 	}
 	return t;
 }
-function _r(e) {
-	if (e.fieldKind == "message" && !e.oneof && dr(e.message)) return e.message.fields[0].scalar == m.BYTES ? vr : void 0;
+function vr(e) {
+	if (e.fieldKind == "message" && !e.oneof && fr(e.message)) return e.message.fields[0].scalar == m.BYTES ? yr : void 0;
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName !== "google.protobuf.Value") return;
 	let t = e.message, n;
-	return (e) => !or(e) || ar(e, t) ? e : (n ??= hr(t), n(e));
-}
-function vr(e) {
-	return Array.isArray(e) ? new Uint8Array(e) : e;
+	return (e) => !sr(e) || or(e, t) ? e : (n ??= gr(t), n(e));
 }
 function yr(e) {
+	return Array.isArray(e) ? new Uint8Array(e) : e;
+}
+function br(e) {
 	let t = e.getDefaultValue();
 	return t === void 0 ? e.fieldKind == "scalar" ? ce(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
 }
-var br, xr, Sr, Cr, wr, Tr, Er, ei, ti = e((() => {
-	h(), ue(), ur(), he(), mr(), br = 999, xr = 998, Sr = 2, Cr = /* @__PURE__ */ new WeakMap(), wr = 0, Tr = 1, Er = 2, ei = 3;
+var xr, Sr, Cr, wr, Tr, Er, ei, ti, ni = e((() => {
+	h(), ue(), dr(), he(), hr(), xr = 999, Sr = 998, Cr = 2, wr = /* @__PURE__ */ new WeakMap(), Tr = 0, Er = 1, ei = 2, ti = 3;
 }));
-function ni(e) {
+function ri(e) {
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value") return {
-		toMessage: (e) => ri(e),
-		toLocal: (e) => ii(e)
+		toMessage: (e) => ii(e),
+		toLocal: (e) => ai(e)
 	};
-	if (e.fieldKind == "message" && !e.oneof && dr(e.message)) {
+	if (e.fieldKind == "message" && !e.oneof && fr(e.message)) {
 		let t = e.message, n = t.fields[0].localName;
 		return {
 			toMessage: (e) => {
-				let r = b(t);
+				let r = y(t);
 				return e !== void 0 && (r[n] = e), r;
 			},
 			toLocal: (e) => e[n]
@@ -1415,33 +1415,33 @@ function ni(e) {
 	}
 	let t = e.message;
 	return {
-		toMessage: (e) => e === void 0 ? b(t) : e,
+		toMessage: (e) => e === void 0 ? y(t) : e,
 		toLocal: (e) => e
 	};
 }
-function ri(e) {
+function ii(e) {
 	let t = {
 		$typeName: "google.protobuf.Struct",
 		fields: {}
 	};
-	if (or(e)) for (let n of Object.keys(e)) pe(t.fields, n, oi(e[n]));
-	return t;
-}
-function ii(e) {
-	let t = {};
-	for (let n of Object.keys(e.fields)) pe(t, n, ai(e.fields[n]));
+	if (sr(e)) for (let n of Object.keys(e)) pe(t.fields, n, si(e[n]));
 	return t;
 }
 function ai(e) {
+	let t = {};
+	for (let n of Object.keys(e.fields)) pe(t, n, oi(e.fields[n]));
+	return t;
+}
+function oi(e) {
 	switch (e.kind.case) {
-		case "structValue": return ii(e.kind.value);
-		case "listValue": return e.kind.value.values.map(ai);
+		case "structValue": return ai(e.kind.value);
+		case "listValue": return e.kind.value.values.map(oi);
 		case "nullValue":
 		case void 0: return null;
 		default: return e.kind.value;
 	}
 }
-function oi(e) {
+function si(e) {
 	let t = {
 		$typeName: "google.protobuf.Value",
 		kind: { case: void 0 }
@@ -1467,37 +1467,37 @@ function oi(e) {
 			break;
 		case "object": if (e === null) t.kind = {
 			case: "nullValue",
-			value: si
+			value: ci
 		};
 		else if (Array.isArray(e)) {
 			let n = {
 				$typeName: "google.protobuf.ListValue",
 				values: []
 			};
-			if (Array.isArray(e)) for (let t of e) n.values.push(oi(t));
+			if (Array.isArray(e)) for (let t of e) n.values.push(si(t));
 			t.kind = {
 				case: "listValue",
 				value: n
 			};
 		} else t.kind = {
 			case: "structValue",
-			value: ri(e)
+			value: ii(e)
 		};
 	}
 	return t;
 }
-var si, ci = e((() => {
-	ti(), ur(), he(), mr(), si = 0;
+var ci, li = e((() => {
+	ni(), dr(), he(), hr(), ci = 0;
 }));
-function x(e, t, n) {
+function b(e, t, n) {
 	let r = new rt();
-	return li(e)(r, n ? Object.assign(Object.assign({}, yi), n) : yi, t), r.finish();
+	return ui(e)(r, n ? Object.assign(Object.assign({}, bi), n) : bi, t), r.finish();
 }
-function li(e) {
-	let t = bi.get(e);
+function ui(e) {
+	let t = xi.get(e);
 	return t === void 0 && (t = function(e) {
 		let t = e.typeName, n = e.fields.concat().sort((e, t) => e.number - t.number), r = n[0], i = [], a = (e, n, a) => {
-			if (a.$typeName !== t && r !== void 0) throw new rr(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
+			if (a.$typeName !== t && r !== void 0) throw new ir(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
 			for (let t = 0; t < i.length; t++) i[t](e, n, a);
 			let o = a.$unknown;
 			if (o !== void 0 && n.writeUnknownFields) for (let t = 0; t < o.length; t++) {
@@ -1505,32 +1505,32 @@ function li(e) {
 				e.tag(n, r).raw(i);
 			}
 		};
-		bi.set(e, a);
-		for (let e of n) i.push(ui(e));
+		xi.set(e, a);
+		for (let e of n) i.push(di(e));
 		return a;
 	}(e)), t;
 }
-function ui(e) {
+function di(e) {
 	switch (e.fieldKind) {
 		case "message":
 		case "scalar":
-		case "enum": return di(e);
-		case "list": return fi(e);
-		case "map": return pi(e);
+		case "enum": return fi(e);
+		case "list": return pi(e);
+		case "map": return mi(e);
 	}
 }
-function di(e) {
+function fi(e) {
 	let t = function(e) {
 		switch (e.fieldKind) {
 			case "message": {
-				let { toMessage: t } = ni(e), n = hi(e);
+				let { toMessage: t } = ri(e), n = gi(e);
 				return (e, r, i) => {
 					n(e, r, t(i));
 				};
 			}
 			case "scalar":
 			case "enum": {
-				let t = e.fieldKind == "enum" ? m.INT32 : e.scalar, n = e.number, r = gi(t), i = mi(t, e.parent.typeName, e.name);
+				let t = e.fieldKind == "enum" ? m.INT32 : e.scalar, n = e.number, r = _i(t), i = hi(t, e.parent.typeName, e.name);
 				return (e, t, a) => {
 					e.tag(n, r), i(e, a);
 				};
@@ -1544,8 +1544,8 @@ function di(e) {
 			o.case === n && t(e, i, o.value);
 		};
 	}
-	if (e.presence != _i) {
-		let r = e.presence == vi ? `cannot encode ${e} to binary: required field not set` : void 0;
+	if (e.presence != vi) {
+		let r = e.presence == yi ? `cannot encode ${e} to binary: required field not set` : void 0;
 		return (e, i, a) => {
 			let o = a[n];
 			if (o !== void 0 && Object.prototype.hasOwnProperty.call(a, n)) t(e, i, o);
@@ -1583,11 +1583,11 @@ function di(e) {
 		};
 	}
 }
-function fi(e) {
+function pi(e) {
 	let t = e.localName, n = e.number;
 	switch (e.listKind) {
 		case "message": {
-			let { toMessage: n } = ni(e), r = hi(e);
+			let { toMessage: n } = ri(e), r = gi(e);
 			return (e, i, a) => {
 				let o = a[t];
 				for (let t = 0; t < o.length; t++) r(e, i, n(o[t]));
@@ -1595,7 +1595,7 @@ function fi(e) {
 		}
 		case "scalar":
 		case "enum": {
-			let r = e.listKind == "enum" ? m.INT32 : e.scalar, i = mi(r, e.parent.typeName, e.name);
+			let r = e.listKind == "enum" ? m.INT32 : e.scalar, i = hi(r, e.parent.typeName, e.name);
 			if (e.packed) return (e, r, a) => {
 				let o = a[t];
 				if (o.length != 0) {
@@ -1604,7 +1604,7 @@ function fi(e) {
 					e.join();
 				}
 			};
-			let a = gi(r);
+			let a = _i(r);
 			return (e, r, o) => {
 				let s = o[t];
 				for (let t = 0; t < s.length; t++) e.tag(n, a), i(e, s[t]);
@@ -1612,9 +1612,9 @@ function fi(e) {
 		}
 	}
 }
-function pi(e) {
+function mi(e) {
 	let t = e.localName, n = e.number, r = function(e) {
-		let t = gi(e.mapKey), n = mi(e.mapKey, e.parent.typeName, e.name), r = function(e) {
+		let t = _i(e.mapKey), n = hi(e.mapKey, e.parent.typeName, e.name), r = function(e) {
 			switch (e) {
 				case m.STRING: return (e) => e;
 				case m.BOOL: return (e) => e === "true" || e !== "false" && e;
@@ -1646,7 +1646,7 @@ function pi(e) {
 		};
 	}(e);
 	if (e.mapKind == "message") {
-		let { toMessage: i } = ni(e), a = li(e.message);
+		let { toMessage: i } = ri(e), a = ui(e.message);
 		return (e, o, s) => {
 			let c = s[t], l = Object.keys(c);
 			for (let t = 0; t < l.length; t++) {
@@ -1655,7 +1655,7 @@ function pi(e) {
 			}
 		};
 	}
-	let i = e.mapKind == "enum" ? m.INT32 : e.scalar, a = gi(i), o = mi(i, e.parent.typeName, e.name);
+	let i = e.mapKind == "enum" ? m.INT32 : e.scalar, a = _i(i), o = hi(i, e.parent.typeName, e.name);
 	return (e, i, s) => {
 		let c = s[t], l = Object.keys(c);
 		for (let t = 0; t < l.length; t++) {
@@ -1664,7 +1664,7 @@ function pi(e) {
 		}
 	};
 }
-function mi(e, t, n) {
+function hi(e, t, n) {
 	let r = function(e) {
 		switch (e) {
 			case m.STRING: return (e, t) => e.string(t);
@@ -1692,15 +1692,15 @@ function mi(e, t, n) {
 		}
 	};
 }
-function hi(e) {
-	let t = e.number, n = li(e.message);
+function gi(e) {
+	let t = e.number, n = ui(e.message);
 	return e.delimitedEncoding ? (e, r, i) => {
 		e.tag(t, _.StartGroup), n(e, r, i), e.tag(t, _.EndGroup);
 	} : (e, r, i) => {
 		e.tag(t, _.LengthDelimited).fork(), n(e, r, i), e.join();
 	};
 }
-function gi(e) {
+function _i(e) {
 	switch (e) {
 		case m.BYTES:
 		case m.STRING: return _.LengthDelimited;
@@ -1713,17 +1713,17 @@ function gi(e) {
 		default: return _.Varint;
 	}
 }
-var _i, vi, yi, bi, xi = e((() => {
-	ut(), h(), ir(), ci(), se(), _i = 2, vi = 3, yi = { writeUnknownFields: !0 }, bi = /* @__PURE__ */ new WeakMap();
+var vi, yi, bi, xi, Si = e((() => {
+	ut(), h(), ar(), li(), se(), vi = 2, yi = 3, bi = { writeUnknownFields: !0 }, xi = /* @__PURE__ */ new WeakMap();
 }));
-function Si(e, t, n) {
-	let r = Ci(e, n);
-	if (r !== !0) return new rr(e, `list item #${t + 1}: ${Ti(e, n, r)}`);
+function Ci(e, t, n) {
+	let r = wi(e, n);
+	if (r !== !0) return new ir(e, `list item #${t + 1}: ${Ei(e, n, r)}`);
 }
-function Ci(e, t) {
-	return e.scalar === void 0 ? e.enum === void 0 ? lr(t, e.message) : e.enum.open ? wi(m.INT32)(t) : e.enum.values.some((e) => e.number === t) : wi(e.scalar)(t);
+function wi(e, t) {
+	return e.scalar === void 0 ? e.enum === void 0 ? ur(t, e.message) : e.enum.open ? Ti(m.INT32)(t) : e.enum.values.some((e) => e.number === t) : Ti(e.scalar)(t);
 }
-function wi(e) {
+function Ti(e) {
 	switch (e) {
 		case m.DOUBLE: return (e) => typeof e == "number";
 		case m.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
@@ -1756,8 +1756,8 @@ function wi(e) {
 		};
 	}
 }
-function Ti(e, t, n) {
-	return n = typeof n == "string" ? `: ${n}` : `, got ${Ei(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${ea(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${function(e) {
+function Ei(e, t, n) {
+	return n = typeof n == "string" ? `: ${n}` : `, got ${ea(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${ta(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${function(e) {
 		switch (e) {
 			case m.STRING: return "string";
 			case m.BOOL: return "boolean";
@@ -1777,9 +1777,9 @@ function Ti(e, t, n) {
 		}
 	}(e.scalar)}` + n;
 }
-function Ei(e) {
+function ea(e) {
 	switch (typeof e) {
-		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : sr(e) ? ta(e.field()) : cr(e) ? na(e.field()) : lr(e) ? ea(e.desc) : ar(e) ? `message ${e.$typeName}` : "object";
+		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : cr(e) ? na(e.field()) : lr(e) ? ra(e.field()) : ur(e) ? ta(e.desc) : or(e) ? `message ${e.$typeName}` : "object";
 		case "string": return e.length > 30 ? "string" : `"${e.split("\"").join("\\\"")}"`;
 		case "boolean":
 		case "number": return String(e);
@@ -1787,56 +1787,56 @@ function Ei(e) {
 		default: return typeof e;
 	}
 }
-function ea(e) {
+function ta(e) {
 	return `ReflectMessage (${e.typeName})`;
 }
-function ta(e) {
+function na(e) {
 	switch (e.listKind) {
 		case "message": return `ReflectList (${e.message.toString()})`;
 		case "enum": return `ReflectList (${e.enum.toString()})`;
 		case "scalar": return `ReflectList (${m[e.scalar]})`;
 	}
 }
-function na(e) {
+function ra(e) {
 	switch (e.mapKind) {
 		case "message": return `ReflectMap (${m[e.mapKey]}, ${e.message.toString()})`;
 		case "enum": return `ReflectMap (${m[e.mapKey]}, ${e.enum.toString()})`;
 		case "scalar": return `ReflectMap (${m[e.mapKey]}, ${m[e.scalar]})`;
 	}
 }
-var ra = e((() => {
-	h(), ir(), ur(), ut(), Ee(), se();
+var ia = e((() => {
+	h(), ar(), dr(), ut(), Ee(), se();
 }));
-function ia(e, t, n = !0) {
-	return new ga(e, t, n);
-}
-function aa(e, t) {
-	if (t.parent.typeName !== e.$typeName) throw new rr(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
+function aa(e, t, n = !0) {
+	return new _a(e, t, n);
 }
 function oa(e, t) {
-	return lr(t) ? function(e) {
-		return fr(e.$typeName);
-	}(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? ii(t.message) : t.message : t;
+	if (t.parent.typeName !== e.$typeName) throw new ir(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
 }
-function sa(e, t, n) {
-	return t !== void 0 && (dr(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
+function sa(e, t) {
+	return ur(t) ? function(e) {
+		return pr(e.$typeName);
+	}(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? ai(t.message) : t.message : t;
+}
+function ca(e, t, n) {
+	return t !== void 0 && (fr(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
 		$typeName: e.message.typeName,
-		value: pa(e.message.fields[0], t)
-	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && or(t) && (t = ri(t))), new ga(e.message, t, n);
+		value: ma(e.message.fields[0], t)
+	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && sr(t) && (t = ii(t))), new _a(e.message, t, n);
 }
-function ca(e, t) {
-	return e.listKind == "message" ? oa(e, t) : ma(e, t);
-}
-function la(e, t, n) {
-	return e.listKind == "message" ? sa(e, t, n) : pa(e, t);
+function la(e, t) {
+	return e.listKind == "message" ? sa(e, t) : ha(e, t);
 }
 function ua(e, t, n) {
-	return e.mapKind == "message" ? sa(e, t, n) : t;
+	return e.listKind == "message" ? ca(e, t, n) : ma(e, t);
 }
-function da(e) {
+function da(e, t, n) {
+	return e.mapKind == "message" ? ca(e, t, n) : t;
+}
+function fa(e) {
 	return typeof e == "string" || typeof e == "number" ? e : String(e);
 }
-function fa(e, t) {
+function pa(e, t) {
 	switch (t) {
 		case m.STRING: return e;
 		case m.INT32:
@@ -1866,7 +1866,7 @@ function fa(e, t) {
 	}
 	return e;
 }
-function pa(e, t) {
+function ma(e, t) {
 	switch (e.scalar) {
 		case m.INT64:
 		case m.SFIXED64:
@@ -1878,7 +1878,7 @@ function pa(e, t) {
 	}
 	return t;
 }
-function ma(e, t) {
+function ha(e, t) {
 	switch (e.scalar) {
 		case m.INT64:
 		case m.SFIXED64:
@@ -1890,31 +1890,31 @@ function ma(e, t) {
 	}
 	return t;
 }
-var ha, ga, _a, va, ya = e((() => {
-	h(), ra(), ir(), he(), ti(), mr(), ue(), se(), ur(), ci(), ha = /* @__PURE__ */ new WeakMap(), ga = class {
+var ga, _a, va, ya, ba = e((() => {
+	h(), ia(), ar(), he(), ni(), hr(), ue(), se(), dr(), li(), ga = /* @__PURE__ */ new WeakMap(), _a = class {
 		get sortedFields() {
-			let e = ha.get(this.desc);
+			let e = ga.get(this.desc);
 			if (e) return e;
 			let t = this.desc.fields.concat().sort((e, t) => e.number - t.number);
-			return ha.set(this.desc, t), t;
+			return ga.set(this.desc, t), t;
 		}
 		constructor(e, t, n = !0) {
-			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[g] = t ?? b(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
+			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[g] = t ?? y(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
 		}
 		findNumber(e) {
 			return this._fieldsByNumber ||= new Map(this.desc.fields.map((e) => [e.number, e])), this._fieldsByNumber.get(e);
 		}
 		oneofCase(e) {
-			return aa(this.message, e), function(e, t) {
+			return oa(this.message, e), function(e, t) {
 				let n = e[t.localName].case;
 				return n === void 0 ? n : t.fields.find((e) => e.localName === n);
 			}(this.message, e);
 		}
 		isSet(e) {
-			return aa(this.message, e), de(this.message, e);
+			return oa(this.message, e), de(this.message, e);
 		}
 		clear(e) {
-			aa(this.message, e), function(e, t) {
+			oa(this.message, e), function(e, t) {
 				let n = t.localName;
 				if (t.oneof) {
 					let r = t.oneof.localName;
@@ -1935,7 +1935,7 @@ var ha, ga, _a, va, ya = e((() => {
 			}(this.message, e);
 		}
 		get(e) {
-			aa(this.message, e);
+			oa(this.message, e);
 			let t = function(e, t) {
 				if (t.oneof) {
 					let n = e[t.oneof.localName];
@@ -1946,36 +1946,36 @@ var ha, ga, _a, va, ya = e((() => {
 			switch (e.fieldKind) {
 				case "list":
 					let n = this.lists.get(e);
-					return n && n[g] === t || this.lists.set(e, n = new _a(e, t, this.check)), n;
+					return n && n[g] === t || this.lists.set(e, n = new va(e, t, this.check)), n;
 				case "map":
 					let r = this.maps.get(e);
-					return r && r[g] === t || this.maps.set(e, r = new va(e, t, this.check)), r;
-				case "message": return sa(e, t, this.check);
-				case "scalar": return t === void 0 ? ce(e.scalar, !1) : pa(e, t);
+					return r && r[g] === t || this.maps.set(e, r = new ya(e, t, this.check)), r;
+				case "message": return ca(e, t, this.check);
+				case "scalar": return t === void 0 ? ce(e.scalar, !1) : ma(e, t);
 				case "enum": return t ?? e.enum.values[0].number;
 			}
 		}
 		set(e, t) {
-			if (aa(this.message, e), this.check) {
+			if (oa(this.message, e), this.check) {
 				let n = function(e, t) {
-					let n = e.fieldKind == "list" ? sr(t, e) : e.fieldKind == "map" ? cr(t, e) : Ci(e, t), r;
+					let n = e.fieldKind == "list" ? cr(t, e) : e.fieldKind == "map" ? lr(t, e) : wi(e, t), r;
 					if (n !== !0) {
 						switch (e.fieldKind) {
 							case "list":
-								r = `expected ${ta(e)}, got ${Ei(t)}`;
+								r = `expected ${na(e)}, got ${ea(t)}`;
 								break;
 							case "map":
-								r = `expected ${na(e)}, got ${Ei(t)}`;
+								r = `expected ${ra(e)}, got ${ea(t)}`;
 								break;
-							default: r = Ti(e, t, n);
+							default: r = Ei(e, t, n);
 						}
-						return new rr(e, r);
+						return new ir(e, r);
 					}
 				}(e, t);
 				if (n) throw n;
 			}
 			let n;
-			n = e.fieldKind == "message" ? oa(e, t) : cr(t) || sr(t) ? t[g] : ma(e, t), function(e, t, n) {
+			n = e.fieldKind == "message" ? sa(e, t) : lr(t) || cr(t) ? t[g] : ha(e, t), function(e, t, n) {
 				t.oneof ? e[t.oneof.localName] = {
 					case: t.localName,
 					value: n
@@ -1988,7 +1988,7 @@ var ha, ga, _a, va, ya = e((() => {
 		setUnknown(e) {
 			this.message.$unknown = e;
 		}
-	}, _a = class {
+	}, va = class {
 		field() {
 			return this._field;
 		}
@@ -2000,22 +2000,22 @@ var ha, ga, _a, va, ya = e((() => {
 		}
 		get(e) {
 			let t = this._arr[e];
-			return t === void 0 ? void 0 : la(this._field, t, this.check);
+			return t === void 0 ? void 0 : ua(this._field, t, this.check);
 		}
 		set(e, t) {
-			if (e < 0 || e >= this._arr.length) throw new rr(this._field, `list item #${e + 1}: out of range`);
+			if (e < 0 || e >= this._arr.length) throw new ir(this._field, `list item #${e + 1}: out of range`);
 			if (this.check) {
-				let n = Si(this._field, e, t);
+				let n = Ci(this._field, e, t);
 				if (n) throw n;
 			}
-			this._arr[e] = ca(this._field, t);
+			this._arr[e] = la(this._field, t);
 		}
 		add(e) {
 			if (this.check) {
-				let t = Si(this._field, this._arr.length, e);
+				let t = Ci(this._field, this._arr.length, e);
 				if (t) throw t;
 			}
-			this._arr.push(ca(this._field, e));
+			this._arr.push(la(this._field, e));
 		}
 		clear() {
 			this._arr.splice(0, this._arr.length);
@@ -2027,12 +2027,12 @@ var ha, ga, _a, va, ya = e((() => {
 			return this._arr.keys();
 		}
 		*values() {
-			for (let e of this._arr) yield la(this._field, e, this.check);
+			for (let e of this._arr) yield ua(this._field, e, this.check);
 		}
 		*entries() {
-			for (let e = 0; e < this._arr.length; e++) yield [e, la(this._field, this._arr[e], this.check)];
+			for (let e = 0; e < this._arr.length; e++) yield [e, ua(this._field, this._arr[e], this.check)];
 		}
-	}, va = class {
+	}, ya = class {
 		constructor(e, t, n = !0) {
 			this.obj = this[g] = t ?? {}, this.check = n, this._field = e;
 		}
@@ -2042,19 +2042,19 @@ var ha, ga, _a, va, ya = e((() => {
 		set(e, t) {
 			if (this.check) {
 				let n = function(e, t, n) {
-					let r = wi(e.mapKey)(t);
-					if (r !== !0) return new rr(e, `invalid map key: ${Ti({ scalar: e.mapKey }, t, r)}`);
-					let i = Ci(e, n);
-					if (i !== !0) return new rr(e, `map entry ${Ei(t)}: ${Ti(e, n, i)}`);
+					let r = Ti(e.mapKey)(t);
+					if (r !== !0) return new ir(e, `invalid map key: ${Ei({ scalar: e.mapKey }, t, r)}`);
+					let i = wi(e, n);
+					if (i !== !0) return new ir(e, `map entry ${ea(t)}: ${Ei(e, n, i)}`);
 				}(this._field, e, t);
 				if (n) throw n;
 			}
-			return pe(this.obj, da(e), function(e, t) {
-				return e.mapKind == "message" ? oa(e, t) : ma(e, t);
+			return pe(this.obj, fa(e), function(e, t) {
+				return e.mapKind == "message" ? sa(e, t) : ha(e, t);
 			}(this._field, t)), this;
 		}
 		delete(e) {
-			let t = da(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
+			let t = fa(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
 			return n && delete this.obj[t], n;
 		}
 		clear() {
@@ -2063,17 +2063,17 @@ var ha, ga, _a, va, ya = e((() => {
 		get(e) {
 			let t = function(e, t) {
 				return Object.prototype.hasOwnProperty.call(e, t) ? e[t] : void 0;
-			}(this.obj, da(e));
-			return t !== void 0 && (t = ua(this._field, t, this.check)), t;
+			}(this.obj, fa(e));
+			return t !== void 0 && (t = da(this._field, t, this.check)), t;
 		}
 		has(e) {
-			return Object.prototype.hasOwnProperty.call(this.obj, da(e));
+			return Object.prototype.hasOwnProperty.call(this.obj, fa(e));
 		}
 		*keys() {
-			for (let e of Object.keys(this.obj)) yield fa(e, this._field.mapKey);
+			for (let e of Object.keys(this.obj)) yield pa(e, this._field.mapKey);
 		}
 		*entries() {
-			for (let e of Object.entries(this.obj)) yield [fa(e[0], this._field.mapKey), ua(this._field, e[1], this.check)];
+			for (let e of Object.entries(this.obj)) yield [pa(e[0], this._field.mapKey), da(this._field, e[1], this.check)];
 		}
 		[Symbol.iterator]() {
 			return this.entries();
@@ -2082,48 +2082,48 @@ var ha, ga, _a, va, ya = e((() => {
 			return Object.keys(this.obj).length;
 		}
 		*values() {
-			for (let e of Object.values(this.obj)) yield ua(this._field, e, this.check);
+			for (let e of Object.values(this.obj)) yield da(this._field, e, this.check);
 		}
 		forEach(e, t) {
 			for (let n of this.entries()) e.call(t, n[1], n[0], this);
 		}
 	};
 }));
-function ba(e, t) {
-	return xa(ia(e, t)).message;
+function xa(e, t) {
+	return Sa(aa(e, t)).message;
 }
-function xa(e) {
-	let t = ia(e.desc);
+function Sa(e) {
+	let t = aa(e.desc);
 	for (let n of e.fields) if (e.isSet(n)) switch (n.fieldKind) {
 		case "list":
 			let r = t.get(n);
-			for (let t of e.get(n)) r.add(Sa(n, t));
+			for (let t of e.get(n)) r.add(Ca(n, t));
 			break;
 		case "map":
 			let i = t.get(n);
-			for (let t of e.get(n).entries()) i.set(t[0], Sa(n, t[1]));
+			for (let t of e.get(n).entries()) i.set(t[0], Ca(n, t[1]));
 			break;
-		default: t.set(n, Sa(n, e.get(n)));
+		default: t.set(n, Ca(n, e.get(n)));
 	}
 	let n = e.getUnknown();
 	return n && n.length > 0 && t.setUnknown([...n]), t;
 }
-function Sa(e, t) {
-	return e.message !== void 0 && lr(t) ? xa(t) : e.scalar == m.BYTES && t instanceof Uint8Array ? t.slice() : t;
+function Ca(e, t) {
+	return e.message !== void 0 && ur(t) ? Sa(t) : e.scalar == m.BYTES && t instanceof Uint8Array ? t.slice() : t;
 }
-var Ca = e((() => {
-	h(), ya(), ur();
+var wa = e((() => {
+	h(), ba(), dr();
 }));
-function S(e, t, ...n) {
+function x(e, t, ...n) {
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]);
 }
-function C(e, t, ...n) {
+function S(e, t, ...n) {
 	if (n.length == 0) return e.enums[t];
 	let r = n.pop();
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]).nestedEnums[r];
 }
-var wa, Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, vo, yo, bo, xo = e((() => {
-	wn(), wa = /*@__PURE__*/ function(e) {
+var Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, vo, yo, bo, xo, So = e((() => {
+	Tn(), Ta = /*@__PURE__*/ function(e) {
 		let t = Object.assign(Object.create({
 			syntax: "",
 			edition: 0
@@ -2136,8 +2136,8 @@ var wa, Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, 
 			service: [],
 			extension: []
 		}, e), {
-			messageType: e.messageType.map(xn),
-			enumType: e.enumType.map(Cn)
+			messageType: e.messageType.map(Sn),
+			enumType: e.enumType.map(wn)
 		}));
 		return t.messageType.forEach(ge), dt(t, () => void 0).getFile(t.name);
 	}({
@@ -4192,103 +4192,103 @@ var wa, Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, 
 				}
 			]
 		}]
-	}), Ta = /*@__PURE__*/ S(wa, 1);
+	}), Ea = /*@__PURE__*/ x(Ta, 1);
 	{
-		let e = Ea ||= {};
+		let e = eo ||= {};
 		e[e.DECLARATION = 0] = "DECLARATION", e[e.UNVERIFIED = 1] = "UNVERIFIED";
 	}
 	{
-		let e = eo ||= {};
+		let e = to ||= {};
 		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
 	}
 	{
-		let e = to ||= {};
+		let e = no ||= {};
 		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
 	}
 	{
-		let e = no ||= {};
+		let e = ro ||= {};
 		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
 	}
 	{
-		let e = ro ||= {};
+		let e = io ||= {};
 		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
 	}
 	{
-		let e = io ||= {};
+		let e = ao ||= {};
 		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
 	}
 	{
-		let e = ao ||= {};
+		let e = oo ||= {};
 		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
 	}
 	{
-		let e = oo ||= {};
+		let e = so ||= {};
 		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
 	}
 	{
-		let e = so ||= {};
+		let e = co ||= {};
 		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
 	}
 	{
-		let e = co ||= {};
+		let e = lo ||= {};
 		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
 	}
 	{
-		let e = lo ||= {};
+		let e = uo ||= {};
 		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
 	}
 	{
-		let e = uo ||= {};
+		let e = fo ||= {};
 		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
 	}
 	{
-		let e = fo ||= {};
+		let e = po ||= {};
 		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
 	}
 	{
-		let e = po ||= {};
+		let e = mo ||= {};
 		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
 	}
 	{
-		let e = mo ||= {};
+		let e = ho ||= {};
 		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
 	}
 	{
-		let e = ho ||= {};
+		let e = go ||= {};
 		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
 	}
 	{
-		let e = go ||= {};
+		let e = _o ||= {};
 		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
 	}
 	{
-		let e = _o ||= {};
+		let e = vo ||= {};
 		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
 	}
 	{
-		let e = vo ||= {};
+		let e = yo ||= {};
 		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
 	}
 	{
-		let e = yo ||= {};
+		let e = bo ||= {};
 		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 0x7fffffff] = "EDITION_MAX";
 	}
 	{
-		let e = bo ||= {};
+		let e = xo ||= {};
 		e[e.VISIBILITY_UNSET = 0] = "VISIBILITY_UNSET", e[e.VISIBILITY_LOCAL = 1] = "VISIBILITY_LOCAL", e[e.VISIBILITY_EXPORT = 2] = "VISIBILITY_EXPORT";
 	}
-})), So = e((() => {}));
-function w(e, t, n) {
-	let r = b(e);
-	return Co(e).read(r, new lt(t), function(e) {
+})), Co = e((() => {}));
+function C(e, t, n) {
+	let r = y(e);
+	return wo(e).read(r, new lt(t), function(e) {
 		return Object.assign(Object.assign({
 			readUnknownFields: !0,
 			recursionLimit: 100
 		}, e), { depth: 0 });
 	}(n), t.byteLength), r;
 }
-function Co(e) {
-	let t = as.get(e);
+function wo(e) {
+	let t = os.get(e);
 	return t === void 0 && (t = function(e) {
 		let t = String(e), n = /* @__PURE__ */ new Map(), r = {
 			read: function(e, t) {
@@ -4329,22 +4329,22 @@ function Co(e) {
 				};
 			}(t, n)
 		};
-		as.set(e, r);
-		for (let t of e.fields) n.set(t.number, wo(t));
+		os.set(e, r);
+		for (let t of e.fields) n.set(t.number, To(t));
 		return r;
 	}(e)), t;
 }
-function wo(e) {
+function To(e) {
 	switch (e.fieldKind) {
-		case "scalar": return To(e);
-		case "enum": return Eo(e);
-		case "message": return es(e);
-		case "list": return ns(e);
-		case "map": return rs(e);
+		case "scalar": return Eo(e);
+		case "enum": return es(e);
+		case "message": return ts(e);
+		case "list": return rs(e);
+		case "map": return is(e);
 	}
 }
-function To(e) {
-	let t = is(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
+function Eo(e) {
+	let t = as(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i) => {
@@ -4358,7 +4358,7 @@ function To(e) {
 		e[n] = t(r);
 	};
 }
-function Eo(e) {
+function es(e) {
 	let t = e.localName, n = e.oneof?.localName;
 	if (e.enum.open) return n === void 0 ? (e, n) => {
 		e[t] = n.int32();
@@ -4397,8 +4397,8 @@ function Eo(e) {
 		}
 	};
 }
-function es(e) {
-	let t = e.localName, { toMessage: n, toLocal: r } = ni(e), i = ts(e);
+function ts(e) {
+	let t = e.localName, { toMessage: n, toLocal: r } = ri(e), i = ns(e);
 	if (e.oneof) {
 		let a = e.oneof.localName;
 		return (e, o, s) => {
@@ -4414,24 +4414,24 @@ function es(e) {
 		i(s, a, o), e[t] = r(s);
 	};
 }
-function ts(e) {
-	let t = Co(e.message);
+function ns(e) {
+	let t = wo(e.message);
 	if (e.delimitedEncoding) {
 		let n = e.number;
 		return (e, r, i) => t.readGroup(e, r, i, n);
 	}
 	return (e, n, r) => t.read(e, n, r, n.uint32());
 }
-function ns(e) {
+function rs(e) {
 	let t = e.localName;
 	if (e.listKind == "message") {
-		let { toMessage: n, toLocal: r } = ni(e), i = ts(e);
+		let { toMessage: n, toLocal: r } = ri(e), i = ns(e);
 		return (e, a, o) => {
 			let s = n(void 0);
 			i(s, a, o), e[t].push(r(s));
 		};
 	}
-	let n = e.listKind == "enum" ? m.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = is(n, e.utf8Validation, r), a = n != m.STRING && n != m.BYTES;
+	let n = e.listKind == "enum" ? m.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = as(n, e.utf8Validation, r), a = n != m.STRING && n != m.BYTES;
 	return (e, n, r, o) => {
 		let s = e[t];
 		if (o == _.LengthDelimited && a) {
@@ -4440,11 +4440,11 @@ function ns(e) {
 		} else s.push(i(n));
 	};
 }
-function rs(e) {
-	let t = e.localName, n = is(e.mapKey, e.utf8Validation, !1), r = ce(e.mapKey, !1), i, a;
+function is(e) {
+	let t = e.localName, n = as(e.mapKey, e.utf8Validation, !1), r = ce(e.mapKey, !1), i, a;
 	switch (e.mapKind) {
 		case "scalar": {
-			let t = e.scalar, n = is(t, e.utf8Validation, !1);
+			let t = e.scalar, n = as(t, e.utf8Validation, !1);
 			if (i = (e) => n(e), t == m.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
 			else {
 				let e = ce(t, !1);
@@ -4458,7 +4458,7 @@ function rs(e) {
 			break;
 		}
 		case "message": {
-			let { toMessage: t, toLocal: n } = ni(e), r = Co(e.message).read;
+			let { toMessage: t, toLocal: n } = ri(e), r = wo(e.message).read;
 			i = (e, i, a) => {
 				let o = t(a);
 				return r(o, e, i, e.uint32()), n(o);
@@ -4482,7 +4482,7 @@ function rs(e) {
 		l === void 0 && (l = r), u === void 0 && (u = a()), pe(c, l, u);
 	};
 }
-function is(e, t, n) {
+function as(e, t, n) {
 	switch (e) {
 		case m.STRING: return (e) => e.string(t);
 		case m.BOOL: return (e) => e.bool();
@@ -4501,27 +4501,27 @@ function is(e, t, n) {
 		case m.SINT32: return (e) => e.sint32();
 	}
 }
-var as, os = e((() => {
-	h(), ue(), he(), ci(), ti(), ut(), ie(), as = /* @__PURE__ */ new WeakMap();
+var os, ss = e((() => {
+	h(), ue(), he(), li(), ni(), ut(), ie(), os = /* @__PURE__ */ new WeakMap();
 }));
-function T(e, t) {
-	let n = w(Ta, function(e) {
+function w(e, t) {
+	let n = C(Ea, function(e) {
 		let t = e.length, n = t - (t + 3 >> 2);
 		!(t & 3) && e[t - 1] == "=" && (n -= e[t - 2] == "=" ? 2 : 1);
 		let r = new Uint8Array(n), i = -1;
-		if (En) try {
-			let n = En.call(r, e);
+		if (er) try {
+			let n = er.call(r, e);
 			n.read == t && (i = n.written);
 		} catch {}
 		return i < 0 && (i = function(e, t) {
 			let n = function() {
-				if (!tr) {
-					tr = [];
-					let e = (er || (er = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split("")).slice(0, -2).concat("-", "_"), er);
-					for (let t = 0; t < e.length; t++) tr[e[t].charCodeAt(0)] = t;
-					tr[45] = e.indexOf("+"), tr[95] = e.indexOf("/");
+				if (!nr) {
+					nr = [];
+					let e = (tr || (tr = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split("")).slice(0, -2).concat("-", "_"), tr);
+					for (let t = 0; t < e.length; t++) nr[e[t].charCodeAt(0)] = t;
+					nr[45] = e.indexOf("+"), nr[95] = e.indexOf("/");
 				}
-				return tr;
+				return nr;
 			}(), r = 0, i = 0, a, o = 0;
 			for (let s = 0; s < t.length; s++) {
 				if ((a = n[t.charCodeAt(s)]) === void 0) switch (t[s]) {
@@ -4551,150 +4551,150 @@ function T(e, t) {
 	}(e));
 	return n.messageType.forEach(ge), n.dependency = t?.map((e) => e.proto.name) ?? [], dt(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
 }
-var ss = e((() => {
-	nr(), xo(), bn(), _e(), os();
+var cs = e((() => {
+	rr(), So(), xn(), _e(), ss();
 }));
-function cs(e, t, ...n) {
+function ls(e, t, ...n) {
 	if (n.length > 0) throw Error();
 	return e.services[t];
 }
-var ls = e((() => {})), us = e((() => {})), E = e((() => {
-	wn(), So(), ss(), ls(), us(), bn();
-})), D, ds, fs, ps, ms, hs, gs, _s, vs, ys, bs, xs, Ss, Cs, ws, Ts, Es, ec, tc, nc, rc, ic, ac, oc, sc, cc, lc, uc, dc = e((() => {
-	E(), D = /*@__PURE__*/ T("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIr8DCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SAASJQoGc2lnbmFsGAogASgLMhMudGVhaG91c2UudjEuU2lnbmFsSAASNgoPc2lnbmFsc19kcm9wcGVkGAsgASgLMhsudGVhaG91c2UudjEuU2lnbmFsc0Ryb3BwZWRIAEIGCgRib2R5IvABCgVIZWxsbxIPCgd2ZXJzaW9uGAEgASgNEg4KBmNsaWVudBgCIAEoCRIYCgt2aWV3X2RlbHRhcxgDIAEoCEgAiAEBEhcKCmpzb25fdmlld3MYBCABKAhIAYgBARIYCgtvcGVuX3RhYmxlcxgFIAEoCEgCiAEBEhgKC3RhYmxlX21vdmVzGAYgASgISAOIAQESFAoHc2lnbmFscxgHIAEoCEgEiAEBQg4KDF92aWV3X2RlbHRhc0INCgtfanNvbl92aWV3c0IOCgxfb3Blbl90YWJsZXNCDgoMX3RhYmxlX21vdmVzQgoKCF9zaWduYWxzIo0BCgdXZWxjb21lEg8KB3ZlcnNpb24YASABKA0SDwoHZ2F0ZXdheRgCIAEoCRIUCgxoZWFydGJlYXRfbXMYAyABKA0SDwoHaWRsZV9tcxgEIAEoDRIRCgltYXhfZnJhbWUYBSABKA0SFwoKbWF4X3NpZ25hbBgGIAEoDUgAiAEBQg0KC19tYXhfc2lnbmFsIhUKBFBpbmcSDQoFbm9uY2UYASABKAQiJgoEUG9uZxINCgVub25jZRgBIAEoBBIPCgd0aW1lX21zGAIgASgEIkIKBENhbGwSCgoCaWQYASABKAQSDgoGbWV0aG9kGAIgASgJEg0KBXRhYmxlGAMgASgEEg8KB3BheWxvYWQYBCABKAwiVQoFUmVwbHkSCgoCaWQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAMgASgJEg8KB3BheWxvYWQYBCABKAwilAIKBFB1c2gSJAoEa2luZBgBIAEoDjIWLnRlYWhvdXNlLnYxLlB1c2guS2luZBINCgV0YWJsZRgCIAEoBBIOCgZudW1iZXIYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIPCgd0aW1lX21zGAUgASgEEi0KBmNvZGluZxgGIAEoDjIYLnRlYWhvdXNlLnYxLlB1c2guQ29kaW5nSACIAQEiQQoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCQoFRVZFTlQQARIMCghTTkFQU0hPVBACEgoKBk5PVElDRRADIigKBkNvZGluZxIJCgVQTEFJThAAEggKBEJBU0UQARIJCgVERUxUQRACQgkKB19jb2RpbmcicQoGU2lnbmFsEg0KBXZhbHVlGAEgASgMEg0KBWNsZWFyGAIgASgIEgwKBGtlZXAYAyABKAgSDQoFYWZ0ZXIYBCABKAQSDAoEc2VhdBgFIAEoDRIOCgZudW1iZXIYBiABKAQSDgoGc2VyaWVzGAcgASgEItsBCg5TaWduYWxzRHJvcHBlZBIyCgZyZWFzb24YASABKA4yIi50ZWFob3VzZS52MS5TaWduYWxzRHJvcHBlZC5SZWFzb24SDQoFY291bnQYAiABKA0ihQEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIICgRSQVRFEAESCAoEU0laRRACEg0KCU1BTEZPUk1FRBADEg0KCUtFUFRfRlVMTBAEEg8KC05PVF9BTExPV0VEEAUSDwoLVU5SRUFDSEFCTEUQBhIPCgtTTE9XX1JFQURFUhAHIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), ds = /*@__PURE__*/ S(D, 0), fs = /*@__PURE__*/ S(D, 1), ps = /*@__PURE__*/ S(D, 2), ms = /*@__PURE__*/ S(D, 3), hs = /*@__PURE__*/ S(D, 4), gs = /*@__PURE__*/ S(D, 5), _s = /*@__PURE__*/ S(D, 6), vs = /*@__PURE__*/ S(D, 7), ys = /* @__PURE__ */ function(e) {
+var us = e((() => {})), ds = e((() => {})), T = e((() => {
+	Tn(), Co(), cs(), us(), ds(), xn();
+})), E, fs, ps, ms, hs, gs, _s, vs, ys, bs, xs, Ss, Cs, ws, Ts, Es, ec, tc, nc, rc, ic, ac, oc, sc, cc, lc, uc, dc, fc = e((() => {
+	T(), E = /*@__PURE__*/ w("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIr8DCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SAASJQoGc2lnbmFsGAogASgLMhMudGVhaG91c2UudjEuU2lnbmFsSAASNgoPc2lnbmFsc19kcm9wcGVkGAsgASgLMhsudGVhaG91c2UudjEuU2lnbmFsc0Ryb3BwZWRIAEIGCgRib2R5IpoCCgVIZWxsbxIPCgd2ZXJzaW9uGAEgASgNEg4KBmNsaWVudBgCIAEoCRIYCgt2aWV3X2RlbHRhcxgDIAEoCEgAiAEBEhcKCmpzb25fdmlld3MYBCABKAhIAYgBARIYCgtvcGVuX3RhYmxlcxgFIAEoCEgCiAEBEhgKC3RhYmxlX21vdmVzGAYgASgISAOIAQESFAoHc2lnbmFscxgHIAEoCEgEiAEBEhgKC2pzb25fZGVsdGFzGAggASgISAWIAQFCDgoMX3ZpZXdfZGVsdGFzQg0KC19qc29uX3ZpZXdzQg4KDF9vcGVuX3RhYmxlc0IOCgxfdGFibGVfbW92ZXNCCgoIX3NpZ25hbHNCDgoMX2pzb25fZGVsdGFzIo0BCgdXZWxjb21lEg8KB3ZlcnNpb24YASABKA0SDwoHZ2F0ZXdheRgCIAEoCRIUCgxoZWFydGJlYXRfbXMYAyABKA0SDwoHaWRsZV9tcxgEIAEoDRIRCgltYXhfZnJhbWUYBSABKA0SFwoKbWF4X3NpZ25hbBgGIAEoDUgAiAEBQg0KC19tYXhfc2lnbmFsIhUKBFBpbmcSDQoFbm9uY2UYASABKAQiJgoEUG9uZxINCgVub25jZRgBIAEoBBIPCgd0aW1lX21zGAIgASgEIkIKBENhbGwSCgoCaWQYASABKAQSDgoGbWV0aG9kGAIgASgJEg0KBXRhYmxlGAMgASgEEg8KB3BheWxvYWQYBCABKAwiVQoFUmVwbHkSCgoCaWQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAMgASgJEg8KB3BheWxvYWQYBCABKAwilAIKBFB1c2gSJAoEa2luZBgBIAEoDjIWLnRlYWhvdXNlLnYxLlB1c2guS2luZBINCgV0YWJsZRgCIAEoBBIOCgZudW1iZXIYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIPCgd0aW1lX21zGAUgASgEEi0KBmNvZGluZxgGIAEoDjIYLnRlYWhvdXNlLnYxLlB1c2guQ29kaW5nSACIAQEiQQoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCQoFRVZFTlQQARIMCghTTkFQU0hPVBACEgoKBk5PVElDRRADIigKBkNvZGluZxIJCgVQTEFJThAAEggKBEJBU0UQARIJCgVERUxUQRACQgkKB19jb2RpbmcicQoGU2lnbmFsEg0KBXZhbHVlGAEgASgMEg0KBWNsZWFyGAIgASgIEgwKBGtlZXAYAyABKAgSDQoFYWZ0ZXIYBCABKAQSDAoEc2VhdBgFIAEoDRIOCgZudW1iZXIYBiABKAQSDgoGc2VyaWVzGAcgASgEItsBCg5TaWduYWxzRHJvcHBlZBIyCgZyZWFzb24YASABKA4yIi50ZWFob3VzZS52MS5TaWduYWxzRHJvcHBlZC5SZWFzb24SDQoFY291bnQYAiABKA0ihQEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIICgRSQVRFEAESCAoEU0laRRACEg0KCU1BTEZPUk1FRBADEg0KCUtFUFRfRlVMTBAEEg8KC05PVF9BTExPV0VEEAUSDwoLVU5SRUFDSEFCTEUQBhIPCgtTTE9XX1JFQURFUhAHIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), fs = /*@__PURE__*/ x(E, 0), ps = /*@__PURE__*/ x(E, 1), ms = /*@__PURE__*/ x(E, 2), hs = /*@__PURE__*/ x(E, 3), gs = /*@__PURE__*/ x(E, 4), _s = /*@__PURE__*/ x(E, 5), vs = /*@__PURE__*/ x(E, 6), ys = /*@__PURE__*/ x(E, 7), bs = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.EVENT = 1] = "EVENT", e[e.SNAPSHOT = 2] = "SNAPSHOT", e[e.NOTICE = 3] = "NOTICE", e;
-	}({}), bs = /*@__PURE__*/ C(D, 7, 0), xs = /* @__PURE__ */ function(e) {
+	}({}), xs = /*@__PURE__*/ S(E, 7, 0), Ss = /* @__PURE__ */ function(e) {
 		return e[e.PLAIN = 0] = "PLAIN", e[e.BASE = 1] = "BASE", e[e.DELTA = 2] = "DELTA", e;
-	}({}), Ss = /*@__PURE__*/ C(D, 7, 1), Cs = /*@__PURE__*/ S(D, 8), ws = /*@__PURE__*/ S(D, 9), Ts = /* @__PURE__ */ function(e) {
+	}({}), Cs = /*@__PURE__*/ S(E, 7, 1), ws = /*@__PURE__*/ x(E, 8), Ts = /*@__PURE__*/ x(E, 9), Es = /* @__PURE__ */ function(e) {
 		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.RATE = 1] = "RATE", e[e.SIZE = 2] = "SIZE", e[e.MALFORMED = 3] = "MALFORMED", e[e.KEPT_FULL = 4] = "KEPT_FULL", e[e.NOT_ALLOWED = 5] = "NOT_ALLOWED", e[e.UNREACHABLE = 6] = "UNREACHABLE", e[e.SLOW_READER = 7] = "SLOW_READER", e;
-	}({}), Es = /*@__PURE__*/ C(D, 9, 0), ec = /*@__PURE__*/ S(D, 10), tc = /*@__PURE__*/ S(D, 11), nc = /*@__PURE__*/ S(D, 12), rc = /*@__PURE__*/ S(D, 13), ic = /*@__PURE__*/ C(D, 0), ac = /* @__PURE__ */ function(e) {
+	}({}), ec = /*@__PURE__*/ S(E, 9, 0), tc = /*@__PURE__*/ x(E, 10), nc = /*@__PURE__*/ x(E, 11), rc = /*@__PURE__*/ x(E, 12), ic = /*@__PURE__*/ x(E, 13), ac = /*@__PURE__*/ S(E, 0), oc = /* @__PURE__ */ function(e) {
 		return e[e.WHERE_UNSPECIFIED = 0] = "WHERE_UNSPECIFIED", e[e.IN_BYE = 1] = "IN_BYE", e[e.IN_REPLY = 2] = "IN_REPLY", e[e.IN_LOGIN = 3] = "IN_LOGIN", e[e.IN_SESSION = 4] = "IN_SESSION", e[e.IN_PUSH = 5] = "IN_PUSH", e[e.BETWEEN_NODES = 6] = "BETWEEN_NODES", e;
-	}({}), oc = /*@__PURE__*/ C(D, 1), sc = /* @__PURE__ */ function(e) {
+	}({}), sc = /*@__PURE__*/ S(E, 1), cc = /* @__PURE__ */ function(e) {
 		return e[e.SCOPE_UNSPECIFIED = 0] = "SCOPE_UNSPECIFIED", e[e.SESSION = 1] = "SESSION", e[e.TABLE = 2] = "TABLE", e[e.CLUSTER = 3] = "CLUSTER", e;
-	}({}), cc = /*@__PURE__*/ C(D, 2), lc = /* @__PURE__ */ function(e) {
+	}({}), lc = /*@__PURE__*/ S(E, 2), uc = /* @__PURE__ */ function(e) {
 		return e[e.NO_TILE = 0] = "NO_TILE", e[e.TILE_ID = 1] = "TILE_ID", e[e.TILE_KIND = 2] = "TILE_KIND", e;
-	}({}), uc = /*@__PURE__*/ C(D, 3);
-})), O, fc, pc, mc, hc, gc, _c, vc, yc = e((() => {
-	E(), O = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), fc = /*@__PURE__*/ S(O, 0), pc = /*@__PURE__*/ S(O, 1), mc = /*@__PURE__*/ S(O, 2), hc = /*@__PURE__*/ S(O, 3), gc = /*@__PURE__*/ S(O, 4), _c = /*@__PURE__*/ S(O, 5), vc = /*@__PURE__*/ S(O, 6);
-})), k, bc, xc, Sc, Cc, wc, Tc, Ec, el, tl, nl, rl = e((() => {
-	E(), k = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), bc = /*@__PURE__*/ S(k, 0), xc = /*@__PURE__*/ S(k, 1), Sc = /* @__PURE__ */ function(e) {
+	}({}), dc = /*@__PURE__*/ S(E, 3);
+})), D, pc, mc, hc, gc, _c, vc, yc, bc = e((() => {
+	T(), D = /*@__PURE__*/ w("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), pc = /*@__PURE__*/ x(D, 0), mc = /*@__PURE__*/ x(D, 1), hc = /*@__PURE__*/ x(D, 2), gc = /*@__PURE__*/ x(D, 3), _c = /*@__PURE__*/ x(D, 4), vc = /*@__PURE__*/ x(D, 5), yc = /*@__PURE__*/ x(D, 6);
+})), O, xc, Sc, Cc, wc, Tc, Ec, el, tl, nl, rl, il = e((() => {
+	T(), O = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), xc = /*@__PURE__*/ x(O, 0), Sc = /*@__PURE__*/ x(O, 1), Cc = /* @__PURE__ */ function(e) {
 		return e[e.NONE = 0] = "NONE", e[e.ASKED = 1] = "ASKED", e[e.ASKS = 2] = "ASKS", e[e.FRIENDS = 3] = "FRIENDS", e;
-	}({}), Cc = /*@__PURE__*/ C(k, 1, 0), wc = /* @__PURE__ */ function(e) {
+	}({}), wc = /*@__PURE__*/ S(O, 1, 0), Tc = /* @__PURE__ */ function(e) {
 		return e[e.AWAY = 0] = "AWAY", e[e.ONLINE = 1] = "ONLINE", e[e.WAITING = 2] = "WAITING", e[e.PLAYING = 3] = "PLAYING", e;
-	}({}), Tc = /*@__PURE__*/ C(k, 1, 1), Ec = /*@__PURE__*/ S(k, 2), el = /*@__PURE__*/ S(k, 3), tl = /*@__PURE__*/ S(k, 4), nl = /*@__PURE__*/ S(k, 5);
-})), A, il, al, ol, sl, cl, ll, ul, dl, fl, pl, ml, hl, gl, _l, vl, yl, bl, xl, Sl, Cl, wl, Tl, El, eu, tu, nu, ru, iu = e((() => {
-	E(), dc(), rl(), A = /*@__PURE__*/ T("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEIhEKD1Jvb21TaG93UmVxdWVzdCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [D, k]), il = /*@__PURE__*/ S(A, 0), al = /*@__PURE__*/ S(A, 1), ol = /*@__PURE__*/ S(A, 2), sl = /*@__PURE__*/ S(A, 3), cl = /*@__PURE__*/ S(A, 4), ll = /*@__PURE__*/ S(A, 5), ul = /*@__PURE__*/ S(A, 6), dl = /*@__PURE__*/ S(A, 7), fl = /*@__PURE__*/ S(A, 8), pl = /*@__PURE__*/ S(A, 9), ml = /*@__PURE__*/ S(A, 10), hl = /*@__PURE__*/ S(A, 11), gl = /*@__PURE__*/ S(A, 12), _l = /*@__PURE__*/ S(A, 13), vl = /*@__PURE__*/ S(A, 14), yl = /*@__PURE__*/ S(A, 15), bl = /*@__PURE__*/ S(A, 16), xl = /*@__PURE__*/ S(A, 17), Sl = /*@__PURE__*/ S(A, 18), Cl = /*@__PURE__*/ S(A, 19), wl = /*@__PURE__*/ S(A, 20), Tl = /*@__PURE__*/ S(A, 21), El = /*@__PURE__*/ S(A, 22), eu = /*@__PURE__*/ S(A, 23), tu = /*@__PURE__*/ S(A, 24), nu = /*@__PURE__*/ S(A, 25), ru = /*@__PURE__*/ S(A, 26);
-})), j, au, ou, su, cu, lu, uu, du = e((() => {
-	E(), j = /*@__PURE__*/ T("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEiggIKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYSDwoHdW5oZWFyZBgIIAEoCCJfCgVFbW90ZRIVChFFTU9URV9VTlNQRUNJRklFRBAAEgoKBlBSQUlTRRABEgoKBlRIQU5LUxACEgkKBUhVUlJZEAMSBwoDVEVBEAQSCQoFTEFVR0gQBRIICgRQSVRZEAYieQoEU2FpZBIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDwoFbG9iYnkYAiABKAhIABIRCgdwcml2YXRlGAMgASgESAASDwoFdGFibGUYBCABKARIABIOCgRyb29tGAUgASgNSABCBwoFcGxhY2UikQEKC1RhbGtSZXF1ZXN0EgwKBHRleHQYASABKAkSKgoFZW1vdGUYAiABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYAyABKAYSDQoFYWZ0ZXIYBCABKAQSDgoGcmVwb3J0GAUgASgEEg4KBnJlYXNvbhgGIAEoCRIMCgRzZWVuGAcgASgEImgKCVRhbGtSZXBseRIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSJAoFbGluZXMYAiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIQCghyZXBvcnRlZBgDIAEoCEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), au = /*@__PURE__*/ S(j, 0), ou = /* @__PURE__ */ function(e) {
+	}({}), Ec = /*@__PURE__*/ S(O, 1, 1), el = /*@__PURE__*/ x(O, 2), tl = /*@__PURE__*/ x(O, 3), nl = /*@__PURE__*/ x(O, 4), rl = /*@__PURE__*/ x(O, 5);
+})), k, al, ol, sl, cl, ll, ul, dl, fl, pl, ml, hl, gl, _l, vl, yl, bl, xl, Sl, Cl, wl, Tl, El, eu, tu, nu, ru, iu, au = e((() => {
+	T(), fc(), il(), k = /*@__PURE__*/ w("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEIhEKD1Jvb21TaG93UmVxdWVzdCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [E, O]), al = /*@__PURE__*/ x(k, 0), ol = /*@__PURE__*/ x(k, 1), sl = /*@__PURE__*/ x(k, 2), cl = /*@__PURE__*/ x(k, 3), ll = /*@__PURE__*/ x(k, 4), ul = /*@__PURE__*/ x(k, 5), dl = /*@__PURE__*/ x(k, 6), fl = /*@__PURE__*/ x(k, 7), pl = /*@__PURE__*/ x(k, 8), ml = /*@__PURE__*/ x(k, 9), hl = /*@__PURE__*/ x(k, 10), gl = /*@__PURE__*/ x(k, 11), _l = /*@__PURE__*/ x(k, 12), vl = /*@__PURE__*/ x(k, 13), yl = /*@__PURE__*/ x(k, 14), bl = /*@__PURE__*/ x(k, 15), xl = /*@__PURE__*/ x(k, 16), Sl = /*@__PURE__*/ x(k, 17), Cl = /*@__PURE__*/ x(k, 18), wl = /*@__PURE__*/ x(k, 19), Tl = /*@__PURE__*/ x(k, 20), El = /*@__PURE__*/ x(k, 21), eu = /*@__PURE__*/ x(k, 22), tu = /*@__PURE__*/ x(k, 23), nu = /*@__PURE__*/ x(k, 24), ru = /*@__PURE__*/ x(k, 25), iu = /*@__PURE__*/ x(k, 26);
+})), A, ou, su, cu, lu, uu, du, fu = e((() => {
+	T(), A = /*@__PURE__*/ w("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEiggIKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYSDwoHdW5oZWFyZBgIIAEoCCJfCgVFbW90ZRIVChFFTU9URV9VTlNQRUNJRklFRBAAEgoKBlBSQUlTRRABEgoKBlRIQU5LUxACEgkKBUhVUlJZEAMSBwoDVEVBEAQSCQoFTEFVR0gQBRIICgRQSVRZEAYieQoEU2FpZBIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDwoFbG9iYnkYAiABKAhIABIRCgdwcml2YXRlGAMgASgESAASDwoFdGFibGUYBCABKARIABIOCgRyb29tGAUgASgNSABCBwoFcGxhY2UikQEKC1RhbGtSZXF1ZXN0EgwKBHRleHQYASABKAkSKgoFZW1vdGUYAiABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYAyABKAYSDQoFYWZ0ZXIYBCABKAQSDgoGcmVwb3J0GAUgASgEEg4KBnJlYXNvbhgGIAEoCRIMCgRzZWVuGAcgASgEImgKCVRhbGtSZXBseRIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSJAoFbGluZXMYAiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIQCghyZXBvcnRlZBgDIAEoCEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), ou = /*@__PURE__*/ x(A, 0), su = /* @__PURE__ */ function(e) {
 		return e[e.EMOTE_UNSPECIFIED = 0] = "EMOTE_UNSPECIFIED", e[e.PRAISE = 1] = "PRAISE", e[e.THANKS = 2] = "THANKS", e[e.HURRY = 3] = "HURRY", e[e.TEA = 4] = "TEA", e[e.LAUGH = 5] = "LAUGH", e[e.PITY = 6] = "PITY", e;
-	}({}), su = /*@__PURE__*/ C(j, 0, 0), cu = /*@__PURE__*/ S(j, 1), lu = /*@__PURE__*/ S(j, 2), uu = /*@__PURE__*/ S(j, 3);
-})), M, fu, pu, N, mu, hu, gu, _u, vu, yu, bu, xu, Su, Cu, wu, Tu, Eu, ed, td, nd, rd, id, ad, od, sd, cd, ld, ud, dd, fd, pd, md, hd, gd, _d, vd, yd, bd, xd, Sd, Cd, wd, Td, Ed, ef, tf, nf, rf, af, of, sf, cf, lf, uf, df, ff, pf, mf, hf, gf, _f, vf, yf, bf, xf = e((() => {
-	E(), du(), dc(), rl(), iu(), M = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgipQEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0iZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIhsKClVucGxheWFibGUSDQoFdGFibGUYASABKAQiygEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNEgwKBGZ1bGwYCSABKAgSDQoFcGxhY2UYCiABKA0SEQoJdW5zZXR0bGVkGAsgASgIIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIr0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIuCgtlbmRfZGVsYXllZBgWIAEoCzIXLnRlYWhvdXNlLnYxLkVuZERlbGF5ZWRIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5IvICCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNEhEKCXVud2F0Y2hlZBgaIAEoCCI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiZwoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDEgwKBHRlYW0YBSABKA0SDQoFY2hhaXIYBiABKA0iKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIsABCgdTZWF0aW5nEiQKBXNlYXRzGAEgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDgoGdG90YWxzGAIgAygDEhEKBHNlYXQYAyABKA1IAIgBARIQCghyZXNlYXRlZBgEIAEoCBIqCgpieXN0YW5kZXJzGAUgAygLMhYudGVhaG91c2UudjEuQnlzdGFuZGVyEg8KB3Rvb19mZXcYBiABKAgSFAoMbW92ZV9vZmZlcmVkGAcgASgIQgcKBV9zZWF0IlEKCUJ5c3RhbmRlchIjCgRpbmZvGAEgASgLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFdG90YWwYAiABKAMSEAoIc2l0c19vdXQYAyABKAgiWwoKU2VhdFN0YXR1cxIMCgRzZWF0GAEgASgNEhAKCGZpbmlzaGVkGAIgASgIEgwKBGxlZnQYAyABKAgSEAoIc2l0c19vdXQYBCABKAgSDQoFbW92ZWQYBSABKAgiRAoJRHJhd09mZmVyEg0KBXNlYXRzGAEgAygNEhgKC2RlY2xpbmVkX2J5GAIgASgNSACIAQFCDgoMX2RlY2xpbmVkX2J5IiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhYKBlBhdXNlZBIMCgRvdmVyGAEgASgIIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0iiwEKBFR1cm4SDQoFc2VhdHMYASADKA0SEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDRImCgZjbG9ja3MYBCADKAsyFi50ZWFob3VzZS52MS5TZWF0Q2xvY2sSEAoIcGhhc2VfbXMYBSABKA0SFAoMcmVjb25uZWN0aW5nGAYgAygNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIgwKCkVuZERlbGF5ZWQiKwoLSGFuZFN0YXJ0ZWQSDAoEaGFuZBgBIAEoDRIOCgZkZWFsZXIYAiABKA0iTgoGUHJvbXB0EhAKCGxpbWl0X21zGAEgASgNEgwKBGdhbWUYAiABKAwSEgoKcmVzZXJ2ZV9tcxgDIAEoDRIQCghvcHRpb25hbBgEIAEoCCKzAQoPQXV0b1BsYXlDaGFuZ2VkEgwKBHNlYXQYASABKA0SCgoCb24YAiABKAgSMwoGcmVhc29uGAMgASgOMiMudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkLlJlYXNvbiJRCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASCQoFQVNLRUQQARIICgRBV0FZEAISDAoIVElNRU9VVFMQAxIMCghBTlNXRVJFRBAEImUKCUhhbmRFbmRlZBIMCgRoYW5kGAEgASgNEg4KBnNjb3JlcxgCIAMoAxIOCgZ0b3RhbHMYAyADKAMSDAoEZ2FtZRgEIAEoDBINCgVyYW5rcxgFIAMoDRINCgVkcmF3bhgGIAEoCCIbCgtIYW5kU2V0dGxlZBIMCgRoYW5kGAEgASgNIrYCCgpSb3VuZEVuZGVkEg4KBnRvdGFscxgBIAMoAxIOCgZ2b2lkZWQYAiABKAgSJwoIcmV2ZWFsZWQYAyADKAsyFS50ZWFob3VzZS52MS5SZXZlYWxlZBIOCgZwbGFjZXMYBCADKA0SDgoGcmVhc29uGAUgASgJEiMKBmVuZGluZxgGIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIMCgR2aWV3GAcgASgMEg8KB3VucmF0ZWQYCCABKAgSDQoFZHJhd24YCSABKAgSDwoHYWJvcnRlZBgKIAEoCBIWCg51bnJhdGVkX3JlYXNvbhgLIAEoCRIUCgxsb3N0X29uX3RpbWUYDCADKA0SLQoMc2VhdF9yZXN1bHRzGA0gAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJ/CgpTZWF0UmVzdWx0EhAKCHJlc2lnbmVkGAEgASgIEhEKCWZvcmZlaXRlZBgCIAEoCBINCgVtb3ZlcxgDIAEoDRISCgphdXRvX21vdmVzGAQgASgNEikKBnJhdGluZxgFIAEoCzIZLnRlYWhvdXNlLnYxLlJhdGluZ0NoYW5nZSItCgxSYXRpbmdDaGFuZ2USDgoGYmVmb3JlGAEgASgDEg0KBWFmdGVyGAIgASgDIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIioKCFJlbGVhc2VkEg4KBnJlYXNvbhgBIAEoCRIOCgZ0aWNrZXQYAiABKAQiKQoIVW5zZWF0ZWQSDQoFdGFibGUYASABKAQSDgoGcmVhc29uGAIgASgJIvMHCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIEiUKB3NlYXRpbmcYGyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nEikKCHN0YXR1c2VzGBwgAygLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1cxIqCgpkcmF3X29mZmVyGB0gASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVyEg0KBWRyYXduGB4gASgIEg8KB2Fib3J0ZWQYHyABKAgSKwoIcHJldmlvdXMYICABKAsyGS50ZWFob3VzZS52MS5QcmV2aW91c0hhbmQSJgoHcmVsZWFzZRghIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkEhYKDnVucmF0ZWRfcmVhc29uGCIgASgJEhQKDGxvc3Rfb25fdGltZRgjIAMoDRIrCghmaW5pc2hlZBgkIAEoCzIZLnRlYWhvdXNlLnYxLkZpbmlzaGVkSGFuZBItCgxzZWF0X3Jlc3VsdHMYJSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0EhMKC2VuZF9kZWxheWVkGCYgASgIIkYKDEZpbmlzaGVkSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIPCgdzZXR0bGVkGAIgASgIIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCJDCgxQcmV2aW91c0hhbmQSJQoFZW5kZWQYASABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQSDAoEdmlldxgCIAEoDCpPCgNPdXQSEwoPT1VUX1VOU1BFQ0lGSUVEEAASEAoMT1VUX1JFU0lHTkVEEAESDwoLT1VUX1RJTUVPVVQQAhIQCgxPVVRfRklOSVNIRUQQAypyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
-		j,
-		D,
-		k,
-		A
-	]), fu = /*@__PURE__*/ S(M, 0), pu = /*@__PURE__*/ S(M, 1), N = /* @__PURE__ */ function(e) {
+	}({}), cu = /*@__PURE__*/ S(A, 0, 0), lu = /*@__PURE__*/ x(A, 1), uu = /*@__PURE__*/ x(A, 2), du = /*@__PURE__*/ x(A, 3);
+})), j, pu, mu, M, hu, gu, _u, vu, yu, bu, xu, Su, Cu, wu, Tu, Eu, ed, td, nd, rd, id, ad, od, sd, cd, ld, ud, dd, fd, pd, md, hd, gd, _d, vd, yd, bd, xd, Sd, Cd, wd, Td, Ed, ef, tf, nf, rf, af, of, sf, cf, lf, uf, df, ff, pf, mf, hf, gf, _f, vf, yf, bf, xf, Sf = e((() => {
+	T(), fu(), fc(), il(), au(), j = /*@__PURE__*/ w("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgiywEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0SJAoHc2lnbmFscxgIIAMoCzITLnRlYWhvdXNlLnYxLlNpZ25hbCJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQiGwoKVW5wbGF5YWJsZRINCgV0YWJsZRgBIAEoBCLKAQoIUHJvZ3Jlc3MSDgoGdGlja2V0GAEgASgEEhEKCXdhaXRlZF9tcxgCIAEoDRIOCgZwZW9wbGUYAyABKA0SDQoFc2VhdHMYBCABKA0SEgoKYm90c19pbl9tcxgFIAEoDRIPCgd3YWl0X21zGAYgASgNEhEKCW1pbl9zZWF0cxgHIAEoDRIUCgxzdGFydHNfaW5fbXMYCCABKA0SDAoEZnVsbBgJIAEoCBINCgVwbGFjZRgKIAEoDRIRCgl1bnNldHRsZWQYCyABKAgiNgoHTWF0Y2hlZBIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEb3BlbhgDIAEoCCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUivQcKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEicKB3NlYXRpbmcYEyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nSAASLgoLc2VhdF9zdGF0dXMYFCABKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzSAASLAoKZHJhd19vZmZlchgVIAEoCzIWLnRlYWhvdXNlLnYxLkRyYXdPZmZlckgAEi4KC2VuZF9kZWxheWVkGBYgASgLMhcudGVhaG91c2UudjEuRW5kRGVsYXllZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHki8gIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEEhMKC2RyYXdfb2ZmZXJzGA4gASgIEg4KBmFib3J0cxgPIAEoCBISCgpvcGVuX2VuZGVkGBAgASgIEg4KBmNoYWlycxgRIAEoDRIRCgltaW5fc2VhdHMYEiABKA0SEQoJdW53YXRjaGVkGBogASgIIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSKLAQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDRIUCgxyZWNvbm5lY3RpbmcYBiADKA0iQgoJU2VhdENsb2NrEhAKCGxpbWl0X21zGAEgASgNEhIKCnJlc2VydmVfbXMYAiABKA0SDwoHcnVubmluZxgDIAEoCCJBCglQcm9sb25nZWQSDgoGcHJvbXB0GAEgASgEEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0iPgoJQ29tbWl0dGVkEgwKBGhhbmQYASABKA0SEgoKY29tbWl0bWVudBgCIAEoDBIPCgd3YWl0X21zGAMgASgNIioKB0RlbGF5ZWQSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiDAoKRW5kRGVsYXllZCIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0itgIKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIEhYKDnVucmF0ZWRfcmVhc29uGAsgASgJEhQKDGxvc3Rfb25fdGltZRgMIAMoDRItCgxzZWF0X3Jlc3VsdHMYDSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0In8KClNlYXRSZXN1bHQSEAoIcmVzaWduZWQYASABKAgSEQoJZm9yZmVpdGVkGAIgASgIEg0KBW1vdmVzGAMgASgNEhIKCmF1dG9fbW92ZXMYBCABKA0SKQoGcmF0aW5nGAUgASgLMhkudGVhaG91c2UudjEuUmF0aW5nQ2hhbmdlIi0KDFJhdGluZ0NoYW5nZRIOCgZiZWZvcmUYASABKAMSDQoFYWZ0ZXIYAiABKAMiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki8wcKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQSFgoOdW5yYXRlZF9yZWFzb24YIiABKAkSFAoMbG9zdF9vbl90aW1lGCMgAygNEisKCGZpbmlzaGVkGCQgASgLMhkudGVhaG91c2UudjEuRmluaXNoZWRIYW5kEi0KDHNlYXRfcmVzdWx0cxglIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRSZXN1bHQSEwoLZW5kX2RlbGF5ZWQYJiABKAgiRgoMRmluaXNoZWRIYW5kEiUKBWVuZGVkGAEgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkEg8KB3NldHRsZWQYAiABKAgiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+		A,
+		E,
+		O,
+		k
+	]), pu = /*@__PURE__*/ x(j, 0), mu = /*@__PURE__*/ x(j, 1), M = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
-	}({}), mu = /*@__PURE__*/ C(M, 1, 0), hu = /*@__PURE__*/ S(M, 2), gu = /*@__PURE__*/ S(M, 3), _u = /* @__PURE__ */ function(e) {
+	}({}), hu = /*@__PURE__*/ S(j, 1, 0), gu = /*@__PURE__*/ x(j, 2), _u = /*@__PURE__*/ x(j, 3), vu = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
-	}({}), vu = /*@__PURE__*/ C(M, 3, 0), yu = /*@__PURE__*/ S(M, 4), bu = /*@__PURE__*/ S(M, 5), xu = /*@__PURE__*/ S(M, 6), Su = /*@__PURE__*/ S(M, 7), Cu = /*@__PURE__*/ S(M, 8), wu = /*@__PURE__*/ S(M, 9), Tu = /*@__PURE__*/ S(M, 10), Eu = /*@__PURE__*/ S(M, 11), ed = /*@__PURE__*/ S(M, 12), td = /*@__PURE__*/ S(M, 13), nd = /*@__PURE__*/ S(M, 14), rd = /*@__PURE__*/ S(M, 15), id = /*@__PURE__*/ S(M, 16), ad = /*@__PURE__*/ S(M, 17), od = /*@__PURE__*/ S(M, 18), sd = /*@__PURE__*/ S(M, 19), cd = /*@__PURE__*/ S(M, 20), ld = /*@__PURE__*/ S(M, 21), ud = /*@__PURE__*/ S(M, 22), dd = /*@__PURE__*/ S(M, 23), fd = /*@__PURE__*/ S(M, 24), pd = /*@__PURE__*/ S(M, 25), md = /*@__PURE__*/ S(M, 26), hd = /*@__PURE__*/ S(M, 27), gd = /*@__PURE__*/ S(M, 28), _d = /*@__PURE__*/ S(M, 29), vd = /*@__PURE__*/ S(M, 30), yd = /*@__PURE__*/ S(M, 31), bd = /*@__PURE__*/ S(M, 32), xd = /*@__PURE__*/ S(M, 33), Sd = /*@__PURE__*/ S(M, 34), Cd = /*@__PURE__*/ S(M, 35), wd = /*@__PURE__*/ S(M, 36), Td = /*@__PURE__*/ S(M, 37), Ed = /*@__PURE__*/ S(M, 38), ef = /*@__PURE__*/ S(M, 39), tf = /*@__PURE__*/ S(M, 40), nf = /* @__PURE__ */ function(e) {
+	}({}), yu = /*@__PURE__*/ S(j, 3, 0), bu = /*@__PURE__*/ x(j, 4), xu = /*@__PURE__*/ x(j, 5), Su = /*@__PURE__*/ x(j, 6), Cu = /*@__PURE__*/ x(j, 7), wu = /*@__PURE__*/ x(j, 8), Tu = /*@__PURE__*/ x(j, 9), Eu = /*@__PURE__*/ x(j, 10), ed = /*@__PURE__*/ x(j, 11), td = /*@__PURE__*/ x(j, 12), nd = /*@__PURE__*/ x(j, 13), rd = /*@__PURE__*/ x(j, 14), id = /*@__PURE__*/ x(j, 15), ad = /*@__PURE__*/ x(j, 16), od = /*@__PURE__*/ x(j, 17), sd = /*@__PURE__*/ x(j, 18), cd = /*@__PURE__*/ x(j, 19), ld = /*@__PURE__*/ x(j, 20), ud = /*@__PURE__*/ x(j, 21), dd = /*@__PURE__*/ x(j, 22), fd = /*@__PURE__*/ x(j, 23), pd = /*@__PURE__*/ x(j, 24), md = /*@__PURE__*/ x(j, 25), hd = /*@__PURE__*/ x(j, 26), gd = /*@__PURE__*/ x(j, 27), _d = /*@__PURE__*/ x(j, 28), vd = /*@__PURE__*/ x(j, 29), yd = /*@__PURE__*/ x(j, 30), bd = /*@__PURE__*/ x(j, 31), xd = /*@__PURE__*/ x(j, 32), Sd = /*@__PURE__*/ x(j, 33), Cd = /*@__PURE__*/ x(j, 34), wd = /*@__PURE__*/ x(j, 35), Td = /*@__PURE__*/ x(j, 36), Ed = /*@__PURE__*/ x(j, 37), ef = /*@__PURE__*/ x(j, 38), tf = /*@__PURE__*/ x(j, 39), nf = /*@__PURE__*/ x(j, 40), rf = /* @__PURE__ */ function(e) {
 		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
-	}({}), rf = /*@__PURE__*/ C(M, 40, 0), af = /*@__PURE__*/ S(M, 41), of = /*@__PURE__*/ S(M, 42), sf = /*@__PURE__*/ S(M, 43), cf = /*@__PURE__*/ S(M, 44), lf = /*@__PURE__*/ S(M, 45), uf = /*@__PURE__*/ S(M, 46), df = /*@__PURE__*/ S(M, 47), ff = /*@__PURE__*/ S(M, 48), pf = /*@__PURE__*/ S(M, 49), mf = /*@__PURE__*/ S(M, 50), hf = /*@__PURE__*/ S(M, 51), gf = /*@__PURE__*/ S(M, 52), _f = /* @__PURE__ */ function(e) {
+	}({}), af = /*@__PURE__*/ S(j, 40, 0), of = /*@__PURE__*/ x(j, 41), sf = /*@__PURE__*/ x(j, 42), cf = /*@__PURE__*/ x(j, 43), lf = /*@__PURE__*/ x(j, 44), uf = /*@__PURE__*/ x(j, 45), df = /*@__PURE__*/ x(j, 46), ff = /*@__PURE__*/ x(j, 47), pf = /*@__PURE__*/ x(j, 48), mf = /*@__PURE__*/ x(j, 49), hf = /*@__PURE__*/ x(j, 50), gf = /*@__PURE__*/ x(j, 51), _f = /*@__PURE__*/ x(j, 52), vf = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
-	}({}), vf = /*@__PURE__*/ C(M, 0), yf = /* @__PURE__ */ function(e) {
+	}({}), yf = /*@__PURE__*/ S(j, 0), bf = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
-	}({}), bf = /*@__PURE__*/ C(M, 1);
-})), P, Sf, Cf, wf, Tf, Ef, ep, tp, np, rp, ip, ap, op, sp, cp, lp, up, dp, fp, pp, mp, hp, gp, _p, vp, yp, bp, xp, Sp, Cp, wp, Tp, Ep, em, tm, nm, rm, im, am, om, sm, cm, lm, um, dm, fm, pm, mm, hm, gm, _m, vm, ym, bm, xm, Sm, Cm, wm, Tm, Em, eh, th, nh, rh, ih, ah, oh, sh, ch, lh, uh, dh, fh, ph, mh, hh, gh, _h, vh, yh, bh, xh, Sh, F, Ch, wh, Th, Eh, eg, tg = e((() => {
-	E(), yc(), rl(), iu(), xf(), P = /*@__PURE__*/ T("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlJlY29yZHNSZXF1ZXN0Ir4BCgxSZWNvcmRzUmVwbHkSLwoLaW52ZW50b3JpZXMYASADKAsyGi50ZWFob3VzZS52MS5HYW1lSW52ZW50b3J5EigKB3JhdGluZ3MYAiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmF0aW5nEicKBWRhaWx5GAMgAygLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSKgoGbG9naW5zGAQgAygLMhoudGVhaG91c2UudjEuUHJvdmlkZXJMb2dpbiIrCg1HYW1lSW52ZW50b3J5EgwKBGdhbWUYASABKAkSDAoEanNvbhgCIAEoCSIqCgpNb2RlUmF0aW5nEgwKBG1vZGUYASABKAkSDgoGcmF0aW5nGAIgASgDIjAKDVByb3ZpZGVyTG9naW4SDgoGaXNzdWVyGAEgASgJEg8KB3N1YmplY3QYAiABKAkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUiiwIKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARIOCgZwbGFjZXMYDSADKA0SDQoFbWF0Y2gYDCABKARCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKowBCgtUYWJsZUFjdGlvbhIWChJBQ1RJT05fVU5TUEVDSUZJRUQQABIOCgpPRkZFUl9EUkFXEAESDwoLQUNDRVBUX0RSQVcQAhIQCgxERUNMSU5FX0RSQVcQAxIJCgVBQk9SVBAEEgsKB1NJVF9PVVQQBRIKCgZTSVRfSU4QBhIOCgpNT1ZFX1RBQkxFEAcqOQoIQXV0b1BsYXkSEgoOQVVUT19VTkNIQU5HRUQQABILCgdBVVRPX09OEAESDAoIQVVUT19PRkYQAjJICgVCb2FyZBI/CgRTaG93EhkudGVhaG91c2UudjEuQm9hcmRSZXF1ZXN0GhcudGVhaG91c2UudjEuQm9hcmRSZXBseSIDkAIBMj0KA0FwcBI2CgRDYWxsEhcudGVhaG91c2UudjEuQXBwUmVxdWVzdBoVLnRlYWhvdXNlLnYxLkFwcFJlcGx5QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
+	}({}), xf = /*@__PURE__*/ S(j, 1);
+})), N, Cf, wf, Tf, Ef, ep, tp, np, rp, ip, ap, op, sp, cp, lp, up, dp, fp, pp, mp, hp, gp, _p, vp, yp, bp, xp, Sp, Cp, wp, Tp, Ep, em, tm, nm, rm, im, am, om, sm, cm, lm, um, dm, fm, pm, mm, hm, gm, _m, vm, ym, bm, xm, Sm, Cm, wm, Tm, Em, eh, th, nh, rh, ih, ah, oh, sh, ch, lh, uh, dh, fh, ph, mh, hh, gh, _h, vh, yh, bh, xh, Sh, Ch, P, wh, Th, Eh, eg, tg, ng = e((() => {
+	T(), bc(), il(), au(), Sf(), N = /*@__PURE__*/ w("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlJlY29yZHNSZXF1ZXN0Ir4BCgxSZWNvcmRzUmVwbHkSLwoLaW52ZW50b3JpZXMYASADKAsyGi50ZWFob3VzZS52MS5HYW1lSW52ZW50b3J5EigKB3JhdGluZ3MYAiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmF0aW5nEicKBWRhaWx5GAMgAygLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSKgoGbG9naW5zGAQgAygLMhoudGVhaG91c2UudjEuUHJvdmlkZXJMb2dpbiIrCg1HYW1lSW52ZW50b3J5EgwKBGdhbWUYASABKAkSDAoEanNvbhgCIAEoCSIqCgpNb2RlUmF0aW5nEgwKBG1vZGUYASABKAkSDgoGcmF0aW5nGAIgASgDIjAKDVByb3ZpZGVyTG9naW4SDgoGaXNzdWVyGAEgASgJEg8KB3N1YmplY3QYAiABKAkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUiiwIKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARIOCgZwbGFjZXMYDSADKA0SDQoFbWF0Y2gYDCABKARCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKowBCgtUYWJsZUFjdGlvbhIWChJBQ1RJT05fVU5TUEVDSUZJRUQQABIOCgpPRkZFUl9EUkFXEAESDwoLQUNDRVBUX0RSQVcQAhIQCgxERUNMSU5FX0RSQVcQAxIJCgVBQk9SVBAEEgsKB1NJVF9PVVQQBRIKCgZTSVRfSU4QBhIOCgpNT1ZFX1RBQkxFEAcqOQoIQXV0b1BsYXkSEgoOQVVUT19VTkNIQU5HRUQQABILCgdBVVRPX09OEAESDAoIQVVUT19PRkYQAjJICgVCb2FyZBI/CgRTaG93EhkudGVhaG91c2UudjEuQm9hcmRSZXF1ZXN0GhcudGVhaG91c2UudjEuQm9hcmRSZXBseSIDkAIBMj0KA0FwcBI2CgRDYWxsEhcudGVhaG91c2UudjEuQXBwUmVxdWVzdBoVLnRlYWhvdXNlLnYxLkFwcFJlcGx5QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
+		D,
 		O,
 		k,
-		A,
-		M
-	]), Sf = /*@__PURE__*/ S(P, 0), Cf = /*@__PURE__*/ S(P, 1), wf = /*@__PURE__*/ S(P, 2), Tf = /*@__PURE__*/ S(P, 3), Ef = /*@__PURE__*/ S(P, 4), ep = /*@__PURE__*/ S(P, 5), tp = /*@__PURE__*/ S(P, 6), np = /*@__PURE__*/ S(P, 7), rp = /*@__PURE__*/ S(P, 8), ip = /*@__PURE__*/ S(P, 9), ap = /*@__PURE__*/ S(P, 10), op = /*@__PURE__*/ S(P, 11), sp = /*@__PURE__*/ S(P, 12), cp = /*@__PURE__*/ S(P, 13), lp = /*@__PURE__*/ S(P, 14), up = /*@__PURE__*/ S(P, 15), dp = /*@__PURE__*/ S(P, 16), fp = /*@__PURE__*/ S(P, 17), pp = /*@__PURE__*/ S(P, 18), mp = /*@__PURE__*/ S(P, 19), hp = /*@__PURE__*/ S(P, 20), gp = /*@__PURE__*/ S(P, 21), _p = /*@__PURE__*/ S(P, 22), vp = /*@__PURE__*/ S(P, 23), yp = /*@__PURE__*/ S(P, 24), bp = /*@__PURE__*/ S(P, 25), xp = /*@__PURE__*/ S(P, 26), Sp = /*@__PURE__*/ S(P, 27), Cp = /*@__PURE__*/ S(P, 28), wp = /*@__PURE__*/ S(P, 29), Tp = /*@__PURE__*/ S(P, 30), Ep = /*@__PURE__*/ S(P, 31), em = /*@__PURE__*/ S(P, 32), tm = /*@__PURE__*/ S(P, 33), nm = /*@__PURE__*/ S(P, 34), rm = /*@__PURE__*/ S(P, 35), im = /*@__PURE__*/ S(P, 36), am = /*@__PURE__*/ S(P, 37), om = /*@__PURE__*/ S(P, 38), sm = /*@__PURE__*/ S(P, 39), cm = /*@__PURE__*/ S(P, 40), lm = /*@__PURE__*/ S(P, 41), um = /*@__PURE__*/ S(P, 42), dm = /*@__PURE__*/ S(P, 43), fm = /*@__PURE__*/ S(P, 44), pm = /*@__PURE__*/ S(P, 45), mm = /*@__PURE__*/ S(P, 46), hm = /*@__PURE__*/ S(P, 47), gm = /*@__PURE__*/ S(P, 48), _m = /*@__PURE__*/ S(P, 49), vm = /*@__PURE__*/ S(P, 50), ym = /*@__PURE__*/ S(P, 51), bm = /*@__PURE__*/ S(P, 52), xm = /*@__PURE__*/ S(P, 53), Sm = /*@__PURE__*/ S(P, 54), Cm = /*@__PURE__*/ S(P, 55), wm = /*@__PURE__*/ S(P, 56), Tm = /*@__PURE__*/ S(P, 57), Em = /*@__PURE__*/ S(P, 58), eh = /*@__PURE__*/ S(P, 59), th = /*@__PURE__*/ S(P, 60), nh = /*@__PURE__*/ S(P, 61), rh = /*@__PURE__*/ S(P, 62), ih = /*@__PURE__*/ S(P, 63), ah = /*@__PURE__*/ S(P, 64), oh = /*@__PURE__*/ S(P, 65), sh = /*@__PURE__*/ S(P, 66), ch = /*@__PURE__*/ S(P, 67), lh = /*@__PURE__*/ S(P, 68), uh = /*@__PURE__*/ S(P, 69), dh = /*@__PURE__*/ S(P, 70), fh = /*@__PURE__*/ S(P, 71), ph = /*@__PURE__*/ S(P, 72), mh = /*@__PURE__*/ S(P, 73), hh = /*@__PURE__*/ S(P, 74), gh = /*@__PURE__*/ S(P, 75), _h = /*@__PURE__*/ S(P, 76), vh = /*@__PURE__*/ S(P, 77), yh = /*@__PURE__*/ S(P, 78), bh = /*@__PURE__*/ S(P, 79), xh = /*@__PURE__*/ S(P, 80), Sh = /*@__PURE__*/ S(P, 81), F = /* @__PURE__ */ function(e) {
+		j
+	]), Cf = /*@__PURE__*/ x(N, 0), wf = /*@__PURE__*/ x(N, 1), Tf = /*@__PURE__*/ x(N, 2), Ef = /*@__PURE__*/ x(N, 3), ep = /*@__PURE__*/ x(N, 4), tp = /*@__PURE__*/ x(N, 5), np = /*@__PURE__*/ x(N, 6), rp = /*@__PURE__*/ x(N, 7), ip = /*@__PURE__*/ x(N, 8), ap = /*@__PURE__*/ x(N, 9), op = /*@__PURE__*/ x(N, 10), sp = /*@__PURE__*/ x(N, 11), cp = /*@__PURE__*/ x(N, 12), lp = /*@__PURE__*/ x(N, 13), up = /*@__PURE__*/ x(N, 14), dp = /*@__PURE__*/ x(N, 15), fp = /*@__PURE__*/ x(N, 16), pp = /*@__PURE__*/ x(N, 17), mp = /*@__PURE__*/ x(N, 18), hp = /*@__PURE__*/ x(N, 19), gp = /*@__PURE__*/ x(N, 20), _p = /*@__PURE__*/ x(N, 21), vp = /*@__PURE__*/ x(N, 22), yp = /*@__PURE__*/ x(N, 23), bp = /*@__PURE__*/ x(N, 24), xp = /*@__PURE__*/ x(N, 25), Sp = /*@__PURE__*/ x(N, 26), Cp = /*@__PURE__*/ x(N, 27), wp = /*@__PURE__*/ x(N, 28), Tp = /*@__PURE__*/ x(N, 29), Ep = /*@__PURE__*/ x(N, 30), em = /*@__PURE__*/ x(N, 31), tm = /*@__PURE__*/ x(N, 32), nm = /*@__PURE__*/ x(N, 33), rm = /*@__PURE__*/ x(N, 34), im = /*@__PURE__*/ x(N, 35), am = /*@__PURE__*/ x(N, 36), om = /*@__PURE__*/ x(N, 37), sm = /*@__PURE__*/ x(N, 38), cm = /*@__PURE__*/ x(N, 39), lm = /*@__PURE__*/ x(N, 40), um = /*@__PURE__*/ x(N, 41), dm = /*@__PURE__*/ x(N, 42), fm = /*@__PURE__*/ x(N, 43), pm = /*@__PURE__*/ x(N, 44), mm = /*@__PURE__*/ x(N, 45), hm = /*@__PURE__*/ x(N, 46), gm = /*@__PURE__*/ x(N, 47), _m = /*@__PURE__*/ x(N, 48), vm = /*@__PURE__*/ x(N, 49), ym = /*@__PURE__*/ x(N, 50), bm = /*@__PURE__*/ x(N, 51), xm = /*@__PURE__*/ x(N, 52), Sm = /*@__PURE__*/ x(N, 53), Cm = /*@__PURE__*/ x(N, 54), wm = /*@__PURE__*/ x(N, 55), Tm = /*@__PURE__*/ x(N, 56), Em = /*@__PURE__*/ x(N, 57), eh = /*@__PURE__*/ x(N, 58), th = /*@__PURE__*/ x(N, 59), nh = /*@__PURE__*/ x(N, 60), rh = /*@__PURE__*/ x(N, 61), ih = /*@__PURE__*/ x(N, 62), ah = /*@__PURE__*/ x(N, 63), oh = /*@__PURE__*/ x(N, 64), sh = /*@__PURE__*/ x(N, 65), ch = /*@__PURE__*/ x(N, 66), lh = /*@__PURE__*/ x(N, 67), uh = /*@__PURE__*/ x(N, 68), dh = /*@__PURE__*/ x(N, 69), fh = /*@__PURE__*/ x(N, 70), ph = /*@__PURE__*/ x(N, 71), mh = /*@__PURE__*/ x(N, 72), hh = /*@__PURE__*/ x(N, 73), gh = /*@__PURE__*/ x(N, 74), _h = /*@__PURE__*/ x(N, 75), vh = /*@__PURE__*/ x(N, 76), yh = /*@__PURE__*/ x(N, 77), bh = /*@__PURE__*/ x(N, 78), xh = /*@__PURE__*/ x(N, 79), Sh = /*@__PURE__*/ x(N, 80), Ch = /*@__PURE__*/ x(N, 81), P = /* @__PURE__ */ function(e) {
 		return e[e.ACTION_UNSPECIFIED = 0] = "ACTION_UNSPECIFIED", e[e.OFFER_DRAW = 1] = "OFFER_DRAW", e[e.ACCEPT_DRAW = 2] = "ACCEPT_DRAW", e[e.DECLINE_DRAW = 3] = "DECLINE_DRAW", e[e.ABORT = 4] = "ABORT", e[e.SIT_OUT = 5] = "SIT_OUT", e[e.SIT_IN = 6] = "SIT_IN", e[e.MOVE_TABLE = 7] = "MOVE_TABLE", e;
-	}({}), Ch = /*@__PURE__*/ C(P, 0), wh = /* @__PURE__ */ function(e) {
+	}({}), wh = /*@__PURE__*/ S(N, 0), Th = /* @__PURE__ */ function(e) {
 		return e[e.AUTO_UNCHANGED = 0] = "AUTO_UNCHANGED", e[e.AUTO_ON = 1] = "AUTO_ON", e[e.AUTO_OFF = 2] = "AUTO_OFF", e;
-	}({}), Th = /*@__PURE__*/ C(P, 1), Eh = /*@__PURE__*/ cs(P, 0), eg = /*@__PURE__*/ cs(P, 1);
-})), ng, rg, ig, ag, og, sg, cg = e((() => {
-	E(), ng = /*@__PURE__*/ T("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEi6gEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDBIWCg5jb21taXR0ZWRfc2VlZBgJIAEoDBIOCgZub25jZXMYCiADKAwiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ilQIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwiegoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQBxIMCghSRVNUT1JFRBAIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), rg = /*@__PURE__*/ S(ng, 0), ig = /*@__PURE__*/ S(ng, 1), ag = /*@__PURE__*/ S(ng, 2), og = /* @__PURE__ */ function(e) {
+	}({}), Eh = /*@__PURE__*/ S(N, 1), eg = /*@__PURE__*/ ls(N, 0), tg = /*@__PURE__*/ ls(N, 1);
+})), rg, ig, ag, og, sg, cg, lg = e((() => {
+	T(), rg = /*@__PURE__*/ w("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEi6gEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDBIWCg5jb21taXR0ZWRfc2VlZBgJIAEoDBIOCgZub25jZXMYCiADKAwiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ilQIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwiegoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQBxIMCghSRVNUT1JFRBAIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), ig = /*@__PURE__*/ x(rg, 0), ag = /*@__PURE__*/ x(rg, 1), og = /*@__PURE__*/ x(rg, 2), sg = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.MOVE = 1] = "MOVE", e[e.TIMER = 2] = "TIMER", e[e.BOT = 3] = "BOT", e[e.ATTACH = 4] = "ATTACH", e[e.DETACH = 5] = "DETACH", e[e.TOOK_OVER = 6] = "TOOK_OVER", e[e.OTHER = 7] = "OTHER", e[e.RESTORED = 8] = "RESTORED", e;
-	}({}), sg = /*@__PURE__*/ C(ng, 2, 0);
-})), I = e((() => {
-	i(), dc(), tg(), iu(), xf(), cg();
+	}({}), cg = /*@__PURE__*/ S(rg, 2, 0);
+})), F = e((() => {
+	i(), fc(), ng(), au(), Sf(), lg();
 }));
-I();
-var L = class extends Error {
+F();
+var I = class extends Error {
 	code;
 	detail;
 	constructor(e, t = "", n) {
-		super(`${z[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
+		super(`${R[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
 	}
-}, lg = class extends Error {};
-function R(e) {
-	return e instanceof L ? e.code : z.OK;
+}, ug = class extends Error {};
+function L(e) {
+	return e instanceof I ? e.code : R.OK;
 }
-var ug = /* @__PURE__ */ new Set([
-	z.NOT_SENT,
-	z.BUSY,
-	z.MOVE_IN_FLIGHT,
-	z.NOT_LEADER,
-	z.MOVED,
-	z.NOT_LOGGED_IN,
-	z.SHUTTING_DOWN,
-	z.SERVER_FULL,
-	z.UNAVAILABLE,
-	z.TABLE_UNAVAILABLE,
-	z.SESSION_FORGOTTEN,
-	z.TOO_OFTEN
+var dg = /* @__PURE__ */ new Set([
+	R.NOT_SENT,
+	R.BUSY,
+	R.MOVE_IN_FLIGHT,
+	R.NOT_LEADER,
+	R.MOVED,
+	R.NOT_LOGGED_IN,
+	R.SHUTTING_DOWN,
+	R.SERVER_FULL,
+	R.UNAVAILABLE,
+	R.TABLE_UNAVAILABLE,
+	R.SESSION_FORGOTTEN,
+	R.TOO_OFTEN
 ]);
-function dg(e) {
+function fg(e) {
 	return [
-		z.NOT_LOGGED_IN,
-		z.TOKEN_INVALID,
-		z.TOKEN_EXPIRED,
-		z.LOGGED_OUT
+		R.NOT_LOGGED_IN,
+		R.TOKEN_INVALID,
+		R.TOKEN_EXPIRED,
+		R.LOGGED_OUT
 	].includes(e);
 }
-var fg = (e) => e === z.OUTCOME_UNKNOWN;
-function pg(e) {
-	let t = R(e);
-	return fg(t) || ug.has(t);
-}
+var pg = (e) => e === R.OUTCOME_UNKNOWN;
 function mg(e) {
+	let t = L(e);
+	return pg(t) || dg.has(t);
+}
+function hg(e) {
 	let t = e.seats[e.seat];
-	return t && vg(t) && !e.ended && !e.released ? t : void 0;
+	return t && yg(t) && !e.ended && !e.released ? t : void 0;
 }
 function n(e) {
-	let t = e.seats.some((e) => e.player === 0n && vg(e));
-	return !!e.drawOffers && !!mg(e) && !e.between && !e.drawOffer && !t;
-}
-function gg(e) {
-	return !!mg(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
-}
-function r(e) {
-	let t = mg(e);
-	return !!e.aborts && !!t && !t.moved && e.hand <= 1;
+	let t = e.seats.some((e) => e.player === 0n && yg(e));
+	return !!e.drawOffers && !!hg(e) && !e.between && !e.drawOffer && !t;
 }
 function _g(e) {
+	return !!hg(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
+}
+function r(e) {
+	let t = hg(e);
+	return !!e.aborts && !!t && !t.moved && e.hand <= 1;
+}
+function vg(e) {
 	return e.ended || e.released || !!e.chairs || !!e.seats[e.seat]?.finished;
 }
-var vg, yg = e((() => {
-	vg = (e) => !e.resigned && !e.finished && !e.left;
+var yg, bg = e((() => {
+	yg = (e) => !e.resigned && !e.finished && !e.left;
 }));
-yg();
-function bg(e, t) {
+bg();
+function xg(e, t) {
 	let n = e.running ? Math.max(0, t - e.at) : 0, r = Math.max(0, n - e.limitMs);
 	return {
 		limitMs: Math.max(0, e.limitMs - n),
 		reserveMs: Math.max(0, e.reserveMs - r)
 	};
 }
-var xg = e((() => {})), Sg = e((() => {})), Cg = e((() => {})), wg = e((() => {})), B = e((() => {
-	ti(), Ca(), h(), xg(), Tn(), bn(), xi(), os(), Sg(), Cg(), wg(), ya(), ue(), ut(), mr(), se();
+var Sg = e((() => {})), Cg = e((() => {})), wg = e((() => {})), Tg = e((() => {})), z = e((() => {
+	ni(), wa(), h(), Sg(), En(), xn(), Si(), ss(), Cg(), wg(), Tg(), ba(), ue(), ut(), hr(), se();
 }));
-B(), I();
-var Tg = class {
+z(), F();
+var Eg = class {
 	e;
 	next = 0n;
 	lane = [];
@@ -4705,7 +4705,7 @@ var Tg = class {
 	announced = 0n;
 	early = 0n;
 	lost = !1;
-	why = z.OK;
+	why = R.OK;
 	unseated;
 	missed;
 	constructor(e) {
@@ -4718,7 +4718,7 @@ var Tg = class {
 		e !== 0n && this.ticket === 0n && this.table === 0n && (this.ticket = e, this.lost = !1), t !== 0n && t !== this.newest && (this.early = t, this.bound(t));
 	}
 	lose(e) {
-		this.lost = !0, this.why = e?.ticket === this.ticket ? e.code : z.OK;
+		this.lost = !0, this.why = e?.ticket === this.ticket ? e.code : R.OK;
 	}
 	unqueued(e) {
 		e.ticket === this.ticket && this.table === 0n && (this.lose(e), this.ticket = 0n, this.e.changed());
@@ -4739,28 +4739,28 @@ var Tg = class {
 		this.table === e && (this.table = 0n, this.ticket = t, this.e.changed());
 	}
 	join(e, t) {
-		let n = ba(cm, e), r = this.table;
-		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, x(cm, n)), lm, (e, n, i) => {
-			let a = R(n);
-			n === void 0 || a === z.ALREADY_QUEUED ? (this.table === r && this.announced !== i?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = i?.ticket ?? 0n, this.lost = !1) : a === z.AT_TABLE && this.bound(i?.table ?? 0n), e && (a === z.ALREADY_QUEUED || a === z.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, i));
+		let n = xa(lm, e), r = this.table;
+		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, b(lm, n)), um, (e, n, i) => {
+			let a = L(n);
+			n === void 0 || a === R.ALREADY_QUEUED ? (this.table === r && this.announced !== i?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = i?.ticket ?? 0n, this.lost = !1) : a === R.AT_TABLE && this.bound(i?.table ?? 0n), e && (a === R.ALREADY_QUEUED || a === R.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, i));
 		});
 	}
 	get joining() {
 		return this.lane.some((e) => e.joins);
 	}
 	withdraw(e) {
-		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), pm, () => {});
+		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), mm, () => {});
 	}
 	cancel(e, t) {
 		let n = e === 0n ? this.lane.filter((e) => e.joins).reverse() : [];
 		for (let e of n) this.withdraw(e);
 		let r;
-		return this.command("queue.cancel", (t) => x(um, b(um, {
+		return this.command("queue.cancel", (t) => b(dm, y(dm, {
 			number: t,
 			ticket: r ??= e || this.ticket
-		})), dm, (e, r, i) => {
-			let a = R(r);
-			a === z.AT_TABLE ? this.bound(i?.table ?? 0n) : (r === void 0 || a === z.NO_TICKET) && (this.ticket = 0n), (e || n.some((e) => e.withdrawn)) && a === z.NO_TICKET && (r = void 0), this.e.out.changed = !0, this.e.later(() => t(r));
+		})), fm, (e, r, i) => {
+			let a = L(r);
+			a === R.AT_TABLE ? this.bound(i?.table ?? 0n) : (r === void 0 || a === R.NO_TICKET) && (this.ticket = 0n), (e || n.some((e) => e.withdrawn)) && a === R.NO_TICKET && (r = void 0), this.e.out.changed = !0, this.e.later(() => t(r));
 		});
 	}
 	command(e, t, n, r) {
@@ -4773,45 +4773,45 @@ var Tg = class {
 			ready: () => this.e.online,
 			payload: () => (i !== this.e.gen && (i = this.e.gen, a = this.next++, o ||= s, s = !1), t(a)),
 			open: (e) => {
-				s ||= fg(R(e));
+				s ||= pg(L(e));
 			},
 			done: (e, t) => r(o, e, t)
 		});
 	}
-}, Eg = /* @__PURE__ */ "challenge.show,match.list,match.result,inventory.get,auth.options,queue.binding,queue.list,table.hints,account.profile,account.hands,account.records,board.show,chat.lines,chat.said,chat.talks,chat.blocked,friend.list,player.profile,news.list,account.settings,bot.list,archive.hand,archive.events,archive.analyse,archive.again,archive.links,archive.shared,daily.get,ladder.show,bench.echo,room.list,room.invitation,room.show".split(",");
-I();
-var e_ = [
-	z.INTERNAL,
-	z.UNKNOWN_METHOD,
-	z.LEVEL_LOW,
-	z.SUPERSEDED,
-	z.LOGGED_OUT,
-	z.TABLE_GONE,
-	z.NOT_SEATED
-], t_ = [
-	z.NOT_FOUND,
-	z.NO_ACCOUNT,
-	z.LOGIN_WRONG,
-	z.MUTED,
-	z.AT_TABLE,
-	z.NO_TICKET,
-	z.NO_ROOM,
-	z.CHALLENGE_GONE,
-	z.QUEUE_UNKNOWN,
-	z.HANDS_UNKNOWN,
-	z.RULES_INVALID
-], n_ = (e) => !Eg.includes(e) && e !== "table.attach" && e !== "table.watch";
-function r_(e, t, n = !1) {
-	let r = R(t), i = e === "table.leave" && r === z.TABLE_GONE;
-	if (!n_(e) || fg(r) || i) return t;
-	let a = !n && t_.includes(r);
-	return pg(t) || e_.includes(r) || a ? i_(e, t) : t;
+}, e_ = /* @__PURE__ */ "challenge.show,match.list,match.result,inventory.get,auth.options,queue.binding,queue.list,table.hints,account.profile,account.hands,account.records,board.show,chat.lines,chat.said,chat.talks,chat.blocked,friend.list,player.profile,news.list,account.settings,bot.list,archive.hand,archive.events,archive.analyse,archive.again,archive.links,archive.shared,daily.get,ladder.show,bench.echo,room.list,room.invitation,room.show".split(",");
+F();
+var t_ = [
+	R.INTERNAL,
+	R.UNKNOWN_METHOD,
+	R.LEVEL_LOW,
+	R.SUPERSEDED,
+	R.LOGGED_OUT,
+	R.TABLE_GONE,
+	R.NOT_SEATED
+], n_ = [
+	R.NOT_FOUND,
+	R.NO_ACCOUNT,
+	R.LOGIN_WRONG,
+	R.MUTED,
+	R.AT_TABLE,
+	R.NO_TICKET,
+	R.NO_ROOM,
+	R.CHALLENGE_GONE,
+	R.QUEUE_UNKNOWN,
+	R.HANDS_UNKNOWN,
+	R.RULES_INVALID
+], r_ = (e) => !e_.includes(e) && e !== "table.attach" && e !== "table.watch";
+function i_(e, t, n = !1) {
+	let r = L(t), i = e === "table.leave" && r === R.TABLE_GONE;
+	if (!r_(e) || pg(r) || i) return t;
+	let a = !n && n_.includes(r);
+	return mg(t) || t_.includes(r) || a ? a_(e, t) : t;
 }
-function i_(e, t) {
-	return new L(z.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
+function a_(e, t) {
+	return new I(R.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
 }
-B(), I();
-var a_ = 5, o_ = 500, s_ = 250, c_ = class {
+z(), F();
+var o_ = 5, s_ = 500, c_ = 250, l_ = class {
 	e;
 	q;
 	id = 0n;
@@ -4839,10 +4839,10 @@ var a_ = 5, o_ = 500, s_ = 250, c_ = class {
 				if (!r || e.held && !this.sent) return;
 				n = t.payload();
 			} catch (e) {
-				this.unknown ? this.end(i_(t.method, e)) : this.end(e instanceof L ? e : new L(z.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
+				this.unknown ? this.end(a_(t.method, e)) : this.end(e instanceof I ? e : new I(R.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 				return;
 			}
-			this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(b(gs, {
+			this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(y(_s, {
 				id: this.id,
 				method: t.method,
 				table: t.table,
@@ -4853,8 +4853,8 @@ var a_ = 5, o_ = 500, s_ = 250, c_ = class {
 	get unsure() {
 		return this.tries > 0 && !this.ended;
 	}
-	get isPlainWrite() {
-		return !!this.q.plain && n_(this.q.method);
+	abandon() {
+		this.unknown ||= this.flying && r_(this.q.method), this.e.calls.delete(this.id), this.flying = this.pausing = !1, this.advance();
 	}
 	isOf(e) {
 		return this.flying && e.get(this.id) === this;
@@ -4862,7 +4862,7 @@ var a_ = 5, o_ = 500, s_ = 250, c_ = class {
 	answered(e) {
 		let t, n;
 		try {
-			(e.code === z.OK || e.payload.length > 0) && (t = w(this.q.reply, e.payload)), e.code !== z.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
+			(e.code === R.OK || e.payload.length > 0) && (t = C(this.q.reply, e.payload)), e.code !== R.OK && (n = new I(e.code, `${this.q.method}: ${e.detail}`));
 		} catch (e) {
 			n = Error(`reply to ${this.q.method}`, { cause: e });
 		}
@@ -4872,15 +4872,15 @@ var a_ = 5, o_ = 500, s_ = 250, c_ = class {
 		this.outcome(e, void 0, !1);
 	}
 	outcome(e, t, n) {
-		if (this.flying = !1, this.q.once || !pg(e)) {
-			this.replied = n && (e === void 0 || R(e) !== z.OK);
+		if (this.flying = !1, this.q.once || !mg(e)) {
+			this.replied = n && (e === void 0 || L(e) !== R.OK);
 			let r = !!this.q.lane;
-			this.end(this.unknown ? r_(this.q.method, e, r) : e, t);
+			this.end(this.unknown ? i_(this.q.method, e, r) : e, t);
 			return;
 		}
-		if (this.unknown ||= fg(R(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
-		let r = Math.min(a_ * 2 ** Math.min(this.tries, 10), o_);
-		if (this.tries++, this.e.out.changed = !0, R(e) === z.TOO_OFTEN) r = Math.max(r, s_);
+		if (this.unknown ||= pg(L(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
+		let r = Math.min(o_ * 2 ** Math.min(this.tries, 10), s_);
+		if (this.tries++, this.e.out.changed = !0, L(e) === R.TOO_OFTEN) r = Math.max(r, c_);
 		else if (this.tries === 1) {
 			this.advance();
 			return;
@@ -4902,33 +4902,33 @@ var a_ = 5, o_ = 500, s_ = 250, c_ = class {
 		return this.withdrawing = !0, this.endIfWithdrawn(), this.flying;
 	}
 	endIfWithdrawn() {
-		return this.withdrawn = this.withdrawing && !this.flying && !this.unknown, this.withdrawn && this.end(new L(z.NO_TICKET, `${this.q.method}: canceled before it had a ticket`)), this.withdrawn;
+		return this.withdrawn = this.withdrawing && !this.flying && !this.unknown, this.withdrawn && this.end(new I(R.NO_TICKET, `${this.q.method}: canceled before it had a ticket`)), this.withdrawn;
 	}
 	cancel() {
 		this.ended || (this.leave(), this.sent && this.q.doubt?.(), this.q.lane?.[0]?.advance());
 	}
 	leave() {
-		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, l_(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && l_(this.q.lane, this), this.q.ended?.();
+		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, u_(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && u_(this.q.lane, this), this.q.ended?.();
 	}
 };
-function l_(e, t) {
+function u_(e, t) {
 	let n = e.indexOf(t);
 	n >= 0 && e.splice(n, 1);
 }
-B(), I();
-var u_ = {
-	create: [ll, [z.IN_ROOM]],
-	enter: [ul, [z.IN_ROOM]],
-	rematch: [Cl, [z.IN_ROOM]],
-	leave: [_l, [z.NO_ROOM]],
-	ready: [vl, []],
-	seat: [bl, []],
-	change: [yl, []],
-	publish: [dl, []],
-	kick: [xl, [z.NOT_FOUND]],
-	start: [Sl, [z.ALREADY_QUEUED, z.AT_TABLE]],
-	sit: [El, [z.ALREADY_QUEUED, z.AT_TABLE]]
-}, d_ = class {
+z(), F();
+var d_ = {
+	create: [ul, [R.IN_ROOM]],
+	enter: [dl, [R.IN_ROOM]],
+	rematch: [wl, [R.IN_ROOM]],
+	leave: [vl, [R.NO_ROOM]],
+	ready: [yl, []],
+	seat: [xl, []],
+	change: [bl, []],
+	publish: [fl, []],
+	kick: [Sl, [R.NOT_FOUND]],
+	start: [Cl, [R.ALREADY_QUEUED, R.AT_TABLE]],
+	sit: [eu, [R.ALREADY_QUEUED, R.AT_TABLE]]
+}, f_ = class {
 	e;
 	known;
 	removal;
@@ -4939,7 +4939,7 @@ var u_ = {
 		return this.known?.code ? this.known : void 0;
 	}
 	get left() {
-		return this.known?.left ?? z.OK;
+		return this.known?.left ?? R.OK;
 	}
 	loggedIn({ room: e, leftRoom: t }) {
 		e === 0 && this.known && (this.known = {
@@ -4954,50 +4954,74 @@ var u_ = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [r, i] = u_[e], a = b(r, t), o = (e) => (a.number = e, x(r, a)), s = e === "start" && !!this.room?.play?.correspondence, { queue: c } = this.e, { announced: l } = c;
-		return this.e.out.changed = !0, c.command(`room.${e}`, o, cl, (t, r, o) => {
-			e === "sit" && r === void 0 && c.announced === l && (c.table = 0n), e === "enter" && r === void 0 && o?.room?.ticket !== c.ticket && (c.ticket = 0n), o?.room && this.take(o.room), R(r) === z.ROOM_UNKNOWN && this.removal?.code === a.code && this.removal && (this.removal = {
+		let [r, i] = d_[e], a = y(r, t), o = (e) => (a.number = e, b(r, a)), s = e === "start" && !!this.room?.play?.correspondence, { queue: c } = this.e, { announced: l } = c;
+		return this.e.out.changed = !0, c.command(`room.${e}`, o, ll, (t, r, o) => {
+			e === "sit" && r === void 0 && c.announced === l && (c.table = 0n), e === "enter" && r === void 0 && o?.room?.ticket !== c.ticket && (c.ticket = 0n), o?.room && this.take(o.room), L(r) === R.ROOM_UNKNOWN && this.removal?.code === a.code && this.removal && (this.removal = {
 				...this.removal,
 				code: 0,
 				host: !1
 			});
 			let u = e !== "enter" || o?.room?.code === a.code;
-			t && u && i.includes(R(r)) && (r = void 0), t && s && R(r) === z.NO_ROOM && (r = new L(z.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(r));
+			t && u && i.includes(L(r)) && (r = void 0), t && s && L(r) === R.NO_ROOM && (r = new I(R.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(r));
 		});
 	}
 };
-E(), iu(), xf();
-var V = /*@__PURE__*/ T("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, M]), f_ = /*@__PURE__*/ S(V, 0), p_ = /* @__PURE__ */ function(e) {
+T(), au(), Sf();
+var B = /*@__PURE__*/ w("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [k, j]), p_ = /*@__PURE__*/ x(B, 0), m_ = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
-}({}), m_ = /*@__PURE__*/ C(V, 0, 0), h_ = /*@__PURE__*/ S(V, 1), g_ = /*@__PURE__*/ S(V, 2), __ = /*@__PURE__*/ S(V, 3), v_ = /*@__PURE__*/ S(V, 4), y_ = /*@__PURE__*/ S(V, 5);
-E(), du(), xf();
-var H = /*@__PURE__*/ T("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
-	V,
-	j,
-	M
-]), b_ = /*@__PURE__*/ S(H, 0), x_ = /* @__PURE__ */ function(e) {
+}({}), h_ = /*@__PURE__*/ S(B, 0, 0), g_ = /*@__PURE__*/ x(B, 1), __ = /*@__PURE__*/ x(B, 2), v_ = /*@__PURE__*/ x(B, 3), y_ = /*@__PURE__*/ x(B, 4), b_ = /*@__PURE__*/ x(B, 5);
+T(), fu(), Sf();
+var V = /*@__PURE__*/ w("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+	B,
+	A,
+	j
+]), x_ = /*@__PURE__*/ x(V, 0), H = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), S_ = /*@__PURE__*/ C(H, 0, 0), C_ = /*@__PURE__*/ S(H, 1), w_ = /*@__PURE__*/ S(H, 2), T_ = /*@__PURE__*/ S(H, 3), E_ = /*@__PURE__*/ S(H, 4), e1 = /*@__PURE__*/ S(H, 5), t1 = /*@__PURE__*/ S(H, 6), n1 = /*@__PURE__*/ S(H, 7), r1 = /*@__PURE__*/ S(H, 8), i1 = /*@__PURE__*/ S(H, 9), a1 = /*@__PURE__*/ S(H, 10), o1 = /*@__PURE__*/ S(H, 11), s1 = /*@__PURE__*/ S(H, 12), c1 = /*@__PURE__*/ cs(H, 0);
-B(), I();
-var l1 = class extends Error {}, u1 = class extends L {
-	constructor() {
-		super(z.BAD_REQUEST, "the client has detached from the table");
+}({}), S_ = /*@__PURE__*/ S(V, 0, 0), C_ = /*@__PURE__*/ x(V, 1), w_ = /*@__PURE__*/ x(V, 2), T_ = /*@__PURE__*/ x(V, 3), E_ = /*@__PURE__*/ x(V, 4), e1 = /*@__PURE__*/ x(V, 5), t1 = /*@__PURE__*/ x(V, 6), n1 = /*@__PURE__*/ x(V, 7), r1 = /*@__PURE__*/ x(V, 8), i1 = /*@__PURE__*/ x(V, 9), a1 = /*@__PURE__*/ x(V, 10), o1 = /*@__PURE__*/ x(V, 11), s1 = /*@__PURE__*/ x(V, 12), c1 = /*@__PURE__*/ ls(V, 0), l1 = 1 << 20, u1 = (e) => e + 64, d1 = class {
+	hand = 0;
+	marks = /* @__PURE__ */ new Map();
+	unread = [];
+	bytes = 0;
+	follow(e, t) {
+		(t || e !== this.hand) && this.marks.clear(), this.hand = e;
 	}
-}, d1 = -1;
-function f1({ kind: e, payload: t }) {
+	add(e, t) {
+		let n = e.number !== 0n, r = this.marks.get(e.seat);
+		if (n && r && !f1(e, r)) return !0;
+		let i = u1(e.value.length);
+		return this.bytes + i > (n ? l1 : l1 / 2) ? !1 : (n && this.marks.set(e.seat, e), this.unread.push({
+			signal: e,
+			position: t
+		}), this.bytes += i, !0);
+	}
+	get empty() {
+		return this.unread.length === 0;
+	}
+	next(e) {
+		let t = this.unread[0];
+		if (!(!t || t.position > e)) return this.unread.shift(), this.bytes -= u1(t.signal.value.length), t.signal;
+	}
+}, f1 = (e, t) => e.series === t.series ? e.number > t.number : e.series > t.series;
+z(), F();
+var p1 = class extends Error {}, m1 = class extends I {
+	constructor() {
+		super(R.BAD_REQUEST, "the client has detached from the table");
+	}
+}, h1 = ({ spent: e, asked: t = 0n }, n) => n !== 0n && (n === e || n < t), g1 = -1;
+function _1({ kind: e, payload: t }) {
 	try {
-		if (e === ys.SNAPSHOT) return w(pf, t);
-		let { body: n } = w(sd, t);
-		return n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
+		if (e === bs.SNAPSHOT) return C(mf, t);
+		let { body: n } = C(cd, t);
+		return n.case === "handStarted" ? { hand: n.value.hand } : n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
 	} catch {
 		return {};
 	}
 }
-var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
-	z.NUMBER_REUSED,
-	z.ALREADY_DECIDED,
-	z.NUMBER_GAP
-]), v1 = class {
+var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
+	R.NUMBER_REUSED,
+	R.ALREADY_DECIDED,
+	R.NUMBER_GAP
+]), C1 = class {
 	e;
 	id;
 	wakeUp;
@@ -5010,6 +5034,11 @@ var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
 	doubtful = !1;
 	faults = 0;
 	reseats = !1;
+	heard = new d1();
+	buffered = 0;
+	deaf = !1;
+	lacks = !1;
+	read = 0n;
 	moves;
 	err;
 	seat = 0;
@@ -5032,24 +5061,24 @@ var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
 		return this.pending === this.e.gen;
 	}
 	attach() {
-		let e = this.e;
-		if (!e.online || e.held || this.pending === e.gen || this.attached === e.gen && !this.behind || e.current !== this) return;
-		let t = e.gen, n = x(xm, b(xm, { lastEvent: this.last }));
-		this.pending = t, this.behind = this.doubtful = !1, e.ask({
+		let e = this.e, t = this.attached === e.gen && !this.behind && !this.lacks;
+		if (!e.online || e.held || this.pending === e.gen || t || e.current !== this) return;
+		let n = e.gen, r = b(Sm, y(Sm, { lastEvent: this.last }));
+		this.pending = n, this.behind = this.lacks = this.doubtful = !1, e.ask({
 			method: "table.attach",
 			table: this.id,
-			reply: Sm,
+			reply: Cm,
 			once: !0,
-			payload: () => n,
+			payload: () => r,
 			ready: () => e.online,
-			done: (e, n) => this.answered(t, e, n)
+			done: (e, t) => this.answered(n, e, t)
 		});
 	}
 	answered(e, t, n) {
 		let r = this.e;
 		if (this.pending === e && (this.pending = 0), e === r.gen && r.online && r.seats.get(this.id) === this) {
-			if (t === void 0 || R(t) === z.RESUME_INVALID) {
-				if (this.reseats || (this.seat = n?.watching ? d1 : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, r.out.notices.push(b(fu, { body: {
+			if (t === void 0 || L(t) === R.RESUME_INVALID) {
+				if (this.reseats || (this.seat = n?.watching ? g1 : n?.seat ?? 0), r.listener = this, this.deaf = this.behind, this.lacks = !1, this.moves.spent = void 0, this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, r.out.notices.push(y(pu, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -5059,14 +5088,14 @@ var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
 					this.attach();
 					return;
 				}
-				if (this.attached = e, r.current === this) for (let e of [...r.seats.values()]) e !== this && e.close(new u1());
+				if (this.attached = e, r.current === this) for (let e of [...r.seats.values()]) e !== this && e.close(new m1());
 				this.behind && this.wake(), r.changed();
-			} else pg(t) ? (this.behind ||= this.attached === e, this.match !== 0n && R(t) === z.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
+			} else mg(t) ? (this.behind ||= this.attached === e, this.match !== 0n && L(t) === R.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
 		}
 	}
 	attachLater() {
 		this.e.out.timers.push({
-			after: p1,
+			after: v1,
 			fire: () => this.attach()
 		});
 	}
@@ -5082,60 +5111,72 @@ var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
 		});
 	}
 	matchChanged({ kind: e, id: t, table: n }) {
-		e === N.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
+		e === M.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
 	}
 	lost() {
-		this.end(new L(z.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
+		this.end(new I(R.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
 	}
 	push(e) {
-		let { stats: t } = this.e, n = e.kind === ys.EVENT;
+		let { stats: t } = this.e, n = e.kind === bs.EVENT;
 		if (!this.behind) {
 			if (n && e.number <= this.last) t.duplicates++;
 			else {
 				if (n && e.number > this.last + 1n) {
 					if (this.pending === this.e.gen) return;
-					t.gaps++, this.behind = !0;
-				} else if (!n && e.kind !== ys.SNAPSHOT) return;
-				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = !0) : this.accept(e);
+					t.gaps++, this.behind = this.deaf = !0;
+				} else if (!n && e.kind !== bs.SNAPSHOT) return;
+				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = this.deaf = !0) : this.accept(e);
 				this.wake();
 			}
 		}
 	}
 	accept(e) {
-		this.events.push(e), this.last = e.number, this.faults = 0;
-		let { seating: t, release: n } = f1(e);
-		n?.ticket && this.e.queue.moved(this.id, n.ticket), t && (this.seat = t.seat ?? d1, this.reseats = this.moves.open = !0);
+		this.events.push(e), this.buffered++, this.last = e.number, this.faults = 0;
+		let { hand: t, seating: n, release: r } = _1(e);
+		t !== void 0 && this.heard.follow(t, e.kind === bs.EVENT), r?.ticket && this.e.queue.moved(this.id, r.ticket), n && (this.seat = n.seat ?? g1, this.reseats = this.moves.open = !0);
 	}
 	receive() {
 		let e = this.events.shift();
-		if (e) return e;
+		if (e) return this.read = e.number, e;
 		if (this.err) throw this.err;
 		if (this.e.err) throw this.e.err;
 		this.behind && this.attach();
 	}
+	hear(e) {
+		let { stats: t, firstEpoch: n } = this.e, r = e.number !== 0n;
+		r && e.seat === this.seat && e.series >= n || this.deaf || this.err || (this.heard.add(e, this.buffered) || (r ? this.deaf = this.lacks = !0 : t.missedSignals = (t.missedSignals ?? 0) + 1), this.wake());
+	}
+	receiveSignal() {
+		return this.lacks && this.heard.empty && this.attach(), this.heard.next(this.buffered - this.events.length);
+	}
+	get signalAfter() {
+		let { e } = this;
+		return e.online && !e.held && e.listener === this && !this.err && e.current === this ? this.read : void 0;
+	}
 	fault(e) {
-		this.faults++, this.faults >= h1 ? this.end(new L(z.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= m1 && (this.last = g1);
+		this.faults++, this.faults >= b1 ? this.end(new I(R.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= y1 && (this.last = x1);
 	}
 	startOver() {
-		this.events = [], this.last = g1, this.behind = !0, this.attach();
+		this.events = [], this.last = x1, this.behind = this.deaf = !0, this.attach();
 	}
 	move(e, t) {
-		let n = ba(Tm, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
-		this.err || i.moves.set(this.id, a);
-		let c = new c_(i, {
+		let n = xa(Em, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
+		a.asked = n.prompt || a.asked, this.err || i.moves.set(this.id, a);
+		let c = new l_(i, {
 			method: "table.move",
 			table: this.id,
-			reply: Em,
+			reply: eh,
 			lane: a.lane,
 			ended: s,
 			ready: () => {
-				if (a.over) throw new u1();
-				return c.sent && this.err instanceof u1 ? i.online : this.ready();
+				if (a.over) throw new m1();
+				if (!c.sent && h1(a, n.prompt)) throw new I(R.PROMPT_GONE, `prompt ${n.prompt} is closed`);
+				return c.sent && this.err instanceof m1 ? i.online : this.ready();
 			},
-			payload: () => r ||= (n.number = a.next, x(Tm, n)),
+			payload: () => r ||= (n.number = a.next, b(Em, n)),
 			doubt: o,
 			done: (e) => {
-				e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? _1.has(R(e)) : !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
+				(e === void 0 || L(e) === R.PROMPT_GONE) && c.replied && (a.spent = n.prompt || a.spent), e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? S1.has(L(e)) : c.sent && !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
 			}
 		});
 		return c.start();
@@ -5144,32 +5185,32 @@ var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
 	}
 	leave(e) {
-		let t = x(oh, b(oh));
+		let t = b(sh, y(sh));
 		return this.e.leaving.add(this), this.e.ask({
 			method: "table.leave",
 			table: this.id,
-			reply: sh,
+			reply: ch,
 			payload: () => t,
 			ended: () => this.e.leaving.delete(this),
 			ready: () => {
-				if (this.moves.over) throw new u1();
+				if (this.moves.over) throw new m1();
 				return this.e.online;
 			},
 			done: (t) => {
-				this.end(new l1("the table was left")), this.e.later(() => e(this.moves.over || R(t) === z.TABLE_GONE ? void 0 : t));
+				this.end(new p1("the table was left")), this.e.later(() => e(this.moves.over || L(t) === R.TABLE_GONE ? void 0 : t));
 			}
 		});
 	}
 	detach() {
 		let { e } = this, { gen: t } = e;
-		e.seats.get(this.id) === this && (this.close(new u1()), e.ask({
+		e.seats.get(this.id) === this && (this.close(new m1()), e.ask({
 			method: "table.detach",
 			table: this.id,
-			reply: wm,
+			reply: Tm,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			done: () => void 0,
 			ready: () => {
-				if (!e.online || e.gen !== t || e.seats.size > 0) throw new u1();
+				if (!e.online || e.gen !== t || e.seats.size > 0) throw new m1();
 				return !0;
 			}
 		}));
@@ -5184,32 +5225,32 @@ var p1 = 100, [m1, h1] = [2, 4], g1 = 2n ** 63n, _1 = /* @__PURE__ */ new Set([
 		t.seats.get(this.id) === this && t.seats.delete(this.id), n && t.current?.doubt(), this.wake(), this.e.changed();
 	}
 	released() {
-		this.attached !== this.e.gen && this.attach(), this.behind && this.wake();
+		this.attached !== this.e.gen && this.attach(), (this.behind || this.lacks) && this.wake();
 	}
 	wake() {
 		this.e.later(this.wakeUp);
 	}
 };
-B(), I();
-var y1 = () => ({
+z(), F();
+var w1 = () => ({
 	calls: [],
 	timers: [],
 	done: [],
 	changed: !1,
 	notices: []
-}), b1 = class extends Error {
+}), T1 = class extends Error {
 	bye;
 	constructor(e) {
-		super(`the gateway said goodbye: ${z[e.code] ?? e.code} ${e.detail}`), this.bye = e;
+		super(`the gateway said goodbye: ${R[e.code] ?? e.code} ${e.detail}`), this.bye = e;
 	}
 	get rejected() {
 		return [
-			z.BAD_FRAME,
-			z.FRAME_TOO_LONG,
-			z.INTERNAL
+			R.BAD_FRAME,
+			R.FRAME_TOO_LONG,
+			R.INTERNAL
 		].includes(this.bye.code);
 	}
-}, x1 = class {
+}, E1 = class {
 	cfg;
 	stats = {
 		disconnects: 0,
@@ -5219,8 +5260,8 @@ var y1 = () => ({
 		gaps: 0,
 		overflows: 0
 	};
-	queue = new Tg(this);
-	rooms = new d_(this);
+	queue = new Eg(this);
+	rooms = new f_(this);
 	err;
 	online = !1;
 	held = !1;
@@ -5230,56 +5271,59 @@ var y1 = () => ({
 	seats = /* @__PURE__ */ new Map();
 	moves = /* @__PURE__ */ new Map();
 	leaving = /* @__PURE__ */ new Set();
-	out = y1();
+	listener;
+	firstEpoch = 0n;
+	out = w1();
 	late = !1;
 	login;
 	logins = 0n;
 	lastID = 0n;
+	series = /* @__PURE__ */ new Map();
 	constructor(e) {
-		this.cfg = e, this.login = b(lp, { token: e.token });
+		this.cfg = e, this.login = y(up, { token: e.token });
 	}
 	take() {
 		let e = this.out;
-		return this.out = y1(), e;
+		return this.out = w1(), e;
 	}
 	loginCall() {
 		this.logins++;
 		let { name: e, password: t, idToken: n } = this.cfg;
-		if (this.login.token === "" && n !== void 0) return b(gs, {
+		if (this.login.token === "" && n !== void 0) return y(_s, {
 			method: "auth.oidc",
-			payload: x(Tf, b(Tf, { idToken: n }))
+			payload: b(Ef, y(Ef, { idToken: n }))
 		});
-		if (this.login.token === "" && t !== void 0) return b(gs, {
+		if (this.login.token === "" && t !== void 0) return y(_s, {
 			method: "auth.login",
-			payload: x(wf, b(wf, {
+			payload: b(Tf, y(Tf, {
 				name: e,
 				password: t
 			}))
 		});
 		if (!this.cfg.cookie && this.login.token === "") {
-			let t = x(Sf, b(Sf, { name: e }));
-			return b(gs, {
+			let t = b(Cf, y(Cf, { name: e }));
+			return y(_s, {
 				method: "auth.guest",
 				payload: t
 			});
 		}
-		let r = b(Cf, {
+		let r = y(wf, {
 			token: this.login.token,
 			device: this.cfg.device,
 			attempt: this.logins,
 			epoch: this.login.epoch
 		});
-		return b(gs, {
+		return y(_s, {
 			method: this.late ? "auth.return" : "auth.resume",
-			payload: x(Cf, r)
+			payload: b(wf, r)
 		});
 	}
 	static loggedIn(e) {
-		if (e.code !== z.OK) throw new L(e.code, `the login: ${e.detail}`);
-		return w(lp, e.payload);
+		if (e.code !== R.OK) throw new I(e.code, `the login: ${e.detail}`);
+		return C(up, e.payload);
 	}
 	up(e) {
-		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen++, this.online = !0, this.late = !1, this.login = {
+		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen === 0 && (this.firstEpoch = e.epoch), this.gen++, this.online = !0, this.late = !1, this.login = {
 			...e,
 			token: e.token || this.login.token
 		}, this.queue.loggedIn(e), this.rooms.loggedIn(e);
@@ -5290,10 +5334,10 @@ var y1 = () => ({
 		this.stats.disconnects++, this.lose(e), this.changed();
 	}
 	lose(e) {
-		this.online = this.held = !1, this.out.calls = [];
+		this.online = this.held = !1, this.listener = void 0, this.series.clear(), this.out.calls = [];
 		let t = this.calls;
 		this.calls = /* @__PURE__ */ new Map();
-		let n = new L(z.OUTCOME_UNKNOWN, `connection lost: ${e}`);
+		let n = new I(R.OUTCOME_UNKNOWN, `connection lost: ${e}`);
 		for (let e of this.open.filter((e) => e.isOf(t))) e.lost(n);
 	}
 	hold() {
@@ -5311,7 +5355,7 @@ var y1 = () => ({
 	}
 	end(e) {
 		this.online = !1, this.err = e;
-		for (let e of this.open.filter((e) => e.isPlainWrite && e.isOf(this.calls))) e.lost(new L(z.OUTCOME_UNKNOWN, "the session has ended"));
+		for (let e of [...this.open]) e.abandon();
 		for (let e of [...this.seats.values()]) e.wake();
 		this.changed();
 	}
@@ -5320,12 +5364,15 @@ var y1 = () => ({
 		this.calls.delete(e.id), t?.answered(e);
 	}
 	push(e) {
-		e.kind === ys.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+		e.kind === bs.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+	}
+	signal(e) {
+		e.series === 0n ? e.series = this.series.get(e.seat) ?? 0n : this.series.set(e.seat, e.series), this.listener?.hear(e);
 	}
 	notice(e) {
 		let t;
 		try {
-			t = w(fu, e.payload);
+			t = C(pu, e.payload);
 		} catch {
 			return;
 		}
@@ -5370,35 +5417,35 @@ var y1 = () => ({
 				return;
 			case "detached": {
 				let e = this.seats.get(n.value.table);
-				e && !e.asks() && e.end(new L(n.value.code, `the gateway could not attach to table ${e.id} again`));
+				e && !e.asks() && e.end(new I(n.value.code, `the gateway could not attach to table ${e.id} again`));
 			}
 		}
 	}
 	comeBack(e) {
-		if (e instanceof b1) {
+		if (e instanceof T1) {
 			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye, a = this.gen > 0 && e.rejected;
 			return r || a ? { wait: i } : {
 				wait: 0,
-				final: new L(t, `the gateway ended the session: ${n}`)
+				final: new I(t, `the gateway ended the session: ${n}`)
 			};
 		}
-		switch (R(e)) {
-			case z.TOO_OFTEN: return { wait: 1e3 };
-			case z.TOKEN_EXPIRED: return this.late || this.login.token === "" && !this.cfg.cookie ? {
+		switch (L(e)) {
+			case R.TOO_OFTEN: return { wait: 1e3 };
+			case R.TOKEN_EXPIRED: return this.late || this.login.token === "" && !this.cfg.cookie ? {
 				wait: 0,
 				final: e
 			} : (this.late = !0, { wait: 0 });
-			case z.TOKEN_INVALID:
-			case z.BAD_REQUEST:
-			case z.SUPERSEDED:
-			case z.LOGGED_OUT:
-			case z.LOGIN_WRONG:
-			case z.BANNED:
-			case z.HAS_ACCOUNT:
-			case z.NAME_TAKEN:
-			case z.NAME_INVALID:
-			case z.VERSION_UNSUPPORTED:
-			case z.UNKNOWN_METHOD: return {
+			case R.TOKEN_INVALID:
+			case R.BAD_REQUEST:
+			case R.SUPERSEDED:
+			case R.LOGGED_OUT:
+			case R.LOGIN_WRONG:
+			case R.BANNED:
+			case R.HAS_ACCOUNT:
+			case R.NAME_TAKEN:
+			case R.NAME_INVALID:
+			case R.VERSION_UNSUPPORTED:
+			case R.UNKNOWN_METHOD: return {
 				wait: 0,
 				final: e
 			};
@@ -5421,7 +5468,7 @@ var y1 = () => ({
 		return this.login.token;
 	}
 	use(e, t, n = 0n) {
-		let r = this.seats.get(e) ?? new v1(this, e, t, n), i = this.current !== r;
+		let r = this.seats.get(e) ?? new C1(this, e, t, n), i = this.current !== r;
 		return this.seats.delete(e), this.seats.set(e, r), i ? r.doubt() : r.attach(), r;
 	}
 	get current() {
@@ -5439,14 +5486,13 @@ var y1 = () => ({
 			table: t,
 			reply: r,
 			once: a,
-			plain: !0,
 			payload: () => n,
 			ready: () => this.online,
 			done: (e, t) => this.later(() => i(e, t))
 		});
 	}
 	ask(e) {
-		return new c_(this, e).start();
+		return new l_(this, e).start();
 	}
 	nextID() {
 		return ++this.lastID;
@@ -5459,7 +5505,7 @@ var y1 = () => ({
 		].filter((e) => e?.open);
 		if (r.length !== 0) {
 			for (let e of r) e.over = !0;
-			this.moves.delete(e), t?.close(new l1("the player has returned to the table"));
+			this.moves.delete(e), t?.close(new p1("the player has returned to the table"));
 		}
 	}
 	unbind(e) {
@@ -5473,21 +5519,21 @@ var y1 = () => ({
 		this.out.done.push(e);
 	}
 };
-async function S1(e) {
+async function e0(e) {
 	let t = await e.json().catch(() => void 0);
 	return t?.status === e.status && typeof t.request == "string" && /^[A-Z2-7]{26}$/.test(t.request) ? t : void 0;
 }
-var C1 = Date.now(), w1 = 1e3, U = () => C1 + Math.round(performance.now()), T1 = (e) => e + Date.now() - U(), E1 = class {
+var t0 = Date.now(), n0 = 1e3, U = () => t0 + Math.round(performance.now()), r0 = (e) => e + Date.now() - U(), i0 = class {
 	jumped;
-	lead = T1(0);
+	lead = r0(0);
 	offset;
 	jump;
 	constructor(e) {
 		this.jumped = e;
 	}
 	check() {
-		let e = T1(0) - this.lead;
-		return this.lead += e, Math.abs(e) < w1 ? !1 : (this.jump ??= {
+		let e = r0(0) - this.lead;
+		return this.lead += e, Math.abs(e) < n0 ? !1 : (this.jump ??= {
 			by: 0,
 			correct: this.jumped()
 		}, this.jump.by += e, !0);
@@ -5497,8 +5543,8 @@ var C1 = Date.now(), w1 = 1e3, U = () => C1 + Math.round(performance.now()), T1 
 		this.offset = e, this.jump = void 0, t && (t.by > 0 && n > t.by / 2 || t.correct(t.by));
 	}
 };
-I();
-var e0 = class {
+F();
+var a0 = class {
 	base;
 	timeouts = 0;
 	constructor(e) {
@@ -5508,66 +5554,66 @@ var e0 = class {
 		return this.login("guest", { name: e });
 	}
 	async enter(e, t) {
-		let n = await this.ask(`auth/${e}`, c0(t));
+		let n = await this.ask(`auth/${e}`, p0(t));
 		return {
-			player: await s0(n),
+			player: await f0(n),
 			live: n.headers.has("Teahouse-Live")
 		};
 	}
 	async mine(e, t) {
-		return (await this.ask(`me/${e}`, t ? c0(t) : {})).json();
+		return (await this.ask(`me/${e}`, t ? p0(t) : {})).json();
 	}
 	async resume() {
 		let e = await this.ask("auth/resume", {
 			method: "POST",
 			headers: { Accept: "application/json; login=optional" }
 		});
-		if (e.status !== 204) return s0(e);
-		if (n0(e)) throw new L(z.NOT_LOGGED_IN, "log in first");
-		return s0(await this.ask("auth/resume", { method: "POST" }));
+		if (e.status !== 204) return f0(e);
+		if (s0(e)) throw new I(R.NOT_LOGGED_IN, "log in first");
+		return f0(await this.ask("auth/resume", { method: "POST" }));
 	}
 	async logout() {
-		await this.ask("auth/logout", c0({}));
+		await this.ask("auth/logout", p0({}));
 	}
 	queues() {
 		return this.read("queues");
 	}
 	async read(e) {
-		let t = await this.ask(e, { headers: { Accept: t0 } });
+		let t = await this.ask(e, { headers: { Accept: o0 } });
 		return new Uint8Array(await t.arrayBuffer());
 	}
 	async json(e) {
 		return (await this.ask(e, {})).json();
 	}
 	async change(e, t) {
-		return (await this.ask(e, c0(t))).json();
+		return (await this.ask(e, p0(t))).json();
 	}
 	async login(e, t) {
-		return s0(await this.ask(`auth/${e}`, c0(t)));
+		return f0(await this.ask(`auth/${e}`, p0(t)));
 	}
 	async ask(e, t) {
-		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? z.OUTCOME_UNKNOWN : z.UNAVAILABLE, r = this.timeouts % 2 == 0 ? i0 : 3 * i0, i = (t) => {
-			throw t instanceof DOMException && t.name === "TimeoutError" && this.timeouts++, new L(n, e, { cause: t });
-		}, a = await o0(`${this.base}/api/v1/${e}`, {
+		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? R.OUTCOME_UNKNOWN : R.UNAVAILABLE, r = this.timeouts % 2 == 0 ? l0 : 3 * l0, i = (t) => {
+			throw t instanceof DOMException && t.name === "TimeoutError" && this.timeouts++, new I(n, e, { cause: t });
+		}, a = await d0(`${this.base}/api/v1/${e}`, {
 			...t,
 			credentials: "include",
 			cache: "no-store"
 		}, r).catch(i);
-		if (this.timeouts = 0, n0(a) && r0.add(this.base), a.status === 204 && e === "auth/resume") return a;
+		if (this.timeouts = 0, s0(a) && c0.add(this.base), a.status === 204 && e === "auth/resume") return a;
 		if (a.ok) {
-			let e = new Headers(t.headers).get("Accept") === t0 ? t0 : "application/json";
-			return a.headers.get("Content-Type")?.startsWith(e) && (n0(a) || !r0.has(this.base)) ? a : i(/* @__PURE__ */ Error("the answer is not the gateway's"));
+			let e = new Headers(t.headers).get("Accept") === o0 ? o0 : "application/json";
+			return a.headers.get("Content-Type")?.startsWith(e) && (s0(a) || !c0.has(this.base)) ? a : i(/* @__PURE__ */ Error("the answer is not the gateway's"));
 		}
-		let o = await S1(a), s = z[o?.code];
-		throw s ? new L(s, o?.detail) : (a.status === 403 && o?.detail && o.detail, new L(a.status >= 500 ? n : z.UNAVAILABLE, `${e}: ${a.status}`));
+		let o = await e0(a), s = R[o?.code];
+		throw s ? new I(s, o?.detail) : (a.status === 403 && o?.detail && o.detail, new I(a.status >= 500 ? n : R.UNAVAILABLE, `${e}: ${a.status}`));
 	}
-}, t0 = "application/protobuf", n0 = (e) => /\b[A-Z2-7]{26}\b/.test(e.headers.get("X-Request-Id") ?? ""), r0 = /* @__PURE__ */ new Set(), i0 = 15e3, a0 = 3;
-async function o0(e, t, n) {
+}, o0 = "application/protobuf", s0 = (e) => /\b[A-Z2-7]{26}\b/.test(e.headers.get("X-Request-Id") ?? ""), c0 = /* @__PURE__ */ new Set(), l0 = 15e3, u0 = 3;
+async function d0(e, t, n) {
 	let r = new AbortController(), i, a = (e) => {
 		clearTimeout(i), i = setTimeout(() => r.abort(new DOMException("the gateway is silent", "TimeoutError")), e);
 	};
 	try {
-		a(n + new Blob([t.body ?? ""]).size / a0);
+		a(n + new Blob([t.body ?? ""]).size / u0);
 		let i = await fetch(e, {
 			...t,
 			signal: r.signal
@@ -5575,7 +5621,7 @@ async function o0(e, t, n) {
 		if (i.status === 204 || !i.body) return i;
 		let o = i.body.getReader(), s = [];
 		for (;;) {
-			a(i0);
+			a(l0);
 			let { done: e, value: t } = await o.read();
 			if (e) return new Response(new Blob(s), {
 				status: i.status,
@@ -5587,20 +5633,20 @@ async function o0(e, t, n) {
 		clearTimeout(i);
 	}
 }
-async function s0(e) {
+async function f0(e) {
 	let t = await e.json().catch(() => void 0);
-	if (!t || !/^\d+$/.test(t.player)) throw new L(z.UNAVAILABLE, "the answer is not the gateway's");
+	if (!t || !/^\d+$/.test(t.player)) throw new I(R.UNAVAILABLE, "the answer is not the gateway's");
 	return {
 		...t,
 		id: BigInt(t.player)
 	};
 }
-var c0 = (e) => ({
+var p0 = (e) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
-function l0(e, t) {
+function m0(e, t) {
 	for (let n of [...e]) try {
 		n(t);
 	} catch (e) {
@@ -5609,8 +5655,8 @@ function l0(e, t) {
 		});
 	}
 }
-I(), du(), I();
-var u0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, d0 = class {
+F(), fu(), F();
+var h0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, g0 = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
@@ -5635,38 +5681,38 @@ var u0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 	async join({ queue: e, mode: t, hands: n }, r) {
 		let { ticket: i } = await this.repeat("match.join", E_, {
-			key: u0(),
+			key: h0(),
 			queue: e,
 			mode: t,
 			hands: n
 		}, e1, r);
 		if (!r?.aborted) return i;
-		throw await this.cancel(i), new L(z.NO_TICKET, "match.join: canceled");
+		throw await this.cancel(i), new I(R.NO_TICKET, "match.join: canceled");
 	}
 	async cancel(e) {
 		await this.repeat("match.cancel", t1, { ticket: e }, n1);
 	}
 	sendChallenge(e) {
-		return this.challengeCall("challenge.send", g_, {
+		return this.challengeCall("challenge.send", __, {
 			...e,
-			key: u0()
+			key: h0()
 		});
 	}
 	challengeRematch(e) {
-		return this.challengeCall("match.rematch", __, {
+		return this.challengeCall("match.rematch", v_, {
 			id: e,
-			key: u0()
+			key: h0()
 		});
 	}
 	challenge(e, t) {
-		return this.challengeCall(`challenge.${e}`, v_, t);
+		return this.challengeCall(`challenge.${e}`, y_, t);
 	}
 	async dismissChallenge(e) {
-		await this.repeat("challenge.dismiss", v_, { id: e }, y_);
+		await this.repeat("challenge.dismiss", y_, { id: e }, b_);
 	}
 	async challengeCall(e, t, n) {
-		let { challenge: r } = await this.repeat(e, t, n, y_);
-		if (!r) throw new L(z.BAD_FRAME, "the reply has no challenge");
+		let { challenge: r } = await this.repeat(e, t, n, b_);
+		if (!r) throw new I(R.BAD_FRAME, "the reply has no challenge");
 		return r;
 	}
 	talk(e, t) {
@@ -5675,23 +5721,23 @@ var u0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			id: e,
 			talk: {
 				...t,
-				key: t.key || (n ? u0() : 0n)
+				key: t.key || (n ? h0() : 0n)
 			}
-		}, uu);
+		}, du);
 	}
-	async dismiss(e, t = Promise.resolve(z.OK)) {
+	async dismiss(e, t = Promise.resolve(R.OK)) {
 		this.dismissed.add(e);
 		try {
-			await t === z.OK && await this.repeat("match.seen", a1, { id: e }, o1);
+			await t === R.OK && await this.repeat("match.seen", a1, { id: e }, o1);
 		} finally {
 			this.dismissed.delete(e);
 		}
 	}
 	async locate(e) {
 		let t = (await this.list()).matches.find((t) => t.id === e);
-		if (t && t.state !== x_.FINISHED) return t.table;
+		if (t && t.state !== H.FINISHED) return t.table;
 		let { view: n } = await this.repeat("match.result", r1, { id: e }, i1);
-		if (!n?.opened) throw new L(z.BAD_FRAME, "the result has no view");
+		if (!n?.opened) throw new I(R.BAD_FRAME, "the result has no view");
 		return {
 			...n,
 			opened: {
@@ -5703,7 +5749,7 @@ var u0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			released: !0
 		};
 	}
-}, f0 = 5e3, p0 = class {
+}, _0 = 5e3, v0 = class {
 	id;
 	bound;
 	on;
@@ -5723,7 +5769,7 @@ var u0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, f0));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, _0));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5732,8 +5778,8 @@ var u0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		return clearTimeout(this.timer), ++this.searches;
 	}
 };
-B();
-var m0 = {
+z();
+var y0 = {
 	"account.hands": "me/hands",
 	"account.profile": "me",
 	"board.show": "boards",
@@ -5746,14 +5792,14 @@ var m0 = {
 	"queue.list": "queues",
 	"room.list": "rooms"
 };
-async function h0(e, t, n, r, i) {
-	let a = b(n, r), o = n.fields.filter((e) => function(e, t) {
+async function b0(e, t, n, r, i) {
+	let a = y(n, r), o = n.fields.filter((e) => function(e, t) {
 		return t.parent.typeName == e.$typeName && de(e, t);
 	}(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
-	return w(i, await e.read(o.length > 0 ? `${m0[t]}?${s}` : m0[t]));
+	return C(i, await e.read(o.length > 0 ? `${y0[t]}?${s}` : y0[t]));
 }
-I();
-var g0 = 1e3, _0 = class {
+F();
+var x0 = 1e3, S0 = class {
 	s;
 	old;
 	line;
@@ -5774,7 +5820,7 @@ var g0 = 1e3, _0 = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = x1.loggedIn(t);
+					n = E1.loggedIn(t);
 				} catch (t) {
 					e.close(), this.failed(t);
 					return;
@@ -5788,26 +5834,26 @@ var g0 = 1e3, _0 = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, g0), this.changed());
+		}, x0), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
 	}
 	failed(e) {
 		let t = this.stage === "resuming";
-		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (R(e) === z.OK || fg(R(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), U() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
+		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (L(e) === R.OK || pg(L(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), U() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
 	}
 	ended(e) {
 		if (this.stage === "resuming") this.lost = e;
 		else return this.stop(), this.reason(e);
 	}
 	reason(e) {
-		return this.doubt && e instanceof b1 && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
+		return this.doubt && e instanceof T1 && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
 	}
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, v0 = (e) => e.back - e.sent, y0 = (e) => e.sent + v0(e) / 2, b0 = 10, x0 = 864e5, S0 = 2 ** 32, C0 = 2 ** 43, w0 = class {
+}, C0 = (e) => e.back - e.sent, w0 = (e) => e.sent + C0(e) / 2, T0 = 10, E0 = 864e5, ev = 2 ** 32, tv = 2 ** 43, nv = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5820,39 +5866,72 @@ var g0 = 1e3, _0 = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > C0) return;
+		if (r === 0 || r > tv) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && Math.abs(y0(i) - y0(a) - (i.time - a.time)) > (v0(a) + v0(i)) / 2 + b0 && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && Math.abs(w0(i) - w0(a) - (i.time - a.time)) > (C0(a) + C0(i)) / 2 + T0 && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || v0(t) <= v0(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || C0(t) <= C0(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && v0(e);
+		return e && C0(e);
 	}
 	offset() {
 		let e = this.best();
-		return e && y0(e) - e.time;
+		return e && w0(e) - e.time;
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > C0 || n - t.time > x0 || t.time - n > S0)) return y0(t) + n - t.time;
+		if (!(!t || n === 0 || n > tv || n - t.time > E0 || t.time - n > ev)) return w0(t) + n - t.time;
 	}
-}, T0 = 16 << 20;
-B(), I();
-var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = class {
+}, rv = 16 << 20, iv = 0n, [av, ov, sv, cv] = [
+	32,
+	2048,
+	4096,
+	65536
+], lv = 250, uv = class {
+	fastest;
+	size = cv;
+	unconfirmed = 0;
+	probed = 0;
+	probing = !1;
+	sent = 0;
+	constructor(e) {
+		this.fastest = e;
+	}
+	admit(e) {
+		return this.unconfirmed >= this.size ? !1 : (this.unconfirmed += e + av, !0);
+	}
+	wantsProbe() {
+		return this.probing || this.unconfirmed < ov ? !1 : (this.probing = !0, !0);
+	}
+	probe(e) {
+		this.probed = this.unconfirmed, this.sent = e;
+	}
+	confirm(e) {
+		if (this.probed === 0) return;
+		let t = e - this.sent;
+		this.fastest = Math.min(this.fastest, t);
+		let n = Math.min((this.fastest + lv) / t, 1.25);
+		this.size = Math.min(Math.max(n * this.size, sv), cv), this.unconfirmed -= this.probed, this.probed = 0, this.probing = !1;
+	}
+};
+z(), F();
+var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = class {
 	owner;
-	clock = new w0();
+	clock = new nv();
 	welcome;
 	away = 0;
 	socket;
 	timer;
 	base = /* @__PURE__ */ new Uint8Array();
+	window;
+	windowTimer;
 	over = !1;
 	heard = U();
 	sent = U();
@@ -5863,17 +5942,18 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 	every;
 	quiet;
 	idle;
-	constructor(e, t, n, r, i = !1) {
+	constructor(e, t, n, r, i = !0) {
 		this.owner = t, this.every = this.quiet = this.idle = r, this.socket = e({
 			opened: () => {
-				this.over || (this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(tv, r)), this.send({
+				this.over || (this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(pv, r)), this.send({
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: E0,
+						version: dv,
 						client: n,
 						openTables: !0,
 						tableMoves: !0,
+						signals: !0,
 						...i && { viewDeltas: i }
 					}
 				}), t.opened?.(this));
@@ -5889,7 +5969,7 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + iv, this.watched = !0, this.due = U(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + gv, this.watched = !0, this.due = U(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5901,21 +5981,21 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= av, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - iv;
-		e >= r && !i && (this.open = r - iv, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= _v, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - gv;
+		e >= r && !i && (this.open = r - gv, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= nv && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= nv && e - this.probed >= rv) {
+		if (a >= mv && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= mv && e - this.probed >= hv) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + rv - e) : this.open && this.lookIn(this.open + nv - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + hv - e) : this.open && this.lookIn(this.open + mv - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= U() - nv, this.beat();
+		this.open ||= U() - mv, this.beat();
 	}
 	lookIn(e) {
 		let t = U() + Math.max(e, 0);
@@ -5929,8 +6009,28 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 			value: e
 		});
 	}
+	signal(e) {
+		let [t, n] = [e.value.length, this.welcome?.maxSignal];
+		if (n === void 0) return !1;
+		if (t > n) throw new I(R.BAD_REQUEST, `the signal has ${t} bytes, but the gateway allows ${n}`);
+		return this.window ??= new uv(this.clock.roundTrip() ?? 0), this.window.admit(t) ? (this.probeLater(this.window), this.send({
+			case: "signal",
+			value: e
+		})) : !1;
+	}
+	probeLater(e) {
+		e.wantsProbe() && (this.windowTimer = setTimeout(() => {
+			e.probe(U()), this.send({
+				case: "ping",
+				value: {
+					$typeName: "teahouse.v1.Ping",
+					nonce: iv
+				}
+			});
+		}, 100));
+	}
 	close() {
-		this.over = !0, clearTimeout(this.timer), this.socket.close();
+		this.over = !0, clearTimeout(this.windowTimer), clearTimeout(this.timer), this.socket.close();
 	}
 	end(e) {
 		this.over || (this.close(), this.owner.ended(this, e));
@@ -5945,11 +6045,11 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 		});
 	}
 	send(e) {
-		let t = x(ds, b(ds, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || ev)) return !1;
+		let t = b(fs, y(fs, { body: e }));
+		if (t.length > (this.welcome?.maxFrame || fv)) return !1;
 		this.sent = U();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(nv)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(mv)), this.socket.send(t), !0;
 	}
 	hear() {
 		let { doubtful: e } = this;
@@ -5960,9 +6060,9 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 		this.hear();
 		let t;
 		try {
-			({body: t} = w(ds, e)), t.case === "push" && this.expand(t.value);
+			({body: t} = C(fs, e)), t.case === "push" && this.expand(t.value);
 		} catch (e) {
-			this.end(new lg("the gateway sent a message that cannot be decoded", { cause: e }));
+			this.end(new ug("the gateway sent a message that cannot be decoded", { cause: e }));
 			return;
 		}
 		switch (t.case) {
@@ -5977,10 +6077,14 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 				});
 				return;
 			case "pong":
+				if (t.value.nonce === 0n && this.window) {
+					this.window.confirm(this.heard), this.probeLater(this.window);
+					return;
+				}
 				this.clock.pong(t.value, this.heard), this.owner.measured?.(this);
 				return;
 			case "bye":
-				this.end(new b1(t.value));
+				this.end(new T1(t.value));
 				return;
 			case "goingAway":
 				this.away === 0 && (this.away = this.heard + t.value.inMs, this.owner.goingAway(this));
@@ -5997,11 +6101,17 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 				if (!this.welcome) break;
 				this.owner.pushed(this, t.value);
 				return;
+			case "signal":
+				this.owner.signaled?.(this, t.value);
+				return;
+			case "signalsDropped":
+				this.owner.signalsDropped?.(t.value);
+				return;
 		}
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${t.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === xs.DELTA && (e.payload = function(e, t) {
+		e.coding === Ss.DELTA && (e.payload = function(e, t) {
 			let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 			function i(e) {
 				for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -6011,7 +6121,7 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 				}
 				throw n();
 			}
-			let a = new Uint8Array(i(T0)), o = 0;
+			let a = new Uint8Array(i(rv)), o = 0;
 			function s(e) {
 				return a.set(e, o), o += e.length, e.length;
 			}
@@ -6031,9 +6141,9 @@ var E0 = 2, ev = 16384, tv = 8e3, nv = 3e3, rv = 5e3, iv = 2e3, av = 3e4, ov = c
 		let { heard: t } = this;
 		return () => Math.min(this.clock.local(e.timeMs) ?? t, t);
 	}
-}, sv = 8e3, cv = 4e4, lv = 2, uv = 2e3, dv = () => /* @__PURE__ */ Error("the gateway does not answer");
-B(), I();
-var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
+}, yv = 8e3, bv = 4e4, xv = 2, Sv = 2e3, Cv = () => /* @__PURE__ */ Error("the gateway does not answer");
+z(), F();
+var wv = 50, Tv = 5e3, Ev = 3e4, ey = 1e3, ty = 1500, ny = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -6052,7 +6162,7 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 	times = /* @__PURE__ */ new WeakMap();
 	doubtTimer;
 	shownPing = 0;
-	steps = new E1(() => this.cfg.clockJumped?.() ?? (() => void 0));
+	steps = new i0(() => this.cfg.clockJumped?.() ?? (() => void 0));
 	clockTimer;
 	constructor(e) {
 		this.cfg = {
@@ -6068,7 +6178,7 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 				}, l = () => {
 					clearTimeout(i), n.forEach(c);
 				}, u, d = (e, o) => {
-					n.has(e) && (c(e), n.size === 0 ? (l(), t.closed(o)) : e === r && (clearTimeout(i), i = setTimeout(f, a), a = Math.min(2 * a, sv)));
+					n.has(e) && (c(e), n.size === 0 ? (l(), t.closed(o)) : e === r && (clearTimeout(i), i = setTimeout(f, a), a = Math.min(2 * a, yv)));
 				}, f = () => {
 					let a = e({
 						...t,
@@ -6077,9 +6187,9 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 						},
 						closed: (e) => a === u ? t.closed(e) : d(a, e)
 					});
-					r = a, n.add(a), o.set(a, setTimeout(() => d(a, dv()), cv)), i = setTimeout(() => {
-						n.size > lv && c(a), f();
-					}, sv);
+					r = a, n.add(a), o.set(a, setTimeout(() => d(a, Cv()), bv)), i = setTimeout(() => {
+						n.size > xv && c(a), f();
+					}, yv);
 				};
 				return f(), {
 					send: (e) => (u ?? r).send(e),
@@ -6089,22 +6199,22 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 				};
 			};
 		}(e.open) : function(e, t) {
-			let n = sv, r = !1, i = async () => {
+			let n = yv, r = !1, i = async () => {
 				if (r) return;
 				r = !0;
 				let t = U(), i = await fetch(`${e}/version`, {
 					cache: "no-store",
 					credentials: "include",
-					signal: AbortSignal.timeout(cv)
+					signal: AbortSignal.timeout(bv)
 				}).catch(() => void 0);
-				r = !1, i?.ok && (n = Math.min(Math.max(sv, 5 * (U() - t)), cv));
+				r = !1, i?.ok && (n = Math.min(Math.max(yv, 5 * (U() - t)), bv));
 			};
 			return (e) => {
 				let r = U(), a = () => {
-					U() - r < n ? o = setTimeout(a, Math.min(uv, r + n - U())) : (s.close(), e.closed(dv()));
+					U() - r < n ? o = setTimeout(a, Math.min(Sv, r + n - U())) : (s.close(), e.closed(Cv()));
 				}, o = setTimeout(() => {
 					i(), a();
-				}, uv), s = t({
+				}, Sv), s = t({
 					...e,
 					opened: () => {
 						clearTimeout(o), e.opened();
@@ -6122,7 +6232,7 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 			};
 		}(e.site, e.open);
 		let t = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
-		this.engine = new x1({
+		this.engine = new E1({
 			name: e.name,
 			password: e.password,
 			idToken: e.idToken,
@@ -6130,14 +6240,21 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 			cookie: e.cookie,
 			device: t,
 			maxEvents: e.maxEvents ?? 1024
-		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), hv);
+		}), this.connect(), this.clockTimer = setInterval(() => this.checkClock(), ey);
 	}
 	do(e) {
 		let t = e(this.engine);
 		return this.settle(), t;
 	}
+	signal(e, t) {
+		let n = e.signalAfter;
+		return n !== void 0 && !!this.line?.signal(y(ws, {
+			...t,
+			after: n
+		}));
+	}
 	when(e) {
-		return T1(this.times.get(e)?.() ?? U());
+		return r0(this.times.get(e)?.() ?? U());
 	}
 	get timesInDoubt() {
 		return this.doubtTimer !== void 0;
@@ -6155,7 +6272,7 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 		this.stop(/* @__PURE__ */ Error("the client was closed"));
 	}
 	checkClock() {
-		this.steps.check() && this.stage === "online" && (this.doubtTimer ??= setTimeout(() => this.endDoubt(), gv), this.line?.probe());
+		this.steps.check() && this.stage === "online" && (this.doubtTimer ??= setTimeout(() => this.endDoubt(), ty), this.line?.probe());
 	}
 	endDoubt() {
 		this.timesInDoubt && (clearTimeout(this.doubtTimer), this.doubtTimer = void 0, this.cfg.timesKnown?.());
@@ -6177,7 +6294,7 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = x1.loggedIn(t);
+					n = E1.loggedIn(t);
 				} catch (t) {
 					e.close(), this.lost(e, t);
 					return;
@@ -6188,22 +6305,26 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new ov(this.open, {
+		return new vv(this.open, {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
 			pushed: (e, t) => {
 				this.checkClock(), e === this.line && (this.times.set(t, e.when(t)), this.do((e) => e.push(t)));
 			},
+			signaled: (e, t) => {
+				e === this.line && this.do((e) => e.signal(t));
+			},
+			signalsDropped: this.cfg.signalsDropped,
 			doubted: () => this.cfg.changed(),
 			measured: (e) => this.measured(e),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new _0(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new S0(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new _0(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new S0(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -6215,20 +6336,20 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 			if ((t = this.departure.ended(t)) === void 0) return;
 			this.departure = void 0;
 		}
-		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof lg ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
+		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof ug ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
 		let { wait: n, final: r } = this.engine.comeBack(t);
 		if (r) {
 			this.stop(r);
 			return;
 		}
-		let i = t instanceof b1 && t.rejected ? this.afterRejection() : 0, a = Math.max(n, i) + this.pause(this.failures++);
+		let i = t instanceof T1 && t.rejected ? this.afterRejection() : 0, a = Math.max(n, i) + this.pause(this.failures++);
 		this.stage = "connecting", this.nextTry = Date.now() + a, this.timer = setTimeout(() => this.connect(), a), this.settle(), this.cfg.changed();
 	}
 	afterRejection() {
-		return U() - this.lastRejection > mv && (this.rejections = 0), this.lastRejection = U(), this.rejections++, Math.min(125 * 2 ** this.rejections, pv);
+		return U() - this.lastRejection > Ev && (this.rejections = 0), this.lastRejection = U(), this.rejections++, Math.min(125 * 2 ** this.rejections, Tv);
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(fv * 2 ** Math.min(e, 20), pv);
+		return this.cfg.random() * Math.min(wv * 2 ** Math.min(e, 20), Tv);
 	}
 	settle() {
 		if (this.settling) return;
@@ -6238,9 +6359,9 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 			for (;;) {
 				let t = this.engine.take();
 				if (e ||= t.changed, t.calls.length + t.timers.length + t.done.length + t.notices.length === 0) break;
-				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(b(_s, {
+				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(y(vs, {
 					id: e.id,
-					code: z.FRAME_TOO_LONG,
+					code: R.FRAME_TOO_LONG,
 					detail: "longer than the gateway accepts"
 				}));
 				for (let e of t.timers) setTimeout(() => {
@@ -6254,7 +6375,74 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, vv = 1e3, yv = 3, bv = 2e3, xv = 6e4, Sv = class {
+};
+F();
+var ry = 4 << 20, iy = new TextDecoder(), ay = class {
+	announce;
+	listeners = /* @__PURE__ */ new Set();
+	kept = [];
+	bytes = 0;
+	constructor(e) {
+		this.announce = e;
+	}
+	listen(e) {
+		for (let { seat: t, text: n } of this.kept) m0([e], {
+			kind: "signal",
+			value: JSON.parse(n),
+			seat: t,
+			kept: !0
+		});
+		return this.listeners.add(e), () => this.listeners.delete(e);
+	}
+	received({ seat: e, value: t, clear: n, number: r }) {
+		if (n) {
+			this.forget(e), this.tell({
+				kind: "cleared",
+				seat: e
+			});
+			return;
+		}
+		let [i, a] = [iy.decode(t), r !== 0n], o;
+		try {
+			o = JSON.parse(i);
+		} catch {
+			return;
+		}
+		this.announce(), a && this.keep(e, i), m0(this.listeners, {
+			kind: "signal",
+			value: o,
+			seat: e,
+			kept: a
+		});
+	}
+	dropped({ reason: e, count: t }) {
+		this.tell({
+			kind: "dropped",
+			reason: Es[e] ?? "UNREACHABLE",
+			count: t
+		});
+	}
+	keep(e, t) {
+		this.bytes > ry || (this.kept.push({
+			seat: e,
+			text: t
+		}), this.bytes += u1(t.length));
+	}
+	forget(e) {
+		this.kept = this.kept.filter((t) => t.seat !== e), this.bytes = this.kept.reduce((e, { text: t }) => e + u1(t.length), 0);
+	}
+	end() {
+		let e = new Set(this.kept.map(({ seat: e }) => e));
+		[this.kept, this.bytes] = [[], 0];
+		for (let t of e) this.tell({
+			kind: "cleared",
+			seat: t
+		});
+	}
+	tell(e) {
+		this.announce(), m0(this.listeners, e);
+	}
+}, oy = 1e3, sy = 3, cy = 2e3, ly = 6e4, uy = class {
 	holds = !1;
 	lost;
 	attended = !1;
@@ -6265,7 +6453,7 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 		return this.wish?.at;
 	}
 	opened(e, t) {
-		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, yv, t);
+		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, sy, t);
 	}
 	touched(e) {
 		this.attended = !0, this.needed(e);
@@ -6274,14 +6462,14 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 		this.attended && this.want(e, 1, !0);
 	}
 	abandoned(e, t, n) {
-		this.wish?.displaces || (this.wish = void 0), this.want(e + bv + (t ? 0 : 1e3) + n * 1e3, yv, !1);
+		this.wish?.displaces || (this.wish = void 0), this.want(e + cy + (t ? 0 : 1e3) + n * 1e3, sy, !1);
 	}
 	checked(e, t, n) {
 		let { wish: r } = this;
 		if (!r) return !1;
 		let i = r.displaces && n.visible;
 		if (t === "nobody" || i && this.mayDisplace(t, n.needsSession)) return !0;
-		this.notBefore = e + vv;
+		this.notBefore = e + oy;
 		let a = t === "live" && this.lost === "live", o = t === "unknown" || a;
 		return this.wish = r.checks > 1 ? {
 			at: this.notBefore,
@@ -6297,8 +6485,8 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 	}
 	superseded(e, t, n) {
 		this.lost = t;
-		let r = e - this.returnedAt < (n ? xv : vv), { attended: i } = this;
-		this.holds = this.attended = !1, this.returnedAt = -1e400, this.notBefore = n ? e : e + vv, r ? this.opened(e, !0) : i && this.want(e + vv, yv, !1);
+		let r = e - this.returnedAt < (n ? ly : oy), { attended: i } = this;
+		this.holds = this.attended = !1, this.returnedAt = -1e400, this.notBefore = n ? e : e + oy, r ? this.opened(e, !0) : i && this.want(e + oy, sy, !1);
 	}
 	want(e, t, n) {
 		if (this.holds) return;
@@ -6310,14 +6498,14 @@ var fv = 50, pv = 5e3, mv = 3e4, hv = 1e3, gv = 1500, _v = class {
 		};
 	}
 };
-E(), du(), rl();
-var W = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), Cv = /*@__PURE__*/ S(W, 0), wv = /*@__PURE__*/ S(W, 1), Tv = /*@__PURE__*/ S(W, 2), Ev = /*@__PURE__*/ S(W, 3), ey = /*@__PURE__*/ S(W, 4), ty = /*@__PURE__*/ S(W, 5), ny = /*@__PURE__*/ S(W, 6), ry = /*@__PURE__*/ S(W, 7), iy = /*@__PURE__*/ S(W, 8), ay = /*@__PURE__*/ S(W, 9), oy = /*@__PURE__*/ S(W, 10), sy = /*@__PURE__*/ S(W, 11), cy = /*@__PURE__*/ S(W, 12), ly = /*@__PURE__*/ S(W, 13), uy = /*@__PURE__*/ S(W, 14), dy = /*@__PURE__*/ S(W, 15), fy = /*@__PURE__*/ S(W, 16), py = /*@__PURE__*/ S(W, 17), my = /*@__PURE__*/ S(W, 18), hy = /*@__PURE__*/ S(W, 19), gy = /*@__PURE__*/ S(W, 20), _y = /*@__PURE__*/ S(W, 21), vy = /*@__PURE__*/ S(W, 22), yy = /*@__PURE__*/ S(W, 23), by = /*@__PURE__*/ S(W, 24), xy = /*@__PURE__*/ S(W, 25), Sy = /*@__PURE__*/ S(W, 26), Cy = /*@__PURE__*/ S(W, 27), wy = /*@__PURE__*/ S(W, 28), Ty = /*@__PURE__*/ S(W, 29), Ey = /*@__PURE__*/ S(W, 30), e2 = /*@__PURE__*/ S(W, 31), t2 = /*@__PURE__*/ S(W, 32), n2 = /*@__PURE__*/ S(W, 33), r2 = /*@__PURE__*/ S(W, 34);
-B(), rl(), I();
-var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
+T(), fu(), il();
+var W = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, O]), dy = /*@__PURE__*/ x(W, 0), fy = /*@__PURE__*/ x(W, 1), py = /*@__PURE__*/ x(W, 2), my = /*@__PURE__*/ x(W, 3), hy = /*@__PURE__*/ x(W, 4), gy = /*@__PURE__*/ x(W, 5), _y = /*@__PURE__*/ x(W, 6), vy = /*@__PURE__*/ x(W, 7), yy = /*@__PURE__*/ x(W, 8), by = /*@__PURE__*/ x(W, 9), xy = /*@__PURE__*/ x(W, 10), Sy = /*@__PURE__*/ x(W, 11), Cy = /*@__PURE__*/ x(W, 12), wy = /*@__PURE__*/ x(W, 13), Ty = /*@__PURE__*/ x(W, 14), Ey = /*@__PURE__*/ x(W, 15), e2 = /*@__PURE__*/ x(W, 16), t2 = /*@__PURE__*/ x(W, 17), n2 = /*@__PURE__*/ x(W, 18), r2 = /*@__PURE__*/ x(W, 19), i2 = /*@__PURE__*/ x(W, 20), a2 = /*@__PURE__*/ x(W, 21), o2 = /*@__PURE__*/ x(W, 22), s2 = /*@__PURE__*/ x(W, 23), c2 = /*@__PURE__*/ x(W, 24), l2 = /*@__PURE__*/ x(W, 25), u2 = /*@__PURE__*/ x(W, 26), d2 = /*@__PURE__*/ x(W, 27), f2 = /*@__PURE__*/ x(W, 28), p2 = /*@__PURE__*/ x(W, 29), m2 = /*@__PURE__*/ x(W, 30), h2 = /*@__PURE__*/ x(W, 31), g2 = /*@__PURE__*/ x(W, 32), _2 = /*@__PURE__*/ x(W, 33), v2 = /*@__PURE__*/ x(W, 34);
+z(), il(), F();
+var y2 = 150, b2 = 3e3, x2 = 3e3, S2 = 5e3, C2 = 15e3, w2 = class {
 	tab;
 	api;
 	owner;
-	claim = new Sv();
+	claim = new uy();
 	player = 0n;
 	standby;
 	sibling;
@@ -6343,7 +6531,7 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 		}
 	}
 	giveWay(e) {
-		this.givesWayUntil = U() + s2, this.reset(0n), this.begin(e, !0), this.announce("wait");
+		this.givesWayUntil = U() + S2, this.reset(0n), this.begin(e, !0), this.announce("wait");
 	}
 	async demand() {
 		this.claim.needed(U()), this.claim.due !== void 0 && await this.nextCheck();
@@ -6368,7 +6556,7 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 		this.claim.holds && this.announce("closed"), this.reset(0n), this.deafen();
 	}
 	reset(e) {
-		this.stop(), this.player = e, this.claim = new Sv(), this.loginChanged = !1;
+		this.stop(), this.player = e, this.claim = new uy(), this.loginChanged = !1;
 	}
 	stop() {
 		clearTimeout(this.checkTimer);
@@ -6388,7 +6576,7 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 		this.claim.holds && (this.owner.stake() !== "unknown" && this.tab.bequeath(`${this.player}`), this.announce("closed"));
 	}
 	received(e) {
-		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + s2 + vv / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
+		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = U() + S2 + oy / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
 	}
 	report() {
 		let e = this.owner.stake(), t = e === "live" && !this.tab.visible() ? "hidden" : e;
@@ -6428,7 +6616,7 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 	}
 	async askTabs() {
 		let { reports: e } = this;
-		return this.announce("who"), await ((e) => new Promise((t) => setTimeout(t, e)))(i2), this.reports !== e;
+		return this.announce("who"), await ((e) => new Promise((t) => setTimeout(t, e)))(y2), this.reports !== e;
 	}
 	async rollCall() {
 		this.sibling && (await this.askTabs() ? await this.updateReason() : this.abandoned());
@@ -6437,15 +6625,15 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 		let { timers: e } = this;
 		if (!this.tab.visible() || U() < this.givesWayUntil) return;
 		let t = this.sibling ?? await this.askCluster("unknown");
-		this.standby && e === this.timers && this.standby.reason !== d2[t] && this.show(t);
+		this.standby && e === this.timers && this.standby.reason !== E2[t] && this.show(t);
 	}
 	askCluster(e = "nobody") {
-		let t = h0(this.api, "player.profile", Ty, { player: this.player }, Ey).then(({ friend: t }) => t ? u2[t.presence] ?? "live" : e, (t) => {
-			let n = R(t);
-			return dg(n) && this.owner.identify(), n === z.NOT_FOUND || n === z.UNKNOWN_METHOD ? e : "unknown";
+		let t = b0(this.api, "player.profile", p2, { player: this.player }, m2).then(({ friend: t }) => t ? T2[t.presence] ?? "live" : e, (t) => {
+			let n = L(t);
+			return fg(n) && this.owner.identify(), n === R.NOT_FOUND || n === R.UNKNOWN_METHOD ? e : "unknown";
 		});
 		return new Promise((e) => {
-			let n = setTimeout(() => e("unknown"), a2);
+			let n = setTimeout(() => e("unknown"), b2);
 			t.then(e).finally(() => clearTimeout(n));
 		});
 	}
@@ -6454,15 +6642,15 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 		this.standby = {
 			turns: 0,
 			...this.standby,
-			reason: d2[e]
-		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), c2), setInterval(() => void this.rollCall(), o2)], this.list());
+			reason: E2[e]
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), C2), setInterval(() => void this.rollCall(), x2)], this.list());
 	}
 	async list() {
 		let { timers: e } = this, t;
 		try {
-			t = await h0(this.api, "match.list", w_, {}, T_);
+			t = await b0(this.api, "match.list", w_, {}, T_);
 		} catch (e) {
-			dg(R(e)) && this.owner.identify();
+			fg(L(e)) && this.owner.identify();
 			return;
 		}
 		if (!this.standby || e !== this.timers) return;
@@ -6470,86 +6658,88 @@ var i2 = 150, a2 = 3e3, o2 = 3e3, s2 = 5e3, c2 = 15e3, l2 = class {
 		this.standby = {
 			...this.standby,
 			list: t,
-			turns: t.matches.filter(f2).length
+			turns: t.matches.filter(e4).length
 		}, this.owner.show(this.standby);
-		for (let e of n ? p2(n, t) : []) this.owner.tell(e);
+		for (let e of n ? t4(n, t) : []) this.owner.tell(e);
 	}
-}, u2 = {
-	[wc.AWAY]: "nobody",
-	[wc.ONLINE]: "idle"
-}, d2 = {
+}, T2 = {
+	[Tc.AWAY]: "nobody",
+	[Tc.ONLINE]: "idle"
+}, E2 = {
 	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",
 	unknown: "unknown"
-}, f2 = (e) => e.state === x_.OPEN && e.yourTurn;
-function p2(e, t) {
+}, e4 = (e) => e.state === H.OPEN && e.yourTurn;
+function t4(e, t) {
 	return t.matches.flatMap((t) => {
 		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
 			case: "matchChanged",
-			value: b(pu, {
+			value: y(mu, {
 				kind: e,
 				id: t.id,
 				deadlineUnixMs: t.deadlineUnixMs
 			})
 		}];
-		if (t.state === x_.FINISHED) return n && n.state !== x_.FINISHED ? r(N.FINISHED) : [];
-		let i = f2(t) && !(n && f2(n));
-		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
+		if (t.state === H.FINISHED) return n && n.state !== H.FINISHED ? r(M.FINISHED) : [];
+		let i = e4(t) && !(n && e4(n));
+		return [...n ? [] : r(M.STARTED), ...i ? r(M.YOUR_TURN) : []];
 	});
 }
-var m2 = "teahouse.v1", h2 = 43, g2 = 46, _2 = 16 << 20;
-function v2(e, t = (e, t) => new WebSocket(e, t)) {
+var n4 = "teahouse.v1", r4 = 500, i4 = 43, a4 = 46, o4 = 16 << 20;
+function s4(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, m2), i = function(e) {
+		let r = t(`${e}${e.includes("?") ? "&" : "?"}parts=1`, n4), i = function(e) {
 			let t = [], n = 0;
 			return (r) => {
-				if (r[0] !== h2 && r[0] !== g2) return e.received(r), !0;
-				if ((n += r.length - 1) > _2) return !1;
-				if (t.push(r.subarray(1)), r[0] === h2) return e.progressed?.(), !0;
+				if (r[0] !== i4 && r[0] !== a4) return e.received(r), !0;
+				if ((n += r.length - 1) > o4) return !1;
+				if (t.push(r.subarray(1)), r[0] === i4) return e.progressed?.(), !0;
 				let i = new Uint8Array(n), a = 0;
 				for (let e of t) i.set(e, a), a += e.length;
 				return [t, n] = [[], 0], e.received(i), !0;
 			};
-		}(n);
-		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
-			e.data instanceof ArrayBuffer && i(new Uint8Array(e.data)) || (a("the gateway sent a message that cannot be decoded"), r.close());
+		}(n), a = () => {
+			r.close(), r.terminate && setTimeout(() => r.terminate?.(), r4).unref?.();
 		};
-		let a = (e) => {
+		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
+			e.data instanceof ArrayBuffer && i(new Uint8Array(e.data)) || (o("the gateway sent a message that cannot be decoded"), a());
+		};
+		let o = (e) => {
 			r.onclose && (r.onopen = r.onmessage = r.onclose = null, n.closed(Error(e || "the connection broke")));
 		};
-		return r.onclose = (e) => a(e.reason), r.onerror = (e) => a(e.message), {
+		return r.onclose = (e) => o(e.reason), r.onerror = (e) => o(e.message), {
 			send: (e) => {
 				r.readyState === 1 && r.send(e);
 			},
 			close: () => {
-				r.onopen = r.onmessage = r.onclose = null, r.close();
+				r.onopen = r.onmessage = r.onclose = null, a();
 			}
 		};
 	};
 }
-var y2, b2, x2, S2, C2 = e((() => {
-	E(), y2 = /*@__PURE__*/ T("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), b2 = /*@__PURE__*/ S(y2, 0), x2 = /*@__PURE__*/ S(y2, 3), S2 = /*@__PURE__*/ S(y2, 8);
-})), w2 = e((() => {
-	C2();
-})), T2, E2, e4, G, t4, n4, r4, K, i4, a4, o4 = e((() => {
-	E(), T2 = /*@__PURE__*/ T("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), E2 = /*@__PURE__*/ S(T2, 0), e4 = /*@__PURE__*/ S(T2, 2), G = /* @__PURE__ */ function(e) {
+var c4, l4, u4, d4, f4 = e((() => {
+	T(), c4 = /*@__PURE__*/ w("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), l4 = /*@__PURE__*/ x(c4, 0), u4 = /*@__PURE__*/ x(c4, 3), d4 = /*@__PURE__*/ x(c4, 8);
+})), p4 = e((() => {
+	f4();
+})), m4, h4, g4, G, _4, v4, y4, K, b4, x4, S4 = e((() => {
+	T(), m4 = /*@__PURE__*/ w("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), h4 = /*@__PURE__*/ x(m4, 0), g4 = /*@__PURE__*/ x(m4, 2), G = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), t4 = /* @__PURE__ */ function(e) {
+	}({}), _4 = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), n4 = /*@__PURE__*/ S(T2, 20), r4 = /*@__PURE__*/ S(T2, 23), K = /* @__PURE__ */ function(e) {
+	}({}), v4 = /*@__PURE__*/ x(m4, 20), y4 = /*@__PURE__*/ x(m4, 23), K = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), i4 = /*@__PURE__*/ S(T2, 24), a4 = /*@__PURE__*/ S(T2, 25);
-})), s4 = e((() => {
-	o4();
+	}({}), b4 = /*@__PURE__*/ x(m4, 24), x4 = /*@__PURE__*/ x(m4, 25);
+})), C4 = e((() => {
+	S4();
 }));
-function c4(e) {
+function w4(e) {
 	if (e >= 4) throw new q(`no seat ${e}`);
 	return e;
 }
-function l4(e, t, n) {
-	return c4(t), {
+function T4(e, t, n) {
+	return w4(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -6557,7 +6747,7 @@ function l4(e, t, n) {
 		} : e)
 	};
 }
-function u4(e, t) {
+function E4(e, t) {
 	return {
 		...e,
 		phase: K.TURN,
@@ -6566,7 +6756,7 @@ function u4(e, t) {
 		drawn: void 0
 	};
 }
-function d4(e, t, n, r) {
+function e3(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6575,39 +6765,39 @@ function d4(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function f4(e, t, n) {
-	if (e = u4(l4(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+function t3(e, t, n) {
+	if (e = E4(T4(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
 	if (t.tile === void 0) throw new q("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: b4([...e.hand, t.tile])
+		hand: l3([...e.hand, t.tile])
 	};
 }
-function p4(e, t, n) {
+function n3(e, t, n) {
 	let r = t.tile;
 	if (r === void 0) throw new q("a discard without a tile");
-	return e = l4(m4(e, t.seat, r, 1, n), t.seat, (e) => ({
+	return e = T4(r3(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), d4(e, K.CLAIM, t.seat, r);
+	})), e3(e, K.CLAIM, t.seat, r);
 }
-function m4(e, t, n, r, i) {
-	if (e = l4(e, t, (e) => {
+function r3(e, t, n, r, i) {
+	if (e = T4(e, t, (e) => {
 		if (e.concealed < r) throw new q(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = h4(e.hand, n, r);
+	let a = i3(e.hand, n, r);
 	if (a.length !== e.hand.length - r) throw new q(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function h4(e, t, n) {
+function i3(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function g4(e, t, n, r) {
+function a3(e, t, n, r) {
 	let i = {
 		[G.TYPE_UNSPECIFIED]: 0,
 		[G.PENG]: 2,
@@ -6617,24 +6807,24 @@ function g4(e, t, n, r) {
 	}, a = n && i[n.type];
 	if (!n || !a || n.kind === void 0 && n.type !== G.AN_GANG) throw new q("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = m4(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = l4(e, t, (e) => ({ hand: h4(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = _4(e, n.from ?? 0, t)), l4(e, t, (e) => {
+	return e = r3(e, t, o, a, r), (n.type === G.ZHI_GANG || n.type === G.AN_GANG) && (e = T4(e, t, (e) => ({ hand: i3(e.hand, o, 3) }))), (n.type === G.PENG || n.type === G.ZHI_GANG) && (e = o3(e, n.from ?? 0, t)), T4(e, t, (e) => {
 		if (n.type !== G.BU_GANG) return { melds: [...e.melds, n] };
 		let t = e.melds.findIndex((e) => e.type === G.PENG && e.kind === o);
 		if (t < 0) throw new q("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function _4(e, t, n) {
-	return l4(e, t, (e) => {
+function o3(e, t, n) {
+	return T4(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
 		if (r < 0) throw new q(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function v4(e, t, n, r) {
+function s3(e, t, n, r) {
 	if (t.tile === void 0) throw new q("a win without a tile");
 	if (e.turn === void 0) throw new q("a win before the first turn");
-	return t.how === t4.DIANPAO && (e = _4(e, t.from, t.seat)), t.how === t4.QIANGGANG && e.phase === K.ROB && (e = m4(e, t.from, t.tile, 1, n)), t.how === t4.ZIMO && r && (e = m4(e, t.seat, t.tile, 1, n)), l4(u4(e, e.turn), t.seat, (e) => ({
+	return t.how === _4.DIANPAO && (e = o3(e, t.from, t.seat)), t.how === _4.QIANGGANG && e.phase === K.ROB && (e = r3(e, t.from, t.tile, 1, n)), t.how === _4.ZIMO && r && (e = r3(e, t.seat, t.tile, 1, n)), T4(E4(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6644,7 +6834,7 @@ function v4(e, t, n, r) {
 		}]
 	}));
 }
-function y4(e, t) {
+function c3(e, t) {
 	if (t.hands.length !== 4 || t.melds.length !== 4) throw new q("an end without all hands");
 	return {
 		...e,
@@ -6660,16 +6850,16 @@ function y4(e, t) {
 		}))
 	};
 }
-function b4(e) {
+function l3(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var q, x4 = e((() => {
-	B(), s4(), q = class extends Error {};
+var q, u3 = e((() => {
+	z(), C4(), q = class extends Error {};
 }));
-function S4(e) {
-	return Promise.all(e.revealed.map((t) => C4(e, t, e.deals.find((e) => e.hand === t.hand))));
+function d3(e) {
+	return Promise.all(e.revealed.map((t) => f3(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function C4(e, t, n) {
+async function f3(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6678,7 +6868,7 @@ async function C4(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!t3(await T4(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!_3(await m3(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
@@ -6687,10 +6877,10 @@ async function C4(e, t, n) {
 	let i = e.chairs ? n?.seat ?? -1 : e.seat;
 	if (i < 0) return {
 		...r,
-		mixed: t.nonces.some((e) => !!n?.nonce && t3(e, n.nonce))
+		mixed: t.nonces.some((e) => !!n?.nonce && _3(e, n.nonce))
 	};
 	if (n?.nonce) {
-		if (!t3(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!_3(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
@@ -6698,7 +6888,7 @@ async function C4(e, t, n) {
 	}
 	if (n?.tiles && e.game === "mahjong") {
 		let { wall: a, direction: o } = function(e) {
-			let t = n3(e), n = (e) => {
+			let t = v3(e), n = (e) => {
 				let n = 2n ** 64n % BigInt(e);
 				for (;;) {
 					let r = t.next().value;
@@ -6713,15 +6903,15 @@ async function C4(e, t, n) {
 				wall: r,
 				direction: 1 + n(3)
 			};
-		}(await E4(t.seed, t.nonces));
-		return e3(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
+		}(await h3(t.seed, t.nonces));
+		return g3(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
 			...function(e, t, n, r, i) {
-				let a = Array.from({ length: 4 }, (n, r) => e3(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+				let a = Array.from({ length: 4 }, (n, r) => g3(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 				for (let { body: t } of i) if (t.case === "draw") {
 					let n = Math.floor(e[c++] / 4);
 					if ((t.value.tile ?? n) !== n) return {
@@ -6729,23 +6919,23 @@ async function C4(e, t, n) {
 						wrong: "draws"
 					};
 					o[t.value.seat].push(n);
-				} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === t4.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+				} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === _4.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 				if (!u) return { whole: !1 };
 				for (let [e, t] of s.entries()) {
 					t.push(...u.hands[e].tiles);
 					for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === G.AN_GANG ? 4 : n === G.ZHI_GANG ? 3 : 2).fill(r));
 				}
 				let d = (e, t) => {
-					let n = t && w4([...o[e], ...t], s[e]);
-					return n && n.length === t.length && w4(a[e], n) ? n : void 0;
+					let n = t && p3([...o[e], ...t], s[e]);
+					return n && n.length === t.length && p3(a[e], n) ? n : void 0;
 				}, f = (e, t) => {
 					let [n, r] = [e, t];
 					do
 						r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 					while (n !== e);
-					return r?.join() === b4(t).join();
+					return r?.join() === l3(t).join();
 				};
-				return (l?.direction !== 2 || i3(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+				return (l?.direction !== 2 || b3(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 					whole: !1,
 					wrong: "hands"
 				};
@@ -6757,24 +6947,24 @@ async function C4(e, t, n) {
 	}
 	return r;
 }
-function w4(e, t) {
-	let n = t.reduce((e, t) => h4(e, t, 1), b4(e));
+function p3(e, t) {
+	let n = t.reduce((e, t) => i3(e, t, 1), l3(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function T4(e, t, n) {
+async function m3(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function E4(e, t) {
+async function h3(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function e3(e, t, n) {
+function g3(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6785,24 +6975,24 @@ function e3(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), b4(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), l3(i.map((t) => Math.floor(e[t] / 4)));
 }
-function t3(e, t) {
+function _3(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* n3(e) {
+function* v3(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = r3(n, t), i = Math.floor(t / a3) * o3;
-			for (let n = 0; n < 16; n++) e[i + n * a3 + t % a3] = r[n];
+			let r = y3(n, t), i = Math.floor(t / x3) * S3;
+			for (let n = 0; n < 16; n++) e[i + n * x3 + t % x3] = r[n];
 		}
-		for (let t = 0; t < e.length - s3; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - C3; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function r3(e, t) {
+function y3(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		0x61707865,
@@ -6824,16 +7014,16 @@ function r3(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var i3, a3, o3, s3, c3 = e((() => {
-	s4(), x4(), i3 = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var b3, x3, S3, C3, w3 = e((() => {
+	C4(), u3(), b3 = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), a3 = 4, o3 = 64, s3 = 8;
-})), l3 = e((() => {
-	B(), w2(), x4();
+	]))), x3 = 4, S3 = 64, C3 = 8;
+})), T3 = e((() => {
+	z(), p4(), u3();
 }));
-function u3({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
+function E3({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 	return {
 		moves: n,
 		autoMoves: r,
@@ -6845,15 +7035,15 @@ function u3({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 		}
 	};
 }
-var d3, f3 = e((() => {
-	I(), d3 = {
-		[yf.PLAYED]: "played",
-		[yf.TIMEOUT]: "timeout",
-		[yf.RESIGNATION]: "resignation",
-		[yf.VOIDED]: "voided"
+var e6, t6 = e((() => {
+	F(), e6 = {
+		[bf.PLAYED]: "played",
+		[bf.TIMEOUT]: "timeout",
+		[bf.RESIGNATION]: "resignation",
+		[bf.VOIDED]: "voided"
 	};
 }));
-function p3(e, t) {
+function n6(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6877,27 +7067,27 @@ function p3(e, t) {
 		released: !1
 	};
 }
-function m3(e, t, n) {
-	return t.kind === ys.SNAPSHOT ? f6(e, w(pf, t.payload), n) : t.kind === ys.EVENT ? h3(e, w(sd, t.payload), t.number, n) : e;
+function r6(e, t, n) {
+	return t.kind === bs.SNAPSHOT ? tb(e, C(mf, t.payload), n) : t.kind === bs.EVENT ? i6(e, C(cd, t.payload), t.number, n) : e;
 }
-function h3(e, t, n, r) {
+function i6(e, t, n, r) {
 	return e = function(e, t, n, r) {
 		let i = t.body;
 		switch (i.case) {
-			case "opened": return g3(e, i.value);
-			case "handStarted": return E3(e, i.value.hand, i.value.dealer);
-			case "seating": return y3(e, i.value, r);
-			case "seatStatus": return S3(e, i.value, r);
-			case "drawOffer": return C3(e, i.value, r);
-			case "game": return c6(e, i.value, r);
+			case "opened": return a6(e, i.value);
+			case "handStarted": return h6(e, i.value.hand, i.value.dealer);
+			case "seating": return c6(e, i.value, r);
+			case "seatStatus": return d6(e, i.value, r);
+			case "drawOffer": return f6(e, i.value, r);
+			case "game": return w6(e, i.value, r);
 			case "prompt": return {
 				...e,
-				question: a6(e, n, i.value, r.at)
+				question: x6(e, n, i.value, r.at)
 			};
-			case "closed": return e.question?.number === i.value.prompt ? y6(e) : e;
+			case "closed": return e.question?.number === i.value.prompt ? cb(e) : e;
 			case "resigned": {
 				let { seat: t } = i.value;
-				return e = t6(t === e.seat ? {
+				return e = _6(t === e.seat ? {
 					...e,
 					question: void 0
 				} : e, t, { resigned: !0 }), J(e, r, {
@@ -6907,7 +7097,7 @@ function h3(e, t, n, r) {
 			}
 			case "autoPlay": {
 				let { seat: t, on: n, reason: a } = i.value;
-				return e = t6(e, t, {
+				return e = _6(e, t, {
 					autoPlay: n,
 					autoPlayWhy: a
 				}), J(e, r, {
@@ -6918,7 +7108,7 @@ function h3(e, t, n, r) {
 				});
 			}
 			case "handEnded": {
-				let t = w3(e, i.value);
+				let t = p6(e, i.value);
 				return {
 					...e,
 					between: !0,
@@ -6948,7 +7138,7 @@ function h3(e, t, n, r) {
 					hand: t
 				});
 			}
-			case "roundEnded": return s6(e, i.value, r);
+			case "roundEnded": return C6(e, i.value, r);
 			case "paused": return {
 				...e,
 				paused: !i.value.over || void 0
@@ -6956,7 +7146,7 @@ function h3(e, t, n, r) {
 			case "released": return {
 				...e,
 				released: !0,
-				..._6(i.value)
+				...ob(i.value)
 			};
 			case "committed": {
 				let { hand: t, commitment: n, waitMs: a } = i.value;
@@ -6967,7 +7157,7 @@ function h3(e, t, n, r) {
 						commitment: n,
 						dealBy: r.at + a
 					}
-				}, e = n6(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
+				}, e = v6(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
 			}
 			case "delayed": return J({
 				...e,
@@ -6978,23 +7168,23 @@ function h3(e, t, n, r) {
 			});
 			case "endDelayed": return {
 				...e,
-				...h6
+				...ib
 			};
 			case "seatChanged": {
 				let { seat: t, here: n } = i.value;
-				return e = t6(n ? e : e6(e, t), t, { here: n }), J(e, r, {
+				return e = _6(n ? e : g6(e, t), t, { here: n }), J(e, r, {
 					kind: "here",
 					seat: t,
 					here: n
 				});
 			}
-			case "ready": return J(t6(e, i.value.seat, { ready: !0 }), r, {
+			case "ready": return J(_6(e, i.value.seat, { ready: !0 }), r, {
 				kind: "ready",
 				seat: i.value.seat,
 				hand: i.value.hand
 			});
 			case "prolonged": {
-				let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = r6(r.at, n, a);
+				let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = y6(r.at, n, a);
 				return t === 0n ? e.turn ? {
 					...e,
 					turn: {
@@ -7015,11 +7205,11 @@ function h3(e, t, n, r) {
 		return t.turn ? e : J(e, r, { kind: "unknown" });
 	}(e, t, n, r), t.turn ? {
 		...e,
-		turn: i6(t.turn, r.at)
+		turn: b6(t.turn, r.at)
 	} : e;
 }
-function g3(e, t) {
-	let n = t.rules.length > 0 ? g6(t.rules) : {};
+function a6(e, t) {
+	let n = t.rules.length > 0 ? ab(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -7042,10 +7232,10 @@ function g3(e, t) {
 			minSeats: t.minSeats
 		},
 		...t.unwatched && { unwatched: !0 },
-		seats: t.seats.map(_3)
+		seats: t.seats.map(o6)
 	};
 }
-function _3(e, t) {
+function o6(e, t) {
 	return {
 		seat: t,
 		player: e.player,
@@ -7055,18 +7245,18 @@ function _3(e, t) {
 		here: e.player === 0n,
 		ready: !1,
 		autoPlay: !1,
-		autoPlayWhy: nf.REASON_UNSPECIFIED,
+		autoPlayWhy: rf.REASON_UNSPECIFIED,
 		total: 0,
 		score: 0,
 		...e.team > 0 && { team: e.team },
 		...e.chair > 0 && { chair: e.chair }
 	};
 }
-function v3(e, t) {
+function s6(e, t) {
 	let n = (n, r) => {
 		let i = e.seats[r];
 		return {
-			...!t.reseated && i?.player === n.player ? i : _3(n, r),
+			...!t.reseated && i?.player === n.player ? i : o6(n, r),
 			total: Number(t.totals[r] ?? 0n)
 		};
 	};
@@ -7085,9 +7275,9 @@ function v3(e, t) {
 		}] : [])
 	};
 }
-function y3(e, t, n) {
+function c6(e, t, n) {
 	let r = e;
-	return e = v3(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
+	return e = s6(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
 		...e,
 		log: e.log.slice(-1),
 		view: void 0,
@@ -7097,9 +7287,9 @@ function y3(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		drawOffer: void 0
-	}), r.bystanders ? b3(r, e, n) : e;
+	}), r.bystanders ? l6(r, e, n) : e;
 }
-function b3(e, t, n) {
+function l6(e, t, n) {
 	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
 	for (let [e, r, o] of [[
 		"departed",
@@ -7116,29 +7306,29 @@ function b3(e, t, n) {
 	}));
 	return t;
 }
-function x3(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
-	return t6(e, t, {
+function u6(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return _6(e, t, {
 		finished: n || void 0,
 		left: r || void 0,
 		sitsOut: i || void 0,
 		moved: a || void 0
 	});
 }
-function S3(e, t, n) {
+function d6(e, t, n) {
 	let r = e;
-	return e = x3(e, t), t.left && t.seat === e.seat && (e = {
+	return e = u6(e, t), t.left && t.seat === e.seat && (e = {
 		...e,
 		question: void 0
 	}), t.finished && !r.seats[t.seat].finished && (e = J(e, n, {
 		kind: "finished",
 		seat: t.seat
-	})), e.chairs ? b3(r, e, n) : e;
+	})), e.chairs ? l6(r, e, n) : e;
 }
-function C3(e, t, n) {
+function f6(e, t, n) {
 	let r = e.drawOffer ? void 0 : t.seats[0];
 	return e = {
 		...e,
-		drawOffer: v6(t)
+		drawOffer: sb(t)
 	}, t.declinedBy === void 0 ? r === void 0 ? e : J(e, n, {
 		kind: "draw-offered",
 		seat: r
@@ -7147,29 +7337,29 @@ function C3(e, t, n) {
 		seat: t.declinedBy
 	});
 }
-function w3(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+function p6(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 	return {
 		hand: t,
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? w(a4, i) : void 0,
+		mahjong: e.game === "mahjong" ? C(x4, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
 }
-function T3(e, { ended: t, view: n }) {
+function m6(e, { ended: t, view: n }) {
 	if (!t) return;
-	let r = w3(e, t);
-	return n.length > 0 && e.json && (r.view = g6(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = w(S2, n)), r;
+	let r = p6(e, t);
+	return n.length > 0 && e.json && (r.view = ab(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = C(d4, n)), r;
 }
-function E3(e, t, n) {
+function h6(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
 		...r,
 		view: e.view,
 		gomoku: e.gomoku
 	} : void 0;
-	return e.chairs && (e = n6(e, t, () => ({ seat: e.seat }))), {
+	return e.chairs && (e = v6(e, t, () => ({ seat: e.seat }))), {
 		...e,
 		hand: t,
 		dealer: n,
@@ -7190,7 +7380,7 @@ function E3(e, t, n) {
 		log: e.log.filter((e) => e.hand >= t - 1)
 	};
 }
-function e6(e, t) {
+function g6(e, t) {
 	if (!e.turn?.reconnecting?.includes(t)) return e;
 	let n = e.turn.reconnecting.filter((e) => e !== t);
 	return {
@@ -7201,7 +7391,7 @@ function e6(e, t) {
 		}
 	};
 }
-function t6(e, t, n) {
+function _6(e, t, n) {
 	if (t >= e.seats.length) throw new q(`no seat ${t}`);
 	return {
 		...e,
@@ -7211,7 +7401,7 @@ function t6(e, t, n) {
 		} : e)
 	};
 }
-function n6(e, t, n) {
+function v6(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -7243,10 +7433,10 @@ function J(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < m6 ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < rb ? e.log : e.log.slice(-399), i]
 	};
 }
-function r6(e, t, n) {
+function y6(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -7255,11 +7445,11 @@ function r6(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function i6(e, t) {
+function b6(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...r6(t, e.limitMs, e.reserveMs)
+		...y6(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -7268,28 +7458,28 @@ function i6(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), e.reconnecting.length > 0 && (n.reconnecting = e.reconnecting), n;
 }
-function a6({ game: e, json: t }, n, r, i) {
+function x6({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...r6(i, r.limitMs, r.reserveMs)
+		...y6(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = w(n4, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = g6(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = C(v4, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = ab(r.game).moves), a;
 }
-function o6(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
+function S6(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
 	return {
-		...d3[t] && { ending: d3[t] },
+		...e6[t] && { ending: e6[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
 		...i && { unratedReason: i },
 		...a.length > 0 && { lostOnTime: a },
-		...o.length > 0 && { seatResults: o.map(u3) },
+		...o.length > 0 && { seatResults: o.map(E3) },
 		...s && { drawn: s },
 		...c && { aborted: c },
-		...e.json && l.length > 0 && { finalView: g6(l) }
+		...e.json && l.length > 0 && { finalView: ab(l) }
 	};
 }
-function s6(e, t, n) {
+function C6(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -7305,7 +7495,7 @@ function s6(e, t, n) {
 		drawOffer: void 0,
 		drawn: void 0,
 		previous: void 0,
-		...o6(e, t, t.view),
+		...S6(e, t, t.view),
 		...t.voided && !e.between && { unfinished: !0 },
 		seats: e.seats.map((e, t) => ({
 			...e,
@@ -7318,15 +7508,15 @@ function s6(e, t, n) {
 		voided: t.voided
 	});
 }
-function c6(e, t, n) {
+function w6(e, t, n) {
 	if (e.json) return J({
 		...e,
-		view: g6(t)
+		view: ab(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = w(x2, t), i = function(e, t, n) {
+		let r = C(u4, t), i = function(e, t, n) {
 			let r = t.body;
-			if (r.case === "begun") return b(S2, {
+			if (r.case === "begun") return y(d4, {
 				size: r.value.size,
 				black: r.value.black,
 				turn: r.value.black,
@@ -7346,7 +7536,7 @@ function c6(e, t, n) {
 			throw new q("an event of no kind");
 		}(e.gomoku, r, e.rules.exact === !0);
 		return J({
-			...y6(e),
+			...cb(e),
 			gomoku: i,
 			turn: void 0
 		}, n, {
@@ -7359,15 +7549,15 @@ function c6(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = w(e4, t), i = function(e, t, n, r) {
+	let r = C(g4, t), i = function(e, t, n, r) {
 		if (t.body.case === "deal") return function(e, t, n) {
-			return b(r4, {
+			return y(y4, {
 				seat: t < 0 ? void 0 : t,
-				dealer: c4(e.dealer),
+				dealer: w4(e.dealer),
 				phase: n.swap === !1 ? K.VOID : K.SWAP,
 				wall: 55,
 				hand: e.hand,
-				seats: Array.from({ length: 4 }, (t, n) => b(i4, { concealed: n === e.dealer ? 14 : 13 }))
+				seats: Array.from({ length: 4 }, (t, n) => y(b4, { concealed: n === e.dealer ? 14 : 13 }))
 			});
 		}(t.body.value, n, r);
 		if (e?.seats.length !== 4) throw new q("an event before the deal");
@@ -7378,7 +7568,7 @@ function c6(e, t, n) {
 					let t = i.value.move?.answer;
 					return t?.case === "swap" ? {
 						...e,
-						given: b4(t.value.tiles)
+						given: l3(t.value.tiles)
 					} : t?.case === "void" ? {
 						...e,
 						void: t.value
@@ -7395,7 +7585,7 @@ function c6(e, t, n) {
 				case "voids": {
 					let t = i.value.suits;
 					if (t.length !== 4) throw new q(`${t.length} void suits`);
-					return u4({
+					return E4({
 						...e,
 						seats: e.seats.map((e, n) => ({
 							...e,
@@ -7403,20 +7593,20 @@ function c6(e, t, n) {
 						}))
 					}, e.dealer);
 				}
-				case "draw": return f4(e, i.value, n);
-				case "discard": return p4(e, i.value, n);
-				case "buGangDeclared": return d4(e, K.ROB, c4(i.value.seat), i.value.tile);
+				case "draw": return t3(e, i.value, n);
+				case "discard": return n3(e, i.value, n);
+				case "buGangDeclared": return e3(e, K.ROB, w4(i.value.seat), i.value.tile);
 				case "peng":
-				case "gang": return u4(g4(e, i.value.seat, i.value.meld, n), i.value.seat);
-				case "win": return v4(e, i.value, n, r.mode === "xueliu");
-				case "left": return l4(e, i.value.seat, () => ({ out: !0 }));
-				case "handOver": return y4(e, i.value);
+				case "gang": return E4(a3(e, i.value.seat, i.value.meld, n), i.value.seat);
+				case "win": return s3(e, i.value, n, r.mode === "xueliu");
+				case "left": return T4(e, i.value.seat, () => ({ out: !0 }));
+				case "handOver": return c3(e, i.value);
 			}
 			throw new q("an event of no kind");
 		}(e, t, n, r);
 		if (t.items.length === 0) return i;
 		let a = i.seats.map((e) => e.score);
-		for (let e of t.items) a[c4(e.from)] -= e.points, a[c4(e.to)] += e.points;
+		for (let e of t.items) a[w4(e.from)] -= e.points, a[w4(e.to)] += e.points;
 		return {
 			...i,
 			seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -7425,27 +7615,27 @@ function c6(e, t, n) {
 			})
 		};
 	}(e.mahjong, r, e.seat, e.rules);
-	if (e = l6({
-		...y6(e),
+	if (e = T6({
+		...cb(e),
 		mahjong: i
 	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = function(e, t, n) {
-		if (n.body.case === "discard") return u6(t);
+		if (n.body.case === "discard") return E6(t);
 		if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 			...e,
 			open: !1
 		} : e;
 	}(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = n6(e, e.hand, () => ({
+		e = v6(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = n6(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = v6(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = n6(e, e.hand, () => ({ direction: t }));
+		e = v6(e, e.hand, () => ({ direction: t }));
 	}
 	return J(e, n, function(e) {
 		let t = e.body;
@@ -7512,7 +7702,7 @@ function c6(e, t, n) {
 		};
 	}(r), r.items);
 }
-function l6(e) {
+function T6(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -7522,7 +7712,7 @@ function l6(e) {
 		})
 	};
 }
-function u6(e) {
+function E6(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
 	if (e.phase === K.CLAIM && t?.length) return {
 		seat: e.turn,
@@ -7531,7 +7721,7 @@ function u6(e) {
 		open: !0
 	};
 }
-function d6(e, t, { finished: n, roundEnded: r }) {
+function eb(e, t, { finished: n, roundEnded: r }) {
 	let i = t.filter((t) => t.hand < e.hand || t.hand === e.hand && e.between).map((e) => e.settled ? e : {
 		...e,
 		settled: r,
@@ -7539,15 +7729,15 @@ function d6(e, t, { finished: n, roundEnded: r }) {
 	});
 	if (!n?.ended) return i;
 	let a = {
-		...w3(e, n.ended),
+		...p6(e, n.ended),
 		settled: n.settled
 	};
 	return [...i.filter((e) => e.hand !== a.hand), a].slice(-16);
 }
-function f6(e, t, n) {
+function tb(e, t, n) {
 	if (!t.opened) throw new q("a view of no table");
 	let r = e;
-	if (e = g3(p3(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = v3(e, t.seating)), e = t.statuses.reduce(x3, e), e = {
+	if (e = a6(n6(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = s6(e, t.seating)), e = t.statuses.reduce(u6, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -7555,10 +7745,10 @@ function f6(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
-		drawOffer: v6(t.drawOffer),
-		previous: t.previous && T3(e, t.previous),
+		drawOffer: sb(t.drawOffer),
+		previous: t.previous && m6(e, t.previous),
 		...r.places && { places: r.places },
-		...o6(e, t, t.finalView),
+		...S6(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -7567,10 +7757,10 @@ function f6(e, t, n) {
 		voided: t.voided,
 		...t.reason && { reason: t.reason },
 		released: t.released,
-		..._6(t.release),
+		...ob(t.release),
 		revealed: t.revealed,
 		delayed: t.delayed?.code,
-		...t.endDelayed && h6,
+		...t.endDelayed && ib,
 		seats: e.seats.map((e, n) => ({
 			...e,
 			total: Number(t.totals[n] ?? e.total),
@@ -7578,7 +7768,7 @@ function f6(e, t, n) {
 			here: t.here[n] ?? !0,
 			ready: t.ready[n] ?? !1,
 			...t.resigned[n] && { resigned: !0 },
-			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : nf.REASON_UNSPECIFIED
+			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : rf.REASON_UNSPECIFIED
 		}))
 	}, t.committed) {
 		let { hand: r, commitment: i, waitMs: a } = t.committed;
@@ -7586,9 +7776,9 @@ function f6(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = n6(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = v6(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = w(r4, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = u6(e.mahjong), e = l6(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = w(S2, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = g6(t.game)), e = {
+	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = C(y4, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = E6(e.mahjong), e = T6(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = C(d4, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = ab(t.game)), e = {
 		...e,
 		...function(e, t) {
 			let n = t.seats.every((t, n) => t.player === e.seats[n]?.player) ? t.log : [];
@@ -7597,85 +7787,87 @@ function f6(e, t, n) {
 				gapAfter: e.hand === 0 || t.hand === e.hand && t.between ? t.gapAfter : n.at(-1)?.id ?? 0
 			};
 		}(e, r),
-		results: d6(e, r.results, t)
+		results: eb(e, r.results, t)
 	};
 	let i = t.hand === 0 || t.finished !== void 0 || e.results.at(-1)?.hand === t.hand;
-	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = a6(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = i6(t.turn, n.at)), e;
+	return t.voided && !i && (e.unfinished = !0), t.prompt?.prompt && (e.question = x6(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = b6(t.turn, n.at)), e;
 }
-function p6(e, t) {
+function nb(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var m6, h6, g6, _6, v6, y6, b6 = e((() => {
-	B(), w2(), s4(), I(), l3(), x4(), f3(), m6 = 400, h6 = {
-		delayed: z.SETTLEMENT_DELAYED,
+var rb, ib, ab, ob, sb, cb, lb = e((() => {
+	z(), p4(), C4(), F(), T3(), u3(), t6(), rb = 400, ib = {
+		delayed: R.SETTLEMENT_DELAYED,
 		endDelayed: !0
-	}, g6 = (e) => JSON.parse(new TextDecoder().decode(e)), _6 = (e) => e?.reason ? {
+	}, ab = (e) => JSON.parse(new TextDecoder().decode(e)), ob = (e) => e?.reason ? {
 		unseated: e.reason,
 		moveOffered: void 0
-	} : {}, v6 = (e) => e?.seats.length ? e.seats : void 0, y6 = (e) => e.question ? {
+	} : {}, sb = (e) => e?.seats.length ? e.seats : void 0, cb = (e) => e.question ? {
 		...e,
 		question: void 0,
 		previous: void 0
 	} : e;
-})), x6 = /* @__PURE__ */ t({
-	answered: () => S6,
-	dealt: () => n6,
-	mayLeave: () => _g,
-	paused: () => p6,
-	placed: () => C6,
-	shown: () => f6,
-	sitDown: () => p3,
-	take: () => m3,
-	verify: () => S4
-}), S6, C6, w6 = e((() => {
-	B(), w2(), s4(), c3(), b6(), S6 = (e) => x(E2, b(E2, { answer: e })), C6 = (e) => x(b2, b(b2, { answer: e ? {
+})), ub = /* @__PURE__ */ t({
+	answered: () => db,
+	dealt: () => v6,
+	mayLeave: () => vg,
+	paused: () => nb,
+	placed: () => fb,
+	shown: () => tb,
+	sitDown: () => n6,
+	take: () => r6,
+	verify: () => d3
+}), db, fb, pb = e((() => {
+	z(), p4(), C4(), w3(), lb(), db = (e) => b(h4, y(h4, { answer: e })), fb = (e) => b(l4, y(l4, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), T6, E6, eb = e((() => {
-	E(), o4(), T6 = /*@__PURE__*/ T("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [T2]), E6 = /*@__PURE__*/ S(T6, 0);
-})), tb, nb, rb, ib = e((() => {
-	E(), tb = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), nb = /*@__PURE__*/ S(tb, 0), rb = /*@__PURE__*/ S(tb, 1);
-})), ab = e((() => {
-	eb(), ib();
-})), ob = /* @__PURE__ */ t({
-	HintsReplySchema: () => rb,
-	HintsRequestSchema: () => nb,
-	read: () => sb
-}), sb, cb = e((() => {
-	B(), ab(), sb = (e) => w(E6, e);
+})), mb, hb, gb = e((() => {
+	T(), S4(), mb = /*@__PURE__*/ w("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [m4]), hb = /*@__PURE__*/ x(mb, 0);
+})), _b, vb, yb, bb = e((() => {
+	T(), _b = /*@__PURE__*/ w("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), vb = /*@__PURE__*/ x(_b, 0), yb = /*@__PURE__*/ x(_b, 1);
+})), xb = e((() => {
+	gb(), bb();
+})), Sb = /* @__PURE__ */ t({
+	HintsReplySchema: () => yb,
+	HintsRequestSchema: () => vb,
+	read: () => Cb
+}), Cb, wb = e((() => {
+	z(), xb(), Cb = (e) => C(hb, e);
 }));
-B(), I();
-var lb = 1e3;
-function ub(e) {
-	return new yb(e);
+z(), F();
+var Tb = 1e3;
+function Eb(e) {
+	return new c8(e);
 }
-var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ */ new Set([
-	z.OK,
-	z.PROMPT_GONE,
-	z.SUPERSEDED,
-	z.LOGGED_OUT
-]), vb = {
-	offerDraw: F.OFFER_DRAW,
-	acceptDraw: F.ACCEPT_DRAW,
-	declineDraw: F.DECLINE_DRAW,
-	abort: F.ABORT,
-	sitOut: F.SIT_OUT,
-	sitIn: F.SIT_IN,
-	changeTable: F.MOVE_TABLE
-}, yb = class {
+var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ */ new Set([
+	R.OK,
+	R.PROMPT_GONE,
+	R.SUPERSEDED,
+	R.LOGGED_OUT
+]), s8 = {
+	offerDraw: P.OFFER_DRAW,
+	acceptDraw: P.ACCEPT_DRAW,
+	declineDraw: P.DECLINE_DRAW,
+	abort: P.ABORT,
+	sitOut: P.SIT_OUT,
+	sitIn: P.SIT_IN,
+	changeTable: P.MOVE_TABLE
+}, c8 = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new d0((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
+	correspondence = new g0((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
 	sharing;
+	signals = new ay(() => this.publish());
+	signalsAt = {};
 	match;
 	session;
 	seat;
@@ -7705,7 +7897,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			since: Date.now(),
 			tries: 0,
 			nextTry: 0,
-			code: z.OK,
+			code: R.OK,
 			ping: 0
 		},
 		queues: [],
@@ -7713,7 +7905,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		notices: []
 	};
 	constructor(e) {
-		this.options = e, this.api = new e0(e.url), e.tab && !e.socket && (this.sharing = new l2(e.tab, this.api, {
+		this.options = e, this.api = new a0(e.url), e.tab && !e.socket && (this.sharing = new w2(e.tab, this.api, {
 			stake: () => this.session?.stage === "online" ? this.stake(this.session) : "unknown",
 			start: () => this.start(),
 			show: (e) => this.showStandby(e),
@@ -7732,12 +7924,17 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			...this.state,
 			...e
 		}, this.published || (this.published = !0, queueMicrotask(() => {
-			this.published = !1;
-			for (let e of [...this.runs]) l0([e], this.state);
+			this.followHand(), this.publish();
 		}));
 	}
+	publish() {
+		if (this.published) {
+			this.published = !1;
+			for (let e of [...this.runs]) m0([e], this.state);
+		}
+	}
 	notice(e, t, n = {}) {
-		if (_b.has(e) || fg(e)) return;
+		if (o8.has(e) || pg(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7754,9 +7951,9 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		this.show({ roundResult: void 0 });
 	}
 	async guest(e) {
-		if (this.options.socket) return this.start({ name: e }), z.OK;
+		if (this.options.socket) return this.start({ name: e }), R.OK;
 		try {
-			return this.show({ player: await this.api.guest(e) }), this.start(), this.sharing?.announce("login"), z.OK;
+			return this.show({ player: await this.api.guest(e) }), this.start(), this.sharing?.announce("login"), R.OK;
 		} catch (e) {
 			let t = this.loginFailed(e);
 			return this.notice(t, "login"), t;
@@ -7766,23 +7963,23 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		return this.show({ connection: {
 			...this.state.connection,
 			detail: Y(e)
-		} }), R(e) || z.UNAVAILABLE;
+		} }), L(e) || R.UNAVAILABLE;
 	}
 	async enter(e, t) {
-		if (this.options.socket) return e !== "login" && e !== "oidc" ? z.UNKNOWN_METHOD : (this.start(t), z.OK);
+		if (this.options.socket) return e !== "login" && e !== "oidc" ? R.UNKNOWN_METHOD : (this.start(t), R.OK);
 		let n, r;
 		this.entering = !0;
 		try {
 			({player: n, live: r} = await this.api.enter(e, {
 				...t,
-				device: Sb()
+				device: d8()
 			}));
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
 		}
-		this.entering = !1, n.id !== this.state.player?.id && this.out(z.OK), this.show({ player: n });
+		this.entering = !1, n.id !== this.state.player?.id && this.out(R.OK), this.show({ player: n });
 		let i = e === "login" || e === "oidc";
-		return this.sharing && r && i && !this.session ? this.sharing.giveWay(n.id) : this.start(), this.sharing?.announce("login"), z.OK;
+		return this.sharing && r && i && !this.session ? this.sharing.giveWay(n.id) : this.start(), this.sharing?.announce("login"), R.OK;
 	}
 	async mine(e, t) {
 		let n = await this.api.mine(e, t);
@@ -7792,13 +7989,13 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		} }), n;
 	}
 	async resume() {
-		if (this.options.socket) return this.token ? (this.start(), z.OK) : this.out(z.OK);
+		if (this.options.socket) return this.token ? (this.start(), R.OK) : this.out(R.OK);
 		for (let e = 0; !this.closed; e++) try {
 			let e = this.options.known ?? this.api.resume();
-			return this.options.known = void 0, await this.continueAs(await e, !0), z.OK;
+			return this.options.known = void 0, await this.continueAs(await e, !0), R.OK;
 		} catch (t) {
-			let n = R(t);
-			if (dg(n)) return this.out(n === z.NOT_LOGGED_IN ? z.OK : n, n === z.LOGGED_OUT ? Y(t) : void 0);
+			let n = L(t);
+			if (fg(n)) return this.out(n === R.NOT_LOGGED_IN ? R.OK : n, n === R.LOGGED_OUT ? Y(t) : void 0);
 			let r = Math.min(500 * 2 ** e, 5e3) * (.5 + Math.random() / 2);
 			this.show({ connection: {
 				...this.state.connection,
@@ -7807,22 +8004,22 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 				nextTry: Date.now() + r
 			} }), await new Promise((e) => setTimeout(e, r));
 		}
-		return z.UNAVAILABLE;
+		return R.UNAVAILABLE;
 	}
 	async continueAs(e, t) {
-		this.sharing && this.state.player && this.state.player.id !== e.id && this.out(z.OK), this.show({ player: e }), this.sharing ? this.closed || await this.sharing.begin(e.id, t) : this.start();
+		this.sharing && this.state.player && this.state.player.id !== e.id && this.out(R.OK), this.show({ player: e }), this.sharing ? this.closed || await this.sharing.begin(e.id, t) : this.start();
 	}
 	async identify() {
 		try {
 			let e = await this.api.resume();
 			!this.session && !this.closed && await this.continueAs(e, !1);
 		} catch (e) {
-			let t = R(e);
-			dg(t) && this.sharing?.waits && this.out(t === z.NOT_LOGGED_IN ? z.OK : t, Y(e));
+			let t = L(e);
+			fg(t) && this.sharing?.waits && this.out(t === R.NOT_LOGGED_IN ? R.OK : t, Y(e));
 		}
 	}
 	out(e, t) {
-		return this.drop(), this.sharing?.loggedOut(), this.endMatch(z.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
+		return this.drop(), this.sharing?.loggedOut(), this.endMatch(R.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
 			connection: {
 				stage: "out",
 				since: Date.now(),
@@ -7847,22 +8044,22 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			leftRoom: void 0,
 			missedResult: void 0,
 			lastEnded: void 0
-		}), e === z.OK ? z.TOKEN_INVALID : e;
+		}), e === R.OK ? R.TOKEN_INVALID : e;
 	}
 	drop() {
 		let { session: e } = this;
-		this.session = this.seat = this.sending = void 0, this.leaving?.finish(z.OUTCOME_UNKNOWN), e?.close();
+		this.session = this.seat = this.sending = void 0, this.leaving?.finish(R.OUTCOME_UNKNOWN), e?.close();
 	}
 	async logout() {
 		try {
-			this.options.socket ? await this.repeat("auth.logout", om, {}, sm) : await this.api.logout();
+			this.options.socket ? await this.repeat("auth.logout", sm, {}, cm) : await this.api.logout();
 		} catch (e) {
-			if (!dg(R(e))) {
-				let t = R(e) || z.UNAVAILABLE;
+			if (!fg(L(e))) {
+				let t = L(e) || R.UNAVAILABLE;
 				return this.notice(t, "login"), t;
 			}
 		}
-		return this.out(z.OK), this.sharing?.announce("login"), z.OK;
+		return this.out(R.OK), this.sharing?.announce("login"), R.OK;
 	}
 	takeOver() {
 		(this.session?.stage === "ended" || this.sharing?.waits) && this.start();
@@ -7884,7 +8081,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			tableMoves: void 0,
 			leftRoom: void 0,
 			missedResult: void 0
-		}), t.superseded(n, !(e.lastEnd instanceof b1));
+		}), t.superseded(n, !(e.lastEnd instanceof T1));
 	}
 	showStandby(e) {
 		this.state.standby || this.show({ connection: {
@@ -7892,22 +8089,23 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			since: Date.now(),
 			tries: 0,
 			nextTry: 0,
-			code: z.SUPERSEDED,
+			code: R.SUPERSEDED,
 			ping: 0
 		} }), this.show({ standby: e });
 	}
 	get sessionless() {
-		return this.sharing?.waits ? z.SUPERSEDED : z.NOT_LOGGED_IN;
+		return this.sharing?.waits ? R.SUPERSEDED : R.NOT_LOGGED_IN;
 	}
 	now() {
 		this.session?.now();
 	}
 	start(e) {
+		if (this.closed) return;
 		let { token: t, state: { standby: n } } = this;
 		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({
 			sending: void 0,
 			standby: void 0
-		}), this.session = new _v({
+		}), this.session = new ny({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7926,12 +8124,13 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 						e.closed(t);
 					}
 				});
-			}(this.options.url, v2(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			}(this.options.url, s4(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			site: typeof location > "u" ? void 0 : this.options.url,
 			changed: () => {
 				this.session && this.changed();
 			},
 			told: (e) => this.told(e),
+			signalsDropped: (e) => this.signals.dropped(e),
 			clockJumped: () => this.correction(),
 			timesKnown: () => this.seat && this.read()
 		}), this.sharing?.took(this.state.player.id), n && this.match?.settled && !this.match.table && this.match.search(), this.changed();
@@ -7989,12 +8188,12 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			return;
 		}
 		if (t.stage === "ended") {
-			let e = R(n.err);
-			if (dg(e)) {
+			let e = L(n.err);
+			if (fg(e)) {
 				this.out(e, Y(n.err));
 				return;
 			}
-			if (this.match?.settle(e || z.NOT_SENT), e === z.SUPERSEDED && this.sharing) return this.standBy(t, this.sharing);
+			if (this.match?.settle(e || R.NOT_SENT), e === R.SUPERSEDED && this.sharing) return this.standBy(t, this.sharing);
 		}
 		this.logins !== n.gen && (this.logins = n.gen, this.returning = !0, this.sharing?.took(n.player.id), this.show({ maintenance: void 0 }));
 		let i = this.sending;
@@ -8011,11 +8210,11 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			since: t.since,
 			tries: t.failures,
 			nextTry: t.nextTry,
-			code: (e = t.stage === "ended" ? n.err : t.lastEnd) instanceof b1 ? e.bye.code : R(e),
+			code: (e = t.stage === "ended" ? n.err : t.lastEnd) instanceof T1 ? e.bye.code : L(e),
 			detail: Y(n.err),
 			ping: t.responsive ? Math.max(1, Math.round(t.ping)) : 0
 		} }), n.gen === 0) return;
-		this.match && r.table !== 0n && r.table !== this.match.bound && this.endMatch(z.AT_TABLE), n.online && r.table === 0n && !this.seat && !this.match && this.state.table && (this.table = void 0, this.show({ table: void 0 })), this.show({
+		this.match && r.table !== 0n && r.table !== this.match.bound && this.endMatch(R.AT_TABLE), n.online && r.table === 0n && !this.seat && !this.match && this.state.table && (this.table = void 0, this.show({ table: void 0 })), this.show({
 			player: n.player.id ? {
 				...this.state.player,
 				...n.player
@@ -8053,7 +8252,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		].includes(e.table) ? void 0 : e;
 	}
 	hear(e) {
-		l0(this.ears, e);
+		m0(this.ears, e);
 	}
 	told({ body: e }) {
 		this.hear(e), (e.case === "matchChanged" || e.case === "challengeChanged") && this.sharing?.announce("news"), e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && (this.show({ lastEnded: e.value.table }), this.show({
@@ -8067,7 +8266,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, fb);
+		}, t8);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -8110,32 +8309,32 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	}
 	openMatch(e, t) {
 		if (this.sharing?.waits) return this.sharing.demand().then(() => this.session ? this.openMatch(e, t) : this.sessionless);
-		if (!this.session) return Promise.resolve(z.NOT_LOGGED_IN);
+		if (!this.session) return Promise.resolve(R.NOT_LOGGED_IN);
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let r = this.leaving?.done, i = new p0(e, this.session.engine.queue.table, {
+		let r = this.leaving?.done, i = new v0(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				r && xb(pb, r)
+				r && u8(n8, r)
 			]))[0],
 			found: (e) => this.showMatch(i, e),
 			failed: (e) => {
-				let n = wb(e, t);
+				let n = p8(e, t);
 				i.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
-		return this.match = i, n?.settle(z.NOT_SENT), n?.table !== void 0 && (i.table = 0n, this.leaving || this.detach()), this.show({ match: e }), i.search(), i.opened;
+		return this.match = i, n?.settle(R.NOT_SENT), n?.table !== void 0 && (i.table = 0n, this.leaving || this.detach()), this.show({ match: e }), i.search(), i.opened;
 	}
 	closeMatch() {
-		this.state.match !== void 0 && (this.endMatch(z.NOT_SENT), this.session && this.changed());
+		this.state.match !== void 0 && (this.endMatch(R.NOT_SENT), this.session && this.changed());
 	}
 	showMatch(e, t) {
 		e.table = typeof t == "bigint" ? t : 0n, this.stopLeaving(), this.detach(), typeof t != "bigint" && (this.update(this.games.shown(this.games.sitDown(e.id, t.seat), t, {
 			at: Date.now(),
 			late: !0
-		})), e.settle(z.OK)), this.session && this.changed();
+		})), e.settle(R.OK)), this.session && this.changed();
 	}
 	endMatch(e) {
 		let { match: t } = this;
@@ -8145,10 +8344,10 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		e.table = 0n, n?.ended || n?.released ? this.update({
 			...n,
 			released: !0
-		}) : t === z.TABLE_GONE || t === z.NOT_SEATED ? e.search() : (e.settled && this.tableLost(t, n), this.endMatch(t || z.OUTCOME_UNKNOWN));
+		}) : t === R.TABLE_GONE || t === R.NOT_SEATED ? e.search() : (e.settled && this.tableLost(t, n), this.endMatch(t || R.OUTCOME_UNKNOWN));
 	}
 	tableLost(e, t) {
-		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new L(e, "the table's events have stopped") });
+		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new I(e, "the table's events have stopped") });
 	}
 	detach() {
 		let { seat: e, session: t } = this;
@@ -8158,12 +8357,12 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		}), e && t?.do(() => e.detach());
 	}
 	stopLeaving() {
-		this.leaving?.finish(this.leaving.send ? z.OUTCOME_UNKNOWN : z.OK);
+		this.leaving?.finish(this.leaving.send ? R.OUTCOME_UNKNOWN : R.OK);
 	}
 	sit(e) {
 		let t = this.table;
 		!t?.chairs || t.ended || t.released || this.leaving || t.id === e || this.match || this.countMove(), this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), !this.match && this.state.rematchOffer?.table !== e && this.show({ rematchOffer: void 0 }), this.session.do((t) => {
-			this.stopLeaving(), this.seat?.close(new u1()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
+			this.stopLeaving(), this.seat?.close(new m1()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
 		});
 	}
 	update(e) {
@@ -8179,7 +8378,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (w6(), x6));
+			this.games = await Promise.resolve().then(() => (pb(), ub));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -8189,37 +8388,41 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		let { seat: e, games: t } = this;
 		if (!t) this.load();
 		else for (; e && e === this.seat && !this.session?.timesInDoubt;) {
-			let n;
+			let n = e.receiveSignal(), r;
+			if (n) {
+				this.followHand(), this.signals.received(n);
+				continue;
+			}
 			try {
-				n = e.receive();
+				r = e.receive();
 			} catch (t) {
-				if (this.session.engine.err) return;
+				if (this.session.engine.err) return this.leaving?.finish(R.OUTCOME_UNKNOWN);
 				let { table: n, match: r } = this;
-				t instanceof L && t.cause instanceof lg && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
+				t instanceof I && t.cause instanceof ug && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
 					table: void 0,
 					sending: void 0,
 					missedResult: this.missedResult()
-				}), r?.table === e.id && !this.leaving ? this.matchLost(r, R(t), n) : !(t instanceof l1) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(z.OK);
+				}), r?.table === e.id && !this.leaving ? this.matchLost(r, L(t), n) : !(t instanceof p1) && !this.leaving && this.tableLost(L(t), n), this.leaving?.finish(R.OK);
 				return;
 			}
-			if (!n) return;
-			let r = this.session.when(n);
+			if (!r) return;
+			let i = this.session.when(r);
 			try {
-				let i = this.table?.id === e.id ? this.table : t.sitDown(e.id, e.seat), a = {
-					at: r,
-					late: Date.now() - r > db,
-					replayed: n.number <= e.newest
+				let n = this.table?.id === e.id ? this.table : t.sitDown(e.id, e.seat), a = {
+					at: i,
+					late: Date.now() - i > e8,
+					replayed: r.number <= e.newest
 				};
 				if (this.table = {
-					...t.take(i, n, a),
+					...t.take(n, r, a),
 					moving: !1
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
-				n.number >= e.newest && this.update(this.table);
+				r.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < gb ? e.startOver() : e.end(new L(z.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < a8 ? e.startOver() : e.end(new I(R.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
-			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(z.OK), this.mix(), this.table?.released && this.leaving?.send?.();
+			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(R.OK), this.mix(), this.table?.released && this.leaving?.send?.();
 		}
 	}
 	followMove(e) {
@@ -8237,15 +8440,15 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 			hand: t,
 			nonce: n
 		}).then(({ code: r }) => {
-			r === z.OK && this.table?.id === e.id && this.update(this.games.dealt(this.table, t, () => ({ nonce: n })));
+			r === R.OK && this.table?.id === e.id && this.update(this.games.dealt(this.table, t, () => ({ nonce: n })));
 		});
 	}
 	move(e) {
 		let { seat: t, session: n } = this;
-		return !t || !n ? Promise.resolve({ code: z.NOT_SEATED }) : new Promise((r) => {
+		return !t || !n ? Promise.resolve({ code: R.NOT_SEATED }) : new Promise((r) => {
 			n.do((n) => {
-				let i = t.move(b(Tm, e), (e, t) => r({
-					code: t instanceof u1 ? z.NOT_SENT : wb(t),
+				let i = t.move(y(Em, e), (e, t) => r({
+					code: t instanceof m1 ? R.NOT_SENT : p8(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = i), n;
@@ -8253,7 +8456,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		});
 	}
 	async send(e, t) {
-		if (this.sending) return z.MOVE_IN_FLIGHT;
+		if (this.sending) return R.MOVE_IN_FLIGHT;
 		let { code: n } = await this.submit(e, t);
 		return this.notice(n, "move"), n;
 	}
@@ -8265,34 +8468,57 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		} };
 		this.sending = n, this.show({ sending: n.about });
 		let r = this.table?.previous, i = await this.move(e);
-		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), i.code === z.OK && this.match && this.sharing?.announce("news"), i.code === z.OK && this.table?.restoredAt && this.update({
+		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), i.code === R.OK && this.match && this.sharing?.announce("news"), i.code === R.OK && this.table?.restoredAt && this.update({
 			...this.table,
 			restoredAt: void 0
-		}), i.code === z.OK && e.prompt && r && this.table?.previous === r && this.update({
+		}), i.code === R.OK && e.prompt && r && this.table?.previous === r && this.update({
 			...this.table,
 			previous: void 0
 		})), i;
 	}
 	async play(e) {
 		let t = JSON.stringify(e);
-		if (t === void 0) throw new L(z.MOVE_MALFORMED, "a move must be a JSON value");
+		if (t === void 0) throw new I(R.MOVE_MALFORMED, "a move must be a JSON value");
 		let n = this.table?.question;
-		if (!n) throw new L(z.PROMPT_GONE, "no prompt is open");
+		if (!n) throw new I(R.PROMPT_GONE, "no prompt is open");
 		let { code: r, detail: i } = await this.submit({
 			prompt: n.number,
 			move: new TextEncoder().encode(t)
 		}, {});
-		if (r !== z.OK) throw new L(r, i);
+		if (r !== R.OK) throw new I(r, i);
+	}
+	signal(e, t = !1) {
+		let n = JSON.stringify(e);
+		if (n === void 0) throw new I(R.BAD_REQUEST, "a signal must be a JSON value");
+		let { seat: r, session: i, table: a } = this;
+		return !r || !a || !i?.signal(r, {
+			value: new TextEncoder().encode(n),
+			keep: t
+		}) ? !1 : (this.followHand(), t && this.signals.keep(a.seat, n), !0);
+	}
+	clearSignals() {
+		let { seat: e, session: t, table: n } = this;
+		return !e || !n || !t?.signal(e, { clear: !0 }) ? !1 : (this.signals.forget(n.seat), !0);
+	}
+	listenToSignals(e) {
+		return this.followHand(), this.signals.listen(e);
+	}
+	followHand() {
+		let [e, t] = [this.seat, this.table?.hand];
+		(this.signalsAt.seat !== e || this.signalsAt.hand !== t) && (this.signalsAt = {
+			seat: e,
+			hand: t
+		}, this.signals.end());
 	}
 	async app(e, t, { idempotencyKey: n } = {}) {
 		this.sharing?.waits && await this.sharing.demand();
 		let { session: r } = this;
-		if (!r) throw new L(this.sessionless);
-		let i = x(sp, b(sp, {
+		if (!r) throw new I(this.sessionless);
+		let i = b(cp, y(cp, {
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), a = await new Promise((t, n) => {
-			r.do((r) => r.call(`app.${e}`, 0n, i, cp, (e, r) => r && e === void 0 ? t(r.json) : n(new L(wb(e), Y(e), { cause: e }))));
+			r.do((r) => r.call(`app.${e}`, 0n, i, lp, (e, r) => r && e === void 0 ? t(r.json) : n(new I(p8(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(a || "null");
 	}
@@ -8301,39 +8527,39 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		return t ? this.send({
 			prompt: t.number,
 			move: this.games.answered(e)
-		}, { answer: e }) : Promise.resolve(z.PROMPT_GONE);
+		}, { answer: e }) : Promise.resolve(R.PROMPT_GONE);
 	}
 	place(e) {
 		let t = this.table?.question;
 		return t ? this.send({
 			prompt: t.number,
 			move: this.games.placed(e)
-		}, {}) : Promise.resolve(z.PROMPT_GONE);
+		}, {}) : Promise.resolve(R.PROMPT_GONE);
 	}
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (cb(), ob)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (wb(), Sb)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {}
 	}
 	autoPlay(e) {
-		return this.send({ autoPlay: e ? wh.AUTO_ON : wh.AUTO_OFF }, { autoPlay: e });
+		return this.send({ autoPlay: e ? Th.AUTO_ON : Th.AUTO_OFF }, { autoPlay: e });
 	}
 	async ready() {
-		if (!this.table) return z.NOT_SEATED;
+		if (!this.table) return R.NOT_SEATED;
 		let { code: e } = await this.move({ ready: this.table.hand + 1 });
-		return e === z.NOT_OFFERED ? z.OK : e;
+		return e === R.NOT_OFFERED ? R.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: vb[e] });
+		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: s8[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
 		let { seat: t, session: n, table: r } = this;
 		if (this.leaving) return this.leaving.done;
-		if (r?.match && r.released && !t && (r.ended && this.correspondence.dismiss(r.match).catch(() => void 0), this.closeMatch()), !t || !n || !r) return Promise.resolve(z.OK);
-		if (!this.games.mayLeave(r)) return this.notice(z.NOT_OVER, "table"), Promise.resolve(z.NOT_OVER);
+		if (r?.match && r.released && !t && (r.ended && this.correspondence.dismiss(r.match).catch(() => void 0), this.closeMatch()), !t || !n || !r) return Promise.resolve(R.OK);
+		if (!this.games.mayLeave(r)) return this.notice(R.NOT_OVER, "table"), Promise.resolve(R.NOT_OVER);
 		let i = this.depart(t, n, r, e);
 		return r.ended || i.send?.(), i.done;
 	}
@@ -8341,7 +8567,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		let { seat: t, session: n, table: r } = this;
 		if (!t || !n || !r || this.games.mayLeave(r) || r.id === this.leaving?.id) return this.leave(e);
 		let i = this.depart(t, n, r, e), { code: a, detail: o } = await this.move({ resign: !0 });
-		return a !== z.OK && this.leaving === i && this.table && !this.table.ended ? (o && e?.(o), i.finish(a, !0), this.update(this.table), this.changed(), this.notice(a, "table")) : a === z.OK && this.table?.paused && setTimeout(() => i.send && i.finish(z.OK), lb), i.done;
+		return a !== R.OK && this.leaving === i && this.table && !this.table.ended ? (o && e?.(o), i.finish(a, !0), this.update(this.table), this.changed(), this.notice(a, "table")) : a === R.OK && this.table?.paused && setTimeout(() => i.send && i.finish(R.OK), Tb), i.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -8351,7 +8577,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(wb(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(p8(e, r))));
 			}
 		};
 		return this.leaving = o, this.show(i ? {
@@ -8374,7 +8600,7 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	async poll() {
 		clearTimeout(this.polling);
 		try {
-			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", gm, {}, _m) : w(_m, await this.api.queues());
+			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", _m, {}, vm) : C(vm, await this.api.queues());
 			this.show({
 				queues: e,
 				correspondence: t
@@ -8385,22 +8611,22 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	pollLater() {
 		clearTimeout(this.polling), this.watching === 0 || this.closed || (this.polling = setTimeout(() => {
 			!this.session && this.options.tab?.visible() === !1 ? this.pollLater() : this.poll();
-		}, mb));
+		}, r8));
 	}
 	async join(e, t) {
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
 		if (n) {
 			let e = this.cancels;
-			if (this.deferredJoins++, await n, this.deferredJoins--, e !== this.cancels) return z.NO_TICKET;
+			if (this.deferredJoins++, await n, this.deferredJoins--, e !== this.cancels) return R.NO_TICKET;
 		}
 		let { session: r } = this;
 		return r ? (this.wish = {
 			...e,
 			since: Date.now()
 		}, new Promise((n) => {
-			r.do((r) => r.queue.join(b(cm, e), (e, r) => {
-				let i = wb(e, t);
-				i !== z.NO_TICKET && this.notice(i, "queue", i === z.POINTS_LOW ? {
+			r.do((r) => r.queue.join(y(lm, e), (e, r) => {
+				let i = p8(e, t);
+				i !== R.NO_TICKET && this.notice(i, "queue", i === R.POINTS_LOW ? {
 					floor: Number(r?.floor),
 					points: Number(r?.points)
 				} : {}), n(i);
@@ -8409,9 +8635,9 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	}
 	cancel(e) {
 		let { session: t } = this, n = t?.engine.queue;
-		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? z.OK : z.NO_TICKET) : new Promise((n) => {
+		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? R.OK : R.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = wb(t, e);
+				let r = p8(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
@@ -8421,10 +8647,10 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		let { session: r } = this;
 		return r ? new Promise((i) => {
 			r.do((r) => r.rooms.ask(e, t, (a) => {
-				let o = wb(a, n);
-				o === z.IN_ROOM && "code" in t && t.code === r.rooms.room?.code && (o = z.OK);
-				let s = o === z.NO_ROOM && e === "leave", c = t.play?.game || r.rooms.room?.play?.game;
-				o !== z.NO_TICKET && !s && this.notice(o, "room", o === z.RULES_INVALID ? {
+				let o = p8(a, n);
+				o === R.IN_ROOM && "code" in t && t.code === r.rooms.room?.code && (o = R.OK);
+				let s = o === R.NO_ROOM && e === "leave", c = t.play?.game || r.rooms.room?.play?.game;
+				o !== R.NO_TICKET && !s && this.notice(o, "room", o === R.RULES_INVALID ? {
 					detail: Y(a),
 					game: c
 				} : {}), i(o);
@@ -8432,34 +8658,34 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 		}) : this.sessionless;
 	}
 	profile() {
-		return this.repeat("account.profile", ph, {}, mh);
+		return this.repeat("account.profile", mh, {}, hh);
 	}
 	async hands(e, t = 0n) {
-		return (await this.repeat("account.hands", hh, {
+		return (await this.repeat("account.hands", gh, {
 			limit: e,
 			before: t
-		}, gh)).hands;
+		}, _h)).hands;
 	}
 	board(e) {
-		return this.repeat("board.show", vh, e, yh);
+		return this.repeat("board.show", yh, e, bh);
 	}
 	async report(e, t) {
 		let { table: n } = this;
-		if (!n) return z.NOT_SEATED;
+		if (!n) return R.NOT_SEATED;
 		try {
-			return await this.repeat("table.report", eh, {
+			return await this.repeat("table.report", th, {
 				seat: e,
 				hand: n.hand,
 				text: t
-			}, th, n.id), z.OK;
+			}, nh, n.id), R.OK;
 		} catch (e) {
-			return wb(e);
+			return p8(e);
 		}
 	}
 	async ask(e, t, n, r, i = 0n) {
-		let a = Cb(t, n), o = this.state.player?.id, s = !1;
+		let a = f8(t, n), o = this.state.player?.id, s = !1;
 		for (let c = 1;; c++) {
-			if (this.readsOverHTTP(e)) return h0(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return b0(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let l = this.sessionFor(e, o, s);
 			try {
@@ -8467,9 +8693,9 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 					l.do((o) => o.call(e, i, a, r, (e, r) => r && e === void 0 ? t(r) : n(e)));
 				});
 			} catch (t) {
-				let n = fg(R(t));
-				if (s ||= n && n_(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
-				if (!n || c >= hb) throw s ? bb(e, t, l) : t;
+				let n = pg(L(t));
+				if (s ||= n && r_(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
+				if (!n || c >= i8) throw s ? l8(e, t, l) : t;
 			}
 		}
 	}
@@ -8479,64 +8705,67 @@ var db = 1500, fb = 1e3, pb = 3e3, mb = 2e3, hb = 5, gb = 3, _b = /* @__PURE__ *
 	async repeat(e, t, n, r, i = 0n, a) {
 		let o, s = !1;
 		for (;;) {
-			if (this.readsOverHTTP(e)) return h0(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return b0(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let c = this.sessionFor(e, o, s);
 			o = this.state.player?.id;
 			try {
 				return await new Promise((o, s) => {
-					let l = c.do((a) => a.repeat(e, i, Cb(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
+					let l = c.do((a) => a.repeat(e, i, f8(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
 					a?.addEventListener("abort", () => c.do((e) => e.queue.withdraw(l)));
 				});
 			} catch (t) {
-				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? bb(e, t, c) : t;
-				s ||= fg(R(t)) && n_(e);
+				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? l8(e, t, c) : t;
+				s ||= pg(L(t)) && r_(e);
 			}
 		}
 	}
 	sessionFor(e, t, n) {
 		let { session: r } = this, i = t !== void 0 && this.state.player?.id !== t;
-		if (n && (!r || i)) throw i_(e, new L(this.sessionless));
-		if (!r) throw new L(this.sessionless);
+		if (n && (!r || i)) throw a_(e, new I(this.sessionless));
+		if (!r) throw new I(this.sessionless);
 		return r;
 	}
 	readsOverHTTP(e) {
-		return !!this.sharing?.waits && ((e) => Object.hasOwn(m0, e))(e);
+		return !!this.sharing?.waits && ((e) => Object.hasOwn(y0, e))(e);
 	}
 	replaced(e, t) {
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
 	}
 	close() {
-		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.runs.clear();
+		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.leaving?.finish(R.OUTCOME_UNKNOWN), this.match?.settle(R.NOT_SENT), this.session || this.show({ connection: {
+			...this.state.connection,
+			stage: "ended"
+		} }), queueMicrotask(() => this.runs.clear());
 	}
 };
-function bb(e, t, n) {
-	return n.engine.err ? i_(e, t) : r_(e, t);
+function l8(e, t, n) {
+	return n.engine.err ? a_(e, t) : i_(e, t);
 }
-async function xb(e, t) {
+async function u8(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function Sb() {
+function d8() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function Cb(e, t) {
+function f8(e, t) {
 	try {
-		return x(e, b(e, t));
+		return b(e, y(e, t));
 	} catch (e) {
-		throw new L(z.NOT_SENT, Y(e), { cause: e });
+		throw new I(R.NOT_SENT, Y(e), { cause: e });
 	}
 }
 function Y(e) {
-	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${z[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
+	return e instanceof I ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${R[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function wb(e, t) {
+function p8(e, t) {
 	let n = Y(e);
-	return n && t?.(n), e === void 0 ? z.OK : R(e) || z.OUTCOME_UNKNOWN;
+	return n && t?.(n), e === void 0 ? R.OK : L(e) || R.OUTCOME_UNKNOWN;
 }
-var Tb = 2e3;
-function Eb(e, t = () => !0) {
+var m8 = 2e3;
+function h8(e, t = () => !0) {
 	let n = `teahouse.session ${e}`, r = () => document.visibilityState === "visible", i;
 	return {
 		visible: r,
@@ -8567,42 +8796,42 @@ function Eb(e, t = () => !0) {
 				let [t, r] = sessionStorage.getItem(n)?.split(" ") ?? [];
 				sessionStorage.removeItem(n);
 				let i = Date.now(), a = i - performance.now();
-				return t === e && Number(r) > a - Tb && Number(r) <= i + Tb;
+				return t === e && Number(r) > a - m8 && Number(r) <= i + m8;
 			} catch {
 				return !1;
 			}
 		}
 	};
 }
-du(), rl(), E();
-var e8 = /*@__PURE__*/ T("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), t8 = /*@__PURE__*/ S(e8, 0), n8 = /*@__PURE__*/ S(e8, 1), r8 = /*@__PURE__*/ S(e8, 2), i8 = 40n, a8 = 24n, o8 = (e, t) => e >> t === 0n ? e : 0n;
-I();
-var s8 = { [z.NOT_SEATED]: "the player is not at a table" };
+fu(), il(), T();
+var g8 = /*@__PURE__*/ w("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), _8 = /*@__PURE__*/ x(g8, 0), v8 = /*@__PURE__*/ x(g8, 1), y8 = /*@__PURE__*/ x(g8, 2), b8 = 40n, x8 = 24n, S8 = (e, t) => e >> t === 0n ? e : 0n;
+F();
+var C8 = { [R.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let r, i = await t((e) => r = e);
-	if (i !== z.OK) throw new L(i, r ?? [`${e} was rejected`, n[i] ?? s8[i]].filter(Boolean).join(": "));
+	if (i !== R.OK) throw new I(i, r ?? [`${e} was rejected`, n[i] ?? C8[i]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
 		return await t;
 	} catch (t) {
-		throw new L(t instanceof L ? t.code : z.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
+		throw new I(t instanceof I ? t.code : R.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
 	}
 }
 function Q(e, t) {
 	let n = ["table", "match"].includes(e) && function(e) {
-		if (/^\d{1,20}$/.test(e)) return o8(BigInt(e), 64n);
+		if (/^\d{1,20}$/.test(e)) return S8(BigInt(e), 64n);
 		let t = /^(\d{1,8})-(\d{1,13})$/.exec(e);
 		if (!t) return 0n;
-		let n = o8(BigInt(t[1]), a8), r = o8(BigInt(t[2]), i8);
-		return n && r && n << i8 | r;
+		let n = S8(BigInt(t[1]), x8), r = S8(BigInt(t[2]), b8);
+		return n && r && n << b8 | r;
 	}(`${t}`);
 	if (n) return n;
-	if (!/^[1-9]\d*$/.test(`${t}`)) throw new L(z.NOT_SENT, `"${t}" is not a ${e} id`);
+	if (!/^[1-9]\d*$/.test(`${t}`)) throw new I(R.NOT_SENT, `"${t}" is not a ${e} id`);
 	return BigInt(t);
 }
-I();
-var c8 = (e) => `${e}`.padStart(6, "0"), l8 = [
+F();
+var w8 = (e) => `${e}`.padStart(6, "0"), T8 = [
 	"game",
 	"rules",
 	"data",
@@ -8619,26 +8848,26 @@ var c8 = (e) => `${e}`.padStart(6, "0"), l8 = [
 	"watchDelayS",
 	"openSeats"
 ];
-function u8(e) {
-	if (typeof e?.game != "string") throw new L(z.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !l8.includes(e));
-	if (t) throw new L(z.NOT_SENT, `"${t}" is not a room setting; they are ${l8.join(", ")}`);
+function E8(e) {
+	if (typeof e?.game != "string") throw new I(R.NOT_SENT, "the room's settings need the name of a game");
+	let t = Object.keys(e).find((e) => !T8.includes(e));
+	if (t) throw new I(R.NOT_SENT, `"${t}" is not a room setting; they are ${T8.join(", ")}`);
 	let { rules: n, data: r, watchDelayS: i, ...a } = e;
 	return {
 		...a,
 		watchS: i,
-		rules: d8("rules", n),
-		data: d8("data", r)
+		rules: ex("rules", n),
+		data: ex("data", r)
 	};
 }
-function d8(e, t) {
+function ex(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
-		throw new L(z.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
+		throw new I(R.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function f8(e) {
+function tx(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8657,9 +8886,9 @@ function f8(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function p8({ room: e, player: t }) {
+function nx({ room: e, player: t }) {
 	if (e?.play) return {
-		code: c8(e.code),
+		code: w8(e.code),
 		isHost: e.members[0]?.player === t?.id,
 		members: e.members.map(({ player: e, name: t, ready: n, away: r, playing: i, seat: a }) => ({
 			player: e,
@@ -8669,7 +8898,7 @@ function p8({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: f8(e.play),
+		settings: tx(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0,
 		...e.listed && { listed: !0 },
@@ -8679,50 +8908,50 @@ function p8({ room: e, player: t }) {
 		} }
 	};
 }
-function m8({ rooms: e, total: t, next: n }) {
+function rx({ rooms: e, total: t, next: n }) {
 	return {
 		rooms: e.map(({ code: e, host: t, taken: n, play: r, moreOptions: i }) => ({
-			code: c8(e),
+			code: w8(e),
 			host: {
 				player: t?.player ?? 0n,
 				name: t?.name ?? ""
 			},
 			title: r?.title || r?.game || "",
 			taken: n,
-			settings: r ? f8(r) : { game: "" },
+			settings: r ? tx(r) : { game: "" },
 			moreOptions: i
 		})),
 		total: t,
 		...n > 0 && { next: n }
 	};
 }
-function h8({ reason: e, code: t, host: n }) {
+function ix({ reason: e, code: t, host: n }) {
 	return {
-		reason: e === z.KICKED ? "kicked" : "away",
-		...t > 0 && { code: c8(t) },
+		reason: e === R.KICKED ? "kicked" : "away",
+		...t > 0 && { code: w8(t) },
 		isHost: n
 	};
 }
-I();
-var g8 = [
+F();
+var ax = [
 	"players",
 	"names",
 	"linkSeats",
 	"settings",
 	"queue",
 	"rated"
-], _8 = {
-	[p_.WAITING]: "waiting",
-	[p_.STARTED]: "started"
-}, v8 = {
-	[_u.DECLINED]: "declined",
-	[_u.WITHDRAWN]: "withdrawn",
-	[_u.EXPIRED]: "expired"
+], ox = {
+	[m_.WAITING]: "waiting",
+	[m_.STARTED]: "started"
+}, sx = {
+	[vu.DECLINED]: "declined",
+	[vu.WITHDRAWN]: "withdrawn",
+	[vu.EXPIRED]: "expired"
 };
-function y8({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function cx({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: _8[t] ?? "ended",
+		state: ox[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8730,25 +8959,25 @@ function y8({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? f8(r) : { game: "" },
+		settings: r ? tx(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: v8[l],
+		outcome: sx[l],
 		endedBy: u || void 0
 	};
 }
-var b8 = {
-	[_u.RECEIVED]: "received",
-	[_u.ACCEPTED]: "accepted",
-	...v8
+var lx = {
+	[vu.RECEIVED]: "received",
+	[vu.ACCEPTED]: "accepted",
+	...sx
 };
-function x8({ kind: e, id: t, by: n, title: r }) {
-	return b8[e] && {
-		kind: b8[e],
+function ux({ kind: e, id: t, by: n, title: r }) {
+	return lx[e] && {
+		kind: lx[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8757,8 +8986,8 @@ function x8({ kind: e, id: t, by: n, title: r }) {
 		title: r
 	};
 }
-I();
-function S8({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
+F();
+function dx({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
 		id: `${n}-${e || t}`,
@@ -8769,39 +8998,39 @@ function S8({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: 
 		time: Number(o),
 		...s === "match" && { number: t },
 		...l !== void 0 && { seat: l },
-		...a && { emote: ou[a]?.toLowerCase() }
+		...a && { emote: su[a]?.toLowerCase() }
 	};
 }
-function C8(e, t, n, r) {
-	return Z(t, e.ask(t, lu, n, uu, r));
+function fx(e, t, n, r) {
+	return Z(t, e.ask(t, uu, n, du, r));
 }
-function w8(e) {
-	if (typeof e != "string" || e === "") throw new L(z.NOT_SENT, "a chat message must be a non-empty string");
+function px(e) {
+	if (typeof e != "string" || e === "") throw new I(R.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function T8(e, t, n, r) {
-	return w8(n), (await C8(e, t, {
+async function mx(e, t, n, r) {
+	return px(n), (await fx(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-var E8 = {
-	[Sc.FRIENDS]: "friend",
-	[Sc.ASKS]: "incoming"
-}, ex = {
-	[wc.ONLINE]: "online",
-	[wc.WAITING]: "queued",
-	[wc.PLAYING]: "playing"
+var hx = {
+	[Cc.FRIENDS]: "friend",
+	[Cc.ASKS]: "incoming"
+}, gx = {
+	[Tc.ONLINE]: "online",
+	[Tc.WAITING]: "queued",
+	[Tc.PLAYING]: "playing"
 };
-function tx({ player: e, name: t, state: n, presence: r, table: i }) {
-	return E8[n] && {
+function _x({ player: e, name: t, state: n, presence: r, table: i }) {
+	return hx[n] && {
 		player: e,
 		name: t,
-		state: E8[n],
-		presence: ex[r] ?? "offline",
+		state: hx[n],
+		presence: gx[r] ?? "offline",
 		...i !== 0n && { table: i }
 	};
 }
-function nx({ by: e, room: t }) {
+function vx({ by: e, room: t }) {
 	return {
 		by: {
 			player: e?.player ?? 0n,
@@ -8810,29 +9039,29 @@ function nx({ by: e, room: t }) {
 		code: `${t}`.padStart(6, "0")
 	};
 }
-f3(), I();
-var rx = {
-	[_f.RESIGNED]: "resigned",
-	[_f.TIMEOUT]: "timeout",
-	[_f.FINISHED]: "finished"
-}, ix = {
-	[x_.OPEN]: "open",
-	[x_.PAUSED]: "paused",
-	[x_.FINISHED]: "finished"
-}, ax = {
-	[N.STARTED]: "started",
-	[N.YOUR_TURN]: "turn",
-	[N.FINISHED]: "finished",
-	[N.UNQUEUED]: "unqueued"
-}, ox = (e) => Number(e) || void 0;
-function sx(e) {
-	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === x_.PAUSED ? {
+t6(), F();
+var yx = {
+	[vf.RESIGNED]: "resigned",
+	[vf.TIMEOUT]: "timeout",
+	[vf.FINISHED]: "finished"
+}, bx = {
+	[H.OPEN]: "open",
+	[H.PAUSED]: "paused",
+	[H.FINISHED]: "finished"
+}, xx = {
+	[M.STARTED]: "started",
+	[M.YOUR_TURN]: "turn",
+	[M.FINISHED]: "finished",
+	[M.UNQUEUED]: "unqueued"
+}, Sx = (e) => Number(e) || void 0;
+function Cx(e) {
+	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === H.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: ix[e.state] ?? "unreachable",
+		state: bx[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8849,28 +9078,28 @@ function sx(e) {
 			place: e.places[a],
 			team: r || void 0,
 			rating: Number(i) || void 0,
-			...e.seatResults[a] && u3(e.seatResults[a])
+			...e.seatResults[a] && E3(e.seatResults[a])
 		})),
 		drawn: e.drawn || void 0,
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: rx[e.out],
+		out: yx[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: ox(e.deadlineUnixMs),
-		restoredAt: ox(e.restoredUnixMs),
-		ending: d3[e.ending],
+		deadline: Sx(e.deadlineUnixMs),
+		restoredAt: Sx(e.restoredUnixMs),
+		ending: e6[e.ending],
 		reason: e.reason || void 0,
-		endedAt: ox(e.endedUnixMs),
+		endedAt: Sx(e.endedUnixMs),
 		...e.lostOnTime.length > 0 && { lostOnTime: e.lostOnTime }
 	};
 }
-function cx({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function wx({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(sx),
-		challenges: n.map(y8),
-		endedChallenges: r.map(y8),
+		matches: e.map(Cx),
+		challenges: n.map(cx),
+		endedChallenges: r.map(cx),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8882,32 +9111,32 @@ function cx({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function lx({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return ax[e] && {
-		kind: ax[e],
+function Tx({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return xx[e] && {
+		kind: xx[e],
 		id: t || void 0,
-		deadline: ox(n),
+		deadline: Sx(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function ux({ id: e, body: t }) {
+function Ex({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
-		message: S8(t.value, "match")
+		message: dx(t.value, "match")
 	};
 	if (t.case === "drawOffered") return {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? rx[t.value] : void 0;
+	let n = t.case === "out" ? yx[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
-function dx({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
-	let l = c.map(u3), u = o.map((e, t) => ({
+function e5({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s, seatResults: c }) {
+	let l = c.map(E3), u = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
 		score: Number(a[t] ?? 0n),
@@ -8924,7 +9153,7 @@ function dx({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function fx(e) {
+function t5(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, unratedReason: s, lostOnTime: c, finalView: l } = e, u = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
@@ -8951,14 +9180,14 @@ function fx(e) {
 		...e.unseated && { unseated: e.unseated }
 	};
 }
-function px(e, t, n) {
+function n5(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? p3(t.table, -1)
+			table: e?.table ?? n6(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -8971,8 +9200,8 @@ function px(e, t, n) {
 	};
 	for (let { body: e } of i) {
 		let t = e.value?.turn ? o : a;
-		if (e.case === "view") r = f6(r, e.value, t);
-		else if (e.case === "event") r = h3(r, e.value, 0n, t);
+		if (e.case === "view") r = tb(r, e.value, t);
+		else if (e.case === "event") r = i6(r, e.value, 0n, t);
 		else throw new q("an item of no kind");
 	}
 	return {
@@ -8982,10 +9211,10 @@ function px(e, t, n) {
 		table: r
 	};
 }
-function mx(e, t, n) {
+function r5(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = px(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = n5(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8996,130 +9225,172 @@ function mx(e, t, n) {
 	}
 	return i;
 }
-f3(), x4(), b6(), I();
-var hx = 1e3, gx = [
-	z.OUTCOME_UNKNOWN,
-	z.NOT_SENT,
-	z.BUSY,
-	z.UNAVAILABLE,
-	z.TABLE_UNAVAILABLE,
-	z.TOO_OFTEN,
-	z.SHUTTING_DOWN
-], _x = /* @__PURE__ */ new WeakMap(), vx = class e {
+t6(), u3(), lb(), F();
+var i5 = 1e3, a5 = [
+	R.OUTCOME_UNKNOWN,
+	R.NOT_SENT,
+	R.BUSY,
+	R.UNAVAILABLE,
+	R.TABLE_UNAVAILABLE,
+	R.TOO_OFTEN,
+	R.SHUTTING_DOWN
+], o5 = /* @__PURE__ */ new WeakMap(), s5 = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
 	#n = /* @__PURE__ */ new Set();
 	#r = /* @__PURE__ */ new Map();
-	#i = [];
-	#a;
-	#o = 0;
-	#s = !1;
-	#c = !1;
+	#i = /* @__PURE__ */ new Map();
+	#a = [];
+	#o = [];
+	#s;
+	#c = 0;
 	#l = !1;
 	#u = !1;
-	#d;
+	#d = !1;
+	#f = !1;
+	#p;
 	constructor(e, t) {
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = _x.get(t);
-		r && r.#p();
+		let r = o5.get(t);
+		r && r.#h();
 		let i = new e(t, n);
-		if (_x.set(t, i), await i.#f(), i.#c) return i;
-		i.#m();
+		if (o5.set(t, i), await i.#m(), i.#u) return i;
+		i.#g();
 		try {
-			await i.#h();
+			await i.#_();
 		} catch (e) {
-			throw i.#p(), e;
+			throw i.#h(), e;
 		}
-		return i.#s = !0, i;
+		return i.#l = !0, i;
 	}
 	static noteBlock(e, t, n) {
-		let r = _x.get(e);
+		let r = o5.get(e);
 		r && r.#r.set(t, n);
 	}
-	async #f() {
-		let e = await this.#e.ask("chat.blocked", py, {}, my).catch(() => void 0);
+	async #m() {
+		let e = await this.#e.ask("chat.blocked", t2, {}, n2).catch(() => void 0);
 		for (let { player: t } of e?.players ?? []) this.#r.has(t) || this.#r.set(t, !0);
 	}
 	get table() {
-		let e = this.#a?.table;
+		let e = this.#s?.table;
 		return e?.seats.length || e?.chairs ? e : void 0;
 	}
 	get delayMs() {
-		return this.#o;
+		return this.#c;
 	}
 	on(e, t) {
 		let n = {
 			name: e,
 			run: t
 		};
-		return this.#t.add(n), this.#y(void 0, [n]), () => void this.#t.delete(n);
+		this.#t.add(n), this.#C(void 0, [n]);
+		for (let [e, { values: t }] of this.#i) for (let r of t) this.#w("signal", [
+			r,
+			e,
+			!0
+		], [n]);
+		return () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#v(await T8(this.#e, "table.cheer", e, this.id));
+		return this.#S(await mx(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
-		this.#c || (this.#p(), this.#e.ask("table.unwatch", ih, {}, ah, this.id).catch(() => {}));
+		this.#u || (this.#h(), this.#e.ask("table.unwatch", ah, {}, oh, this.id).catch(() => {}));
 	}
-	#p() {
-		this.#c = !0, clearTimeout(this.#d);
-		for (let e of this.#i.splice(0)) e();
-	}
-	#m() {
-		let e = !0;
-		this.#i = [this.#e.listen((e) => {
-			e.case === "watched" && e.value.table === this.id && this.#_(e.value), e.case === "missed" && this.#g();
-		}), this.#e.subscribe(({ connection: { stage: t } }) => {
-			t === "online" && !e && this.#g(), e = t === "online";
-		})];
-	}
-	async #h() {
-		[this.#l, this.#u] = [!0, !1];
-		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", nh, {}, rh, this.id)).finally(() => this.#l = !1);
-		this.#c || (this.#o = t, e && this.#_(e), this.#u && this.#g());
+	#h() {
+		this.#u = !0, clearTimeout(this.#p);
+		for (let e of this.#o.splice(0)) e();
 	}
 	#g() {
-		this.#u = !0, this.#l || this.#c || this.#a?.over || (clearTimeout(this.#d), this.#h().catch((e) => {
-			this.#c || (gx.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#d = setTimeout(() => this.#g(), hx) : (this.#p(), this.#b("error", [e])));
+		let e = !0;
+		this.#o = [this.#e.listen((e) => {
+			e.case === "watched" && e.value.table === this.id && this.#y(e.value), e.case === "missed" && this.#v();
+		}), this.#e.subscribe(({ connection: { stage: t } }) => {
+			t === "online" && !e && this.#v(), e = t === "online";
+		})];
+	}
+	async #_() {
+		[this.#d, this.#f] = [!0, !1];
+		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", rh, {}, ih, this.id)).finally(() => this.#d = !1);
+		if (!this.#u) {
+			this.#c = t, e && this.#y(e);
+			for (let e of this.#a.splice(0)) this.#y(e);
+			this.#f && this.#v();
+		}
+	}
+	#v() {
+		this.#f = !0, this.#d || this.#u || this.#s?.over || (clearTimeout(this.#p), this.#_().catch((e) => {
+			this.#u || (a5.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#p = setTimeout(() => this.#v(), i5) : (this.#h(), this.#w("error", [e])));
 		}));
 	}
-	#_(e) {
-		for (let t of e.said) this.#v(t);
+	#y(e) {
+		if (e.signals.length > 0 && (this.#d || !this.#s)) return void this.#a.push(e);
+		if (e.signals.length > 0) return this.#b(e);
+		for (let t of e.said) this.#S(t);
 		let t;
 		try {
-			t = this.#a ? mx(this.#a, e, Date.now()) : [px(void 0, e, Date.now())];
+			t = this.#s ? r5(this.#s, e, Date.now()) : [n5(void 0, e, Date.now())];
 		} catch (e) {
-			let t = new L(z.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
-			if (!this.#s) throw t;
-			return this.close(), this.#b("error", [t]);
+			let t = new I(R.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
+			if (!this.#l) throw t;
+			return this.close(), this.#w("error", [t]);
 		}
-		if (!t?.[0]) return this.#g();
+		if (!t?.[0]) return this.#v();
 		for (let e of t) {
 			let t = this.table;
-			this.#a = e, this.#y(t);
+			e?.hand !== this.#s?.hand && this.#x(), this.#s = e, this.#C(t);
 		}
 	}
-	#v(e) {
-		let t = S8(e, "spectators");
-		return !this.#n.has(t.id) && !this.#r.get(e.player) && this.#b("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
+	#b({ hand: e, signals: t }) {
+		if (e !== this.#s?.hand) return this.#v();
+		for (let e of t) {
+			let { seat: t, series: n, number: r } = e, { last: i, values: a = [] } = this.#i.get(t) ?? {};
+			if (r && i && (n === i.series ? r <= i.number : n < i.series)) continue;
+			if (e.clear) {
+				this.#i.set(t, {
+					last: e,
+					values: []
+				}), this.#w("signalsCleared", [t]);
+				continue;
+			}
+			let o = JSON.parse(new TextDecoder().decode(e.value));
+			r && (a.push(o), this.#i.set(t, {
+				last: e,
+				values: a
+			})), this.#w("signal", [
+				o,
+				t,
+				r > 0n
+			]);
+		}
 	}
-	#y(e, t = [...this.#t]) {
+	#x() {
+		for (let [e, { values: t }] of this.#i) t.length > 0 && this.#w("signalsCleared", [e]);
+		this.#i.clear();
+	}
+	#S(e) {
+		let t = dx(e, "spectators");
+		return !this.#n.has(t.id) && !this.#r.get(e.player) && this.#w("chat", [t]), this.#n.add(t.id), this.#n.size > 100 && this.#n.delete(this.#n.values().next().value), t;
+	}
+	#C(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#b("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#b("view", [n.view, n], t), n.ended && !e?.ended && this.#b("end", [fx(n)], t));
+		n && n !== e && (this.#w("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#w("view", [n.view, n], t), n.ended && !e?.ended && this.#w("end", [t5(n)], t));
 	}
-	#b(e, t, n = [...this.#t]) {
+	#w(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
-yg(), I();
-var yx = class {
+bg(), F();
+var c5 = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
 	#n = 0n;
 	#r = !1;
+	#i = !1;
 	constructor(e) {
 		this.core = e;
 	}
@@ -9138,29 +9409,29 @@ var yx = class {
 	}
 	get leftRoom() {
 		let { leftRoom: e } = this.core.state;
-		return e && h8(e);
+		return e && ix(e);
 	}
 	get missedResult() {
 		let { missedResult: e } = this.core.state;
-		return e && dx(e);
+		return e && e5(e);
 	}
 	get room() {
-		return p8(this.core.state);
+		return nx(this.core.state);
 	}
 	get queueStage() {
-		return xx(this.core.state);
+		return u5(this.core.state);
 	}
 	get capacityWait() {
-		return Sx(this.core.state);
+		return d5(this.core.state);
 	}
 	get inventoryWait() {
-		return Cx(this.core.state);
+		return f5(this.core.state);
 	}
 	get autoPlay() {
-		return wx(this.core.state);
+		return p5(this.core.state);
 	}
 	get standby() {
-		return Tx(this.core.state);
+		return m5(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -9172,7 +9443,7 @@ var yx = class {
 		return this.core.token;
 	}
 	on(e, t) {
-		if (e === "chat") return this.#i(t);
+		if (e === "chat") return this.#a(t);
 		if (e === "announcement") return function(e, t) {
 			let n = /* @__PURE__ */ new Set(), [r, i] = [!1, !1];
 			function a({ id: e, en: r, zh: a }) {
@@ -9183,7 +9454,7 @@ var yx = class {
 				})));
 			}
 			async function o() {
-				(await e.ask("news.list", n2, {}, r2).catch(() => void 0))?.news.filter(({ atLogin: e }) => e).reverse().forEach(a);
+				(await e.ask("news.list", _2, {}, v2).catch(() => void 0))?.news.filter(({ atLogin: e }) => e).reverse().forEach(a);
 			}
 			let s = [e.listen((e) => {
 				e.case === "news" && a(e.value);
@@ -9195,42 +9466,52 @@ var yx = class {
 				for (let e of s) e();
 			};
 		}(this.core, t);
-		if (e === "match" && (this.#r = !0), e in Ex) return this.#a(Ex[e], t);
-		let n = e === "lost" ? t5.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#i = !0), e in h5) return this.#o(h5[e], t);
+		if (e in g5) return this.#s(g5[e], t);
+		let n = e === "lost" ? v5.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = t5[e](r);
-			i !== n && (n = i, i !== void 0 || e5.includes(e)) && queueMicrotask(() => t(...a));
+			let [i, ...a] = v5[e](r);
+			i === n || this.#r || (n = i, (i !== void 0 || _5.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
-	#i(e) {
+	#a(e) {
 		let t = (t) => queueMicrotask(() => e(t));
 		this.#e.add(t);
 		let n = this.core.listen(({ case: e, value: n }) => {
 			if (e !== "said" || !n.line || n.line.player === this.player?.id) return;
 			let { place: r, line: i } = n;
-			r.case === "room" && t(S8(i, "room")), r.case === "table" && r.value === this.table?.id && (t(S8(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
+			r.case === "room" && t(dx(i, "room")), r.case === "table" && r.value === this.table?.id && (t(dx(i, "table", this.table)), this.table.match && this.core.talkInMatch(this.table.match, { after: i.number }).catch(() => void 0));
 		});
 		return () => {
 			this.#e.delete(t), n();
 		};
 	}
-	#a(e, t) {
+	#o(e, t) {
 		return this.core.listen((n) => {
 			let r = e(n);
 			r && queueMicrotask(() => t(r));
 		});
 	}
+	#s(e, t) {
+		let n = !0, r = this.core.listenToSignals((r) => {
+			let i = e(r);
+			i && queueMicrotask(() => n && t(...i));
+		});
+		return () => {
+			n = !1, r();
+		};
+	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", gm, {}, _m))).queues.map(bx);
+		return (await Z("listing the queues", this.core.ask("queue.list", _m, {}, vm))).queues.map(l5);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", gm, {}, _m))).correspondence.map(bx);
+		return (await Z("listing the queues", this.core.ask("queue.list", _m, {}, vm))).correspondence.map(l5);
 	}
 	async matches() {
-		return this.#r = !0, cx(await Z("listing the matches", this.core.matches()));
+		return this.#i = !0, wx(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(sx);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Cx);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -9240,11 +9521,11 @@ var yx = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return y8(await Z("sending the challenge", this.core.sendChallenge(function(e) {
-			let t = Object.keys(e).find((e) => !g8.includes(e));
-			if (t) throw new L(z.NOT_SENT, `"${t}" is not part of a challenge, which has ${g8.join(", ")}`);
+		return cx(await Z("sending the challenge", this.core.sendChallenge(function(e) {
+			let t = Object.keys(e).find((e) => !ax.includes(e));
+			if (t) throw new I(R.NOT_SENT, `"${t}" is not part of a challenge, which has ${ax.join(", ")}`);
 			let { players: n, names: r, linkSeats: i, settings: a, queue: o, rated: s } = e;
-			if (!a == !o) throw new L(z.NOT_SENT, "a challenge needs either settings or a queue");
+			if (!a == !o) throw new I(R.NOT_SENT, "a challenge needs either settings or a queue");
 			let c = typeof o == "string" ? {
 				queue: o,
 				watchDelayS: void 0
@@ -9257,40 +9538,40 @@ var yx = class {
 				names: r,
 				linkSeats: i,
 				rated: s,
-				play: a ? u8(a) : l
+				play: a ? E8(a) : l
 			};
 		}(e))));
 	}
 	async challengeRematch(e) {
-		return y8(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return cx(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
-		return this.#o("show", e);
+		return this.#c("show", e);
 	}
 	acceptChallenge(e) {
-		return this.#o("accept", e);
+		return this.#c("accept", e);
 	}
 	declineChallenge(e) {
-		return this.#o("decline", e);
+		return this.#c("decline", e);
 	}
 	withdrawChallenge(e) {
-		return this.#o("withdraw", e);
+		return this.#c("withdraw", e);
 	}
 	async dismissChallenge(e) {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
-	async #o(e, t) {
-		return y8(await Z(`${e}Challenge`, this.core.challenge(e, typeof t == "object" ? { link: t.link } : { id: Q("challenge", t) })));
+	async #c(e, t) {
+		return cx(await Z(`${e}Challenge`, this.core.challenge(e, typeof t == "object" ? { link: t.link } : { id: Q("challenge", t) })));
 	}
 	async sayInMatch(e, t) {
-		return w8(t), S8((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return px(t), dx((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
-		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => S8(e, "match"));
+		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => dx(e, "match"));
 	}
 	async openMatch(e) {
 		let t = Q("match", e);
-		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new L(z.NOT_SENT, `match ${t} was closed while it was loading`);
+		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new I(R.NOT_SENT, `match ${t} was closed while it was loading`);
 		return this.table;
 	}
 	closeMatch() {
@@ -9301,55 +9582,61 @@ var yx = class {
 	}
 	async join(e) {
 		let t = typeof e == "string" ? { queue: e } : e, n = { canceled: !1 }, r = async () => {
-			if (await this.#l(), n.canceled) throw new L(z.NO_TICKET, `joining the queue "${t.queue}" was canceled`);
+			if (await this.#d(), n.canceled) throw new I(R.NO_TICKET, `joining the queue "${t.queue}" was canceled`);
 			await X(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
 		};
-		this.#s.add(n);
+		this.#l.add(n);
 		try {
 			await r();
 		} catch (e) {
-			if (!(e instanceof L && e.code === z.AT_TABLE)) throw e;
+			if (!(e instanceof I && e.code === R.AT_TABLE)) throw e;
 			this.closeMatch();
-			let n = (await this.queues()).find(({ name: e }) => e === t.queue)?.modes, i = t.mode ? n?.find(({ name: e }) => e === t.mode) : n?.[0], a = await this.#c();
+			let n = (await this.queues()).find(({ name: e }) => e === t.queue)?.modes, i = t.mode ? n?.find(({ name: e }) => e === t.mode) : n?.[0], a = await this.#u();
 			if (!a || a.ended || a.released) await r();
-			else if (a.game !== i?.game) throw new L(z.AT_TABLE, `the player is at a table of ${a.game}; finish that round or resign first`);
+			else if (a.game !== i?.game) throw new I(R.AT_TABLE, `the player is at a table of ${a.game}; finish that round or resign first`);
 		} finally {
-			this.#s.delete(n);
+			this.#l.delete(n);
 		}
 	}
-	#s = /* @__PURE__ */ new Set();
+	#l = /* @__PURE__ */ new Set();
 	get joining() {
-		return this.#s.size > 0;
+		return this.#l.size > 0;
 	}
-	#c() {
+	#u() {
 		return new Promise((e) => {
 			let t = this.core.subscribe(({ bound: n, table: r, connection: { stage: i } }) => {
 				(n === 0n || r?.id === n || i === "ended" || i === "out") && (queueMicrotask(() => t()), e(r));
 			});
 		});
 	}
-	async #l() {
+	async #d() {
 		let { table: e } = this;
 		(e?.ended || e?.released || e?.seats[e.seat]?.finished) && await this.leave();
 	}
 	cancel() {
 		let { joining: e } = this;
-		for (let e of this.#s) e.canceled = !0;
+		for (let e of this.#l) e.canceled = !0;
 		return X("cancel", async (t) => {
 			let n = await this.core.cancel(t);
-			return e && n === z.NO_TICKET ? z.OK : n;
+			return e && n === R.NO_TICKET ? R.OK : n;
 		});
 	}
 	async move(e) {
 		try {
 			return await this.core.play(e), !0;
 		} catch (e) {
-			if (e instanceof L && e.code === z.PROMPT_GONE) return !1;
+			if (e instanceof I && e.code === R.PROMPT_GONE) return !1;
 			throw e;
 		}
 	}
+	signal(e, t) {
+		return this.core.signal(e, !!t?.keep);
+	}
+	clearSignals() {
+		return this.core.clearSignals();
+	}
 	setAutoPlay(e) {
-		return X("setAutoPlay", () => this.core.autoPlay(e), { [z.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
+		return X("setAutoPlay", () => this.core.autoPlay(e), { [R.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
 	}
 	async resign() {
 		this.table && !this.table.ended && (this.#n = this.table.id), this.#t = this.table?.id ?? this.#t;
@@ -9360,94 +9647,94 @@ var yx = class {
 		}
 	}
 	offerDraw() {
-		return this.#u("offerDraw");
+		return this.#f("offerDraw");
 	}
 	acceptDraw() {
-		return this.#u("acceptDraw");
+		return this.#f("acceptDraw");
 	}
 	declineDraw() {
-		return this.#u("declineDraw");
+		return this.#f("declineDraw");
 	}
 	abort() {
-		return this.#u("abort");
+		return this.#f("abort");
 	}
 	sitOut() {
-		return this.#u("sitOut");
+		return this.#f("sitOut");
 	}
 	sitIn() {
-		return this.#u("sitIn");
+		return this.#f("sitIn");
 	}
 	changeTable() {
-		return this.#u("changeTable");
+		return this.#f("changeTable");
 	}
-	#u(e) {
+	#f(e) {
 		return X(e, (t) => this.core.act(e, t));
 	}
 	leave() {
 		return this.#t = this.table?.id ?? this.#t, X("leave", (e) => this.core.leave(e));
 	}
 	createRoom(e) {
-		return this.#p("createRoom", (t) => this.core.room("create", { play: this.#d(e) }, t));
+		return this.#h("createRoom", (t) => this.core.room("create", { play: this.#p(e) }, t));
 	}
 	createParty(e) {
-		return this.#p("createParty", (t) => this.core.room("create", { play: typeof e == "string" ? { queue: e } : e }, t));
+		return this.#h("createParty", (t) => this.core.room("create", { play: typeof e == "string" ? { queue: e } : e }, t));
 	}
 	publishRoom(e = !0) {
-		return this.#p("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
+		return this.#h("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
 	}
 	async listRooms(e = {}) {
-		return m8(await Z("listing the rooms", this.core.ask("room.list", fl, e, pl)));
+		return rx(await Z("listing the rooms", this.core.ask("room.list", pl, e, ml)));
 	}
 	async joinRoom(e) {
 		let t = typeof e == "object" && !!e?.host, n = t ? e.code : e;
-		if (!/^\d{1,6}$/.test(`${n}`.trim())) throw new L(z.NOT_SENT, "a room code has six digits");
-		return this.#p("joinRoom", (e) => this.core.room("enter", {
+		if (!/^\d{1,6}$/.test(`${n}`.trim())) throw new I(R.NOT_SENT, "a room code has six digits");
+		return this.#h("joinRoom", (e) => this.core.room("enter", {
 			code: Number(n),
 			listed: t
 		}, e));
 	}
 	async rematch() {
 		let e = this.table?.id ?? this.#t;
-		if (this.table && !this.table.ended && !this.table.released) throw new L(z.NOT_OVER, "the round is still running");
-		if (!this.room && e === 0n) throw new L(z.NOT_SENT, "the player has not been at a table yet");
-		return this.#p("rematch", async (t) => {
-			let n = !!this.room, r = e === 0n ? z.OK : await this.core.room("rematch", { table: e }, t);
-			return n ? z.OK : r;
+		if (this.table && !this.table.ended && !this.table.released) throw new I(R.NOT_OVER, "the round is still running");
+		if (!this.room && e === 0n) throw new I(R.NOT_SENT, "the player has not been at a table yet");
+		return this.#h("rematch", async (t) => {
+			let n = !!this.room, r = e === 0n ? R.OK : await this.core.room("rematch", { table: e }, t);
+			return n ? R.OK : r;
 		});
 	}
 	takeSeat() {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
-	#d(e) {
-		return this.#r ||= !!e?.correspondence, u8(e);
+	#p(e) {
+		return this.#i ||= !!e?.correspondence, E8(e);
 	}
-	#f() {
-		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(z.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
-		return this.#r;
+	#m() {
+		if (this.core.state.room?.play?.correspondence && !this.#i) throw new I(R.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
+		return this.#i;
 	}
-	async #p(e, t) {
-		await X(e, t), await this.#l();
+	async #h(e, t) {
+		await X(e, t), await this.#d();
 		let { room: n } = this;
-		if (!n) throw new L(z.NO_ROOM, "the player was removed from the room");
+		if (!n) throw new I(R.NO_ROOM, "the player was removed from the room");
 		return n;
 	}
 	changeRoom(e) {
-		return this.#p("changeRoom", (t) => this.core.room("change", { play: "queue" in e ? e : this.#d(e) }, t));
+		return this.#h("changeRoom", (t) => this.core.room("change", { play: "queue" in e ? e : this.#p(e) }, t));
 	}
 	chooseSeat(e) {
 		return X("chooseSeat", (t) => this.core.room("seat", { seat: e }, t));
 	}
 	async ready(e = !0) {
-		let t = this.core.state.room?.playRevision, n = e && this.#f();
-		await this.#l(), await X("ready", (r) => this.core.room("ready", {
+		let t = this.core.state.room?.playRevision, n = e && this.#m();
+		await this.#d(), await X("ready", (r) => this.core.room("ready", {
 			playRevision: t,
 			not: !e,
 			correspondence: n
 		}, r));
 	}
 	async start() {
-		let e = this.#f();
-		await this.#l(), await X("start", (t) => this.core.room("start", { correspondence: e }, t));
+		let e = this.#m();
+		await this.#d(), await X("start", (t) => this.core.room("start", { correspondence: e }, t));
 	}
 	kick(e) {
 		return X("kick", (t) => this.core.room("kick", { player: e }, t));
@@ -9456,62 +9743,62 @@ var yx = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = S8(await T8(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#g(t), r = dx(await mx(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
-		let t = this.#m(e);
-		return (await C8(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => S8(n, e, t));
+		let t = this.#g(e);
+		return (await fx(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => dx(n, e, t));
 	}
-	#m(e) {
-		if (e === "table" && !this.table) throw new L(z.NOT_SEATED, "the player is at no table");
+	#g(e) {
+		if (e === "table" && !this.table) throw new I(R.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async friends() {
-		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", _y, {}, vy));
-		return e.flatMap((e) => tx(e) ?? []);
+		let { friends: e } = await Z("listing the friends", this.core.ask("friend.list", a2, {}, o2));
+		return e.flatMap((e) => _x(e) ?? []);
 	}
 	async addFriend(e) {
-		await Z("addFriend", this.core.ask("friend.ask", yy, { player: Q("player", e) }, by));
+		await Z("addFriend", this.core.ask("friend.ask", s2, { player: Q("player", e) }, c2));
 	}
 	async addFriendByName(e) {
-		if (typeof e != "string" || e === "") throw new L(z.NOT_SENT, "an account's name must be a non-empty string");
-		await Z("addFriendByName", this.core.ask("friend.ask", yy, { name: e }, by));
+		if (typeof e != "string" || e === "") throw new I(R.NOT_SENT, "an account's name must be a non-empty string");
+		await Z("addFriendByName", this.core.ask("friend.ask", s2, { name: e }, c2));
 	}
 	async removeFriend(e) {
-		await Z("removeFriend", this.core.ask("friend.drop", xy, { player: Q("player", e) }, Sy));
+		await Z("removeFriend", this.core.ask("friend.drop", l2, { player: Q("player", e) }, u2));
 	}
 	async inviteFriend(e) {
 		let t = {
 			player: Q("player", e),
 			room: this.core.state.room?.code
 		};
-		if (!t.room) throw new L(z.NO_ROOM, "the player is in no room");
-		return (await Z("inviteFriend", this.core.ask("friend.invite", Cy, t, wy))).there;
+		if (!t.room) throw new I(R.NO_ROOM, "the player is in no room");
+		return (await Z("inviteFriend", this.core.ask("friend.invite", d2, t, f2))).there;
 	}
 	block(e) {
-		return this.#h(e, !1);
+		return this.#_(e, !1);
 	}
 	unblock(e) {
-		return this.#h(e, !0);
+		return this.#_(e, !0);
 	}
-	async #h(e, t) {
+	async #_(e, t) {
 		let n = Q("player", e);
-		await Z(t ? "unblock" : "block", this.core.ask("chat.block", dy, {
+		await Z(t ? "unblock" : "block", this.core.ask("chat.block", Ey, {
 			player: n,
 			undo: t
-		}, fy)), vx.noteBlock(this.core, n, !t);
+		}, e2)), s5.noteBlock(this.core, n, !t);
 	}
 	async blocked() {
-		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", py, {}, my));
+		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", t2, {}, n2));
 		return e.map(({ player: e, name: t }) => ({
 			player: e,
 			name: t
 		}));
 	}
 	async watch(e) {
-		return vx.open(this.core, Q("table", e));
+		return s5.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -9529,24 +9816,24 @@ var yx = class {
 		};
 	}
 	async inventory(e) {
-		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", t8, { game: e }, r8))).json);
+		return JSON.parse((await Z("reading the inventory", this.core.ask("inventory.get", _8, { game: e }, y8))).json);
 	}
 	async changeInventory(e, t, n) {
-		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", n8, {
+		let r = n?.idempotencyKey ?? crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1)).join(), i = this.core.ask("inventory.change", v8, {
 			game: e,
 			json: JSON.stringify(t),
 			idempotencyKey: r
-		}, r8);
+		}, y8);
 		return JSON.parse((await Z("changing the inventory", i)).json);
 	}
 	app(e, t, n) {
 		return this.core.app(e, t, n);
 	}
 	close() {
-		this.core.close();
+		this.#r = !0, this.core.close();
 	}
 };
-function bx({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function l5({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9568,33 +9855,41 @@ function bx({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function xx({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function u5({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-function Sx({ ticket: e }) {
+function d5({ ticket: e }) {
 	return e?.progress?.full ? { place: e.progress.place } : void 0;
 }
-var Cx = ({ ticket: e }) => !!e?.progress?.unsettled;
-function wx({ table: e }) {
+var f5 = ({ ticket: e }) => !!e?.progress?.unsettled;
+function p5({ table: e }) {
 	let t = e?.seats[e.seat];
 	return !(e?.ended || e?.released || t?.resigned || t?.left) && !!t?.autoPlay;
 }
-var Tx = ({ standby: e }) => e && {
+var m5 = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, Ex = {
-	match: (e) => e.case === "matchChanged" && lx(e.value),
-	matchNews: (e) => e.case === "matchNews" && ux(e.value),
-	challenge: (e) => e.case === "challengeChanged" && x8(e.value),
-	friend: (e) => e.case === "friend" && tx(e.value),
-	invited: (e) => e.case === "invited" && nx(e.value),
-	result: (e) => e.case === "roundResult" && dx(e.value),
+}, h5 = {
+	match: (e) => e.case === "matchChanged" && Tx(e.value),
+	matchNews: (e) => e.case === "matchNews" && Ex(e.value),
+	challenge: (e) => e.case === "challengeChanged" && ux(e.value),
+	friend: (e) => e.case === "friend" && _x(e.value),
+	invited: (e) => e.case === "invited" && vx(e.value),
+	result: (e) => e.case === "roundResult" && e5(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, e5 = [
+}, g5 = {
+	signal: (e) => e.kind === "signal" && [
+		e.value,
+		e.seat,
+		e.kept
+	],
+	signalsCleared: (e) => e.kind === "cleared" && [e.seat],
+	signalsDropped: (e) => e.kind === "dropped" && [e.reason, e.count]
+}, _5 = [
 	"prompt",
 	"turn",
 	"room",
@@ -9607,7 +9902,7 @@ var Tx = ({ standby: e }) => e && {
 	"autoPlay",
 	"standby",
 	"maintenance"
-], t5 = {
+], v5 = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9624,36 +9919,36 @@ var Tx = ({ standby: e }) => e && {
 	},
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
-	draw: ({ table: e }) => e && gg(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, fx(e)] : [],
+	draw: ({ table: e }) => e && _g(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, t5(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, p8(e)],
-	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, h8(e)] : [],
-	missedResult: ({ missedResult: e }) => e ? [e.table, dx(e)] : [],
-	queue: (e) => [xx(e), xx(e)],
-	capacityWait: (e) => [Sx(e)?.place, Sx(e)],
-	inventoryWait: (e) => [Cx(e) || void 0, Cx(e)],
-	autoPlay: (e) => [wx(e) || void 0, wx(e)],
+	room: (e) => [e.room, nx(e)],
+	leftRoom: ({ leftRoom: e }) => e ? [`${e.revision}/${e.code}`, ix(e)] : [],
+	missedResult: ({ missedResult: e }) => e ? [e.table, e5(e)] : [],
+	queue: (e) => [u5(e), u5(e)],
+	capacityWait: (e) => [d5(e)?.place, d5(e)],
+	inventoryWait: (e) => [f5(e) || void 0, f5(e)],
+	autoPlay: (e) => [p5(e) || void 0, p5(e)],
 	maintenance: ({ maintenance: e }) => [e, e],
 	unqueued: ({ unqueued: e }) => e?.code ? [e.code, e.code] : [],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, Tx(e)] : [],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, m5(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
-I();
-var n5 = 3e4, r5 = 6e4;
-async function i5(e, t, n, r) {
+F();
+var y5 = 3e4, b5 = 6e4;
+async function x5(e, t, n, r) {
 	let i = new AbortController(), a, o;
 	try {
 		await new Promise((s, c) => {
-			let l = (e) => c(new L(z.UNAVAILABLE, r(e)));
+			let l = (e) => c(new I(R.UNAVAILABLE, r(e)));
 			a = setTimeout(() => {
 				let { player: t, connection: { stage: r } } = e.state;
-				n === void 0 && (t !== void 0 || r === "greeting" || r === "resuming") ? a = setTimeout(() => l(9e4), r5) : l(n ?? n5);
-			}, n ?? n5), a5(e, t, i.signal).then((t) => {
-				if (t !== z.OK) return c(new L(t, e.state.connection.detail ?? "the login failed"));
+				n === void 0 && (t !== void 0 || r === "greeting" || r === "resuming") ? a = setTimeout(() => l(9e4), b5) : l(n ?? y5);
+			}, n ?? y5), S5(e, t, i.signal).then((t) => {
+				if (t !== R.OK) return c(new I(t, e.state.connection.detail ?? "the login failed"));
 				o = e.subscribe(({ connection: { stage: e, code: t, detail: n }, standby: r }) => {
 					if (e === "online" || r) return s();
-					(e === "out" || e === "ended") && c(new L(t, n || "the login failed"));
+					(e === "out" || e === "ended") && c(new I(t, n || "the login failed"));
 				});
 			}, c);
 		});
@@ -9661,16 +9956,16 @@ async function i5(e, t, n, r) {
 		i.abort(), clearTimeout(a), o?.();
 	}
 }
-async function a5(e, t, n) {
+async function S5(e, t, n) {
 	for (let r = 0; !n.aborted; r++) {
-		let i = await o5(e, t, n);
-		if (i !== z.UNAVAILABLE && i !== z.SERVER_FULL) return i;
+		let i = await C5(e, t, n);
+		if (i !== R.UNAVAILABLE && i !== R.SERVER_FULL) return i;
 		let a = Math.min(500 * 2 ** r, 5e3) * (.5 + Math.random() / 2);
 		await new Promise((e) => setTimeout(e, a));
 	}
-	return z.UNAVAILABLE;
+	return R.UNAVAILABLE;
 }
-async function o5(e, { cookie: t, name: n, token: r, idToken: i, password: a }, o) {
+async function C5(e, { cookie: t, name: n, token: r, idToken: i, password: a }, o) {
 	if (r && !t) return e.resume();
 	if (i !== void 0) return e.enter("oidc", { idToken: i });
 	if (a !== void 0) return e.enter("login", {
@@ -9679,363 +9974,363 @@ async function o5(e, { cookie: t, name: n, token: r, idToken: i, password: a }, 
 	});
 	if (!t) return e.guest(n);
 	let s = await e.resume();
-	return dg(s) && !o.aborted ? e.guest(n) : s;
+	return fg(s) && !o.aborted ? e.guest(n) : s;
 }
-yc(), E();
-var s5 = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), c5 = /*@__PURE__*/ S(s5, 0), l5 = /*@__PURE__*/ S(s5, 1), u5 = /*@__PURE__*/ S(s5, 2), d5 = /*@__PURE__*/ S(s5, 3), f5 = /*@__PURE__*/ S(s5, 4);
-E(), xf();
-var $ = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), p5 = /*@__PURE__*/ S($, 0), m5 = /*@__PURE__*/ S($, 1), h5 = /*@__PURE__*/ S($, 2), g5 = /*@__PURE__*/ S($, 3), _5 = /*@__PURE__*/ S($, 4), v5 = /*@__PURE__*/ S($, 5), y5 = /*@__PURE__*/ S($, 6), b5 = /*@__PURE__*/ S($, 7), x5 = /*@__PURE__*/ S($, 8), S5 = /*@__PURE__*/ S($, 9), C5 = /*@__PURE__*/ S($, 10), w5 = /*@__PURE__*/ S($, 11), T5 = /*@__PURE__*/ S($, 12), E5 = /*@__PURE__*/ S($, 13), e7 = /*@__PURE__*/ S($, 14), t7 = /*@__PURE__*/ S($, 15), n7 = /*@__PURE__*/ S($, 16), r7 = /*@__PURE__*/ S($, 17), i7 = /*@__PURE__*/ S($, 18), a7 = /*@__PURE__*/ S($, 19), o7 = /*@__PURE__*/ S($, 20), s7 = /*@__PURE__*/ S($, 21), c7 = /* @__PURE__ */ t({
-	AgainReplySchema: () => a7,
-	AgainRequestSchema: () => i7,
-	AnalyseReplySchema: () => n7,
-	AnalyseRequestSchema: () => t7,
-	App: () => eg,
-	AppReplySchema: () => cp,
-	AppRequestSchema: () => sp,
-	ArchiveEntrySchema: () => ag,
-	ArchiveEntry_Kind: () => og,
-	ArchiveEntry_KindSchema: () => sg,
-	AskFriendReplySchema: () => by,
-	AskFriendRequestSchema: () => yy,
-	AttachReplySchema: () => Sm,
-	AttachRequestSchema: () => xm,
-	AuthOptionsReplySchema: () => op,
-	AuthOptionsRequestSchema: () => ap,
-	AuthorizeReplySchema: () => tp,
-	AuthorizeRequestSchema: () => ep,
-	AutoPlay: () => wh,
-	AutoPlayChangedSchema: () => tf,
-	AutoPlayChanged_Reason: () => nf,
-	AutoPlayChanged_ReasonSchema: () => rf,
-	AutoPlaySchema: () => Th,
-	BindingReplySchema: () => hm,
-	BindingRequestSchema: () => mm,
-	BlockReplySchema: () => fy,
-	BlockRequestSchema: () => dy,
-	BlockedReplySchema: () => my,
-	BlockedRequestSchema: () => py,
-	Board: () => Eh,
-	BoardLineSchema: () => bh,
-	BoardReplySchema: () => yh,
-	BoardRequestSchema: () => vh,
-	BotSchema: () => tm,
-	BotsReplySchema: () => em,
-	BotsRequestSchema: () => Ep,
-	ByeSchema: () => tc,
-	BystanderSchema: () => pd,
-	CallSchema: () => gs,
-	CancelReplySchema: () => dm,
-	CancelRequestSchema: () => um,
-	ChallengeChangedSchema: () => gu,
-	ChallengeChanged_Kind: () => _u,
-	ChallengeChanged_KindSchema: () => vu,
-	ChallengeReplySchema: () => y_,
-	ChallengeRequestSchema: () => v_,
-	ChallengeSchema: () => f_,
-	ChallengeSeatSchema: () => h_,
-	ChallengeSendRequestSchema: () => g_,
-	Challenge_State: () => p_,
-	Challenge_StateSchema: () => m_,
-	ChatLineSchema: () => au,
-	ChatLine_Emote: () => ou,
-	ChatLine_EmoteSchema: () => su,
-	ClosedSchema: () => _d,
-	Code: () => z,
-	CodeSchema: () => ic,
-	CodesReplySchema: () => xp,
-	CodesRequestSchema: () => bp,
-	CommittedSchema: () => Cd,
-	DailyEventSchema: () => vc,
-	DailyFieldSchema: () => hc,
-	DailyPlayReplySchema: () => _c,
-	DailyPlayRequestSchema: () => gc,
-	DailyReplySchema: () => pc,
-	DailyRequestSchema: () => fc,
-	DailyResultSchema: () => mc,
-	DelayedSchema: () => wd,
-	DeleteReplySchema: () => Tp,
-	DeleteRequestSchema: () => wp,
-	DetachReplySchema: () => wm,
-	DetachRequestSchema: () => Cm,
-	DetachedSchema: () => od,
-	DeviceSchema: () => hp,
-	DrawOfferSchema: () => hd,
-	DropBotReplySchema: () => am,
-	DropBotRequestSchema: () => im,
-	DropFriendReplySchema: () => Sy,
-	DropFriendRequestSchema: () => xy,
-	EndDelayedSchema: () => Td,
-	Ending: () => yf,
-	EndingSchema: () => bf,
-	EnterChatReplySchema: () => wv,
-	EnterChatRequestSchema: () => Cv,
-	EnvelopeSchema: () => ds,
-	EventsReplySchema: () => m5,
-	EventsRequestSchema: () => p5,
-	ExchangeReplySchema: () => rp,
-	ExchangeRequestSchema: () => np,
-	FinishedHandSchema: () => mf,
-	FormingSchema: () => bm,
-	FriendSchema: () => xc,
-	Friend_Presence: () => wc,
-	Friend_PresenceSchema: () => Tc,
-	Friend_State: () => Sc,
-	Friend_StateSchema: () => Cc,
-	FriendsReplySchema: () => vy,
-	FriendsRequestSchema: () => _y,
-	GameInventorySchema: () => uh,
-	GoingAwaySchema: () => ec,
-	GuestRequestSchema: () => Sf,
-	HandArchiveSchema: () => rg,
-	HandEndedSchema: () => af,
-	HandEventSchema: () => g5,
-	HandInfoSchema: () => h5,
-	HandLineSchema: () => _h,
-	HandReplySchema: () => Sh,
-	HandRequestSchema: () => xh,
-	HandSettledSchema: () => of,
-	HandStartedSchema: () => Ed,
-	HandsReplySchema: () => gh,
-	HandsRequestSchema: () => hh,
-	HelloSchema: () => fs,
-	HideReplySchema: () => e7,
-	HideRequestSchema: () => E5,
-	HintsReplySchema: () => rb,
-	HintsRequestSchema: () => nb,
-	HttpLoginSchema: () => fp,
-	HttpOidcSchema: () => Ef,
-	HttpRegisterSchema: () => dp,
-	HttpResumeSchema: () => up,
-	HttpSchema: () => rc,
-	InventoryChangeRequestSchema: () => n8,
-	InventoryReplySchema: () => r8,
-	InventoryRequestSchema: () => t8,
-	InviteReplySchema: () => wy,
-	InviteRequestSchema: () => Cy,
-	InvitedSchema: () => Ec,
-	JoinReplySchema: () => lm,
-	JoinRequestSchema: () => cm,
-	JudgementSchema: () => r7,
-	LadderPlayReplySchema: () => f5,
-	LadderPlayRequestSchema: () => d5,
-	LadderReplySchema: () => l5,
-	LadderRequestSchema: () => c5,
-	LeaveChatReplySchema: () => Ev,
-	LeaveChatRequestSchema: () => Tv,
-	LeaveReplySchema: () => sh,
-	LeaveRequestSchema: () => oh,
-	LimitSchema: () => ld,
-	LinesReplySchema: () => ry,
-	LinesRequestSchema: () => ny,
-	LinkSchema: () => S5,
-	LinksReplySchema: () => x5,
-	LinksRequestSchema: () => b5,
-	ListReplySchema: () => _m,
-	ListRequestSchema: () => gm,
-	ListedRoomSchema: () => ml,
-	LoginReplySchema: () => lp,
-	LoginRequestSchema: () => wf,
-	LogoutReplySchema: () => sm,
-	LogoutRequestSchema: () => om,
-	MaintenanceSchema: () => Tu,
-	MakeBotReplySchema: () => rm,
-	MakeBotRequestSchema: () => nm,
+bc(), T();
+var w5 = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), T5 = /*@__PURE__*/ x(w5, 0), E5 = /*@__PURE__*/ x(w5, 1), e7 = /*@__PURE__*/ x(w5, 2), t7 = /*@__PURE__*/ x(w5, 3), n7 = /*@__PURE__*/ x(w5, 4);
+T(), Sf();
+var $ = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [j]), r7 = /*@__PURE__*/ x($, 0), i7 = /*@__PURE__*/ x($, 1), a7 = /*@__PURE__*/ x($, 2), o7 = /*@__PURE__*/ x($, 3), s7 = /*@__PURE__*/ x($, 4), c7 = /*@__PURE__*/ x($, 5), l7 = /*@__PURE__*/ x($, 6), u7 = /*@__PURE__*/ x($, 7), d7 = /*@__PURE__*/ x($, 8), f7 = /*@__PURE__*/ x($, 9), p7 = /*@__PURE__*/ x($, 10), m7 = /*@__PURE__*/ x($, 11), h7 = /*@__PURE__*/ x($, 12), g7 = /*@__PURE__*/ x($, 13), _7 = /*@__PURE__*/ x($, 14), v7 = /*@__PURE__*/ x($, 15), y7 = /*@__PURE__*/ x($, 16), b7 = /*@__PURE__*/ x($, 17), x7 = /*@__PURE__*/ x($, 18), S7 = /*@__PURE__*/ x($, 19), C7 = /*@__PURE__*/ x($, 20), w7 = /*@__PURE__*/ x($, 21), T7 = /* @__PURE__ */ t({
+	AgainReplySchema: () => S7,
+	AgainRequestSchema: () => x7,
+	AnalyseReplySchema: () => y7,
+	AnalyseRequestSchema: () => v7,
+	App: () => tg,
+	AppReplySchema: () => lp,
+	AppRequestSchema: () => cp,
+	ArchiveEntrySchema: () => og,
+	ArchiveEntry_Kind: () => sg,
+	ArchiveEntry_KindSchema: () => cg,
+	AskFriendReplySchema: () => c2,
+	AskFriendRequestSchema: () => s2,
+	AttachReplySchema: () => Cm,
+	AttachRequestSchema: () => Sm,
+	AuthOptionsReplySchema: () => sp,
+	AuthOptionsRequestSchema: () => op,
+	AuthorizeReplySchema: () => np,
+	AuthorizeRequestSchema: () => tp,
+	AutoPlay: () => Th,
+	AutoPlayChangedSchema: () => nf,
+	AutoPlayChanged_Reason: () => rf,
+	AutoPlayChanged_ReasonSchema: () => af,
+	AutoPlaySchema: () => Eh,
+	BindingReplySchema: () => gm,
+	BindingRequestSchema: () => hm,
+	BlockReplySchema: () => e2,
+	BlockRequestSchema: () => Ey,
+	BlockedReplySchema: () => n2,
+	BlockedRequestSchema: () => t2,
+	Board: () => eg,
+	BoardLineSchema: () => xh,
+	BoardReplySchema: () => bh,
+	BoardRequestSchema: () => yh,
+	BotSchema: () => nm,
+	BotsReplySchema: () => tm,
+	BotsRequestSchema: () => em,
+	ByeSchema: () => nc,
+	BystanderSchema: () => md,
+	CallSchema: () => _s,
+	CancelReplySchema: () => fm,
+	CancelRequestSchema: () => dm,
+	ChallengeChangedSchema: () => _u,
+	ChallengeChanged_Kind: () => vu,
+	ChallengeChanged_KindSchema: () => yu,
+	ChallengeReplySchema: () => b_,
+	ChallengeRequestSchema: () => y_,
+	ChallengeSchema: () => p_,
+	ChallengeSeatSchema: () => g_,
+	ChallengeSendRequestSchema: () => __,
+	Challenge_State: () => m_,
+	Challenge_StateSchema: () => h_,
+	ChatLineSchema: () => ou,
+	ChatLine_Emote: () => su,
+	ChatLine_EmoteSchema: () => cu,
+	ClosedSchema: () => vd,
+	Code: () => R,
+	CodeSchema: () => ac,
+	CodesReplySchema: () => Sp,
+	CodesRequestSchema: () => xp,
+	CommittedSchema: () => wd,
+	DailyEventSchema: () => yc,
+	DailyFieldSchema: () => gc,
+	DailyPlayReplySchema: () => vc,
+	DailyPlayRequestSchema: () => _c,
+	DailyReplySchema: () => mc,
+	DailyRequestSchema: () => pc,
+	DailyResultSchema: () => hc,
+	DelayedSchema: () => Td,
+	DeleteReplySchema: () => Ep,
+	DeleteRequestSchema: () => Tp,
+	DetachReplySchema: () => Tm,
+	DetachRequestSchema: () => wm,
+	DetachedSchema: () => sd,
+	DeviceSchema: () => gp,
+	DrawOfferSchema: () => gd,
+	DropBotReplySchema: () => om,
+	DropBotRequestSchema: () => am,
+	DropFriendReplySchema: () => u2,
+	DropFriendRequestSchema: () => l2,
+	EndDelayedSchema: () => Ed,
+	Ending: () => bf,
+	EndingSchema: () => xf,
+	EnterChatReplySchema: () => fy,
+	EnterChatRequestSchema: () => dy,
+	EnvelopeSchema: () => fs,
+	EventsReplySchema: () => i7,
+	EventsRequestSchema: () => r7,
+	ExchangeReplySchema: () => ip,
+	ExchangeRequestSchema: () => rp,
+	FinishedHandSchema: () => hf,
+	FormingSchema: () => xm,
+	FriendSchema: () => Sc,
+	Friend_Presence: () => Tc,
+	Friend_PresenceSchema: () => Ec,
+	Friend_State: () => Cc,
+	Friend_StateSchema: () => wc,
+	FriendsReplySchema: () => o2,
+	FriendsRequestSchema: () => a2,
+	GameInventorySchema: () => dh,
+	GoingAwaySchema: () => tc,
+	GuestRequestSchema: () => Cf,
+	HandArchiveSchema: () => ig,
+	HandEndedSchema: () => of,
+	HandEventSchema: () => o7,
+	HandInfoSchema: () => a7,
+	HandLineSchema: () => vh,
+	HandReplySchema: () => Ch,
+	HandRequestSchema: () => Sh,
+	HandSettledSchema: () => sf,
+	HandStartedSchema: () => ef,
+	HandsReplySchema: () => _h,
+	HandsRequestSchema: () => gh,
+	HelloSchema: () => ps,
+	HideReplySchema: () => _7,
+	HideRequestSchema: () => g7,
+	HintsReplySchema: () => yb,
+	HintsRequestSchema: () => vb,
+	HttpLoginSchema: () => pp,
+	HttpOidcSchema: () => ep,
+	HttpRegisterSchema: () => fp,
+	HttpResumeSchema: () => dp,
+	HttpSchema: () => ic,
+	InventoryChangeRequestSchema: () => v8,
+	InventoryReplySchema: () => y8,
+	InventoryRequestSchema: () => _8,
+	InviteReplySchema: () => f2,
+	InviteRequestSchema: () => d2,
+	InvitedSchema: () => el,
+	JoinReplySchema: () => um,
+	JoinRequestSchema: () => lm,
+	JudgementSchema: () => b7,
+	LadderPlayReplySchema: () => n7,
+	LadderPlayRequestSchema: () => t7,
+	LadderReplySchema: () => E5,
+	LadderRequestSchema: () => T5,
+	LeaveChatReplySchema: () => my,
+	LeaveChatRequestSchema: () => py,
+	LeaveReplySchema: () => ch,
+	LeaveRequestSchema: () => sh,
+	LimitSchema: () => ud,
+	LinesReplySchema: () => vy,
+	LinesRequestSchema: () => _y,
+	LinkSchema: () => f7,
+	LinksReplySchema: () => d7,
+	LinksRequestSchema: () => u7,
+	ListReplySchema: () => vm,
+	ListRequestSchema: () => _m,
+	ListedRoomSchema: () => hl,
+	LoginReplySchema: () => up,
+	LoginRequestSchema: () => Tf,
+	LogoutReplySchema: () => cm,
+	LogoutRequestSchema: () => sm,
+	MaintenanceSchema: () => Eu,
+	MakeBotReplySchema: () => im,
+	MakeBotRequestSchema: () => rm,
 	MatchCancelReplySchema: () => n1,
 	MatchCancelRequestSchema: () => t1,
-	MatchChangedSchema: () => pu,
-	MatchChanged_Kind: () => N,
-	MatchChanged_KindSchema: () => mu,
+	MatchChangedSchema: () => mu,
+	MatchChanged_Kind: () => M,
+	MatchChanged_KindSchema: () => hu,
 	MatchJoinReplySchema: () => e1,
 	MatchJoinRequestSchema: () => E_,
 	MatchListReplySchema: () => T_,
 	MatchListRequestSchema: () => w_,
-	MatchNewsSchema: () => hu,
-	MatchRematchRequestSchema: () => __,
+	MatchNewsSchema: () => gu,
+	MatchRematchRequestSchema: () => v_,
 	MatchResultReplySchema: () => i1,
 	MatchResultRequestSchema: () => r1,
-	MatchSchema: () => b_,
+	MatchSchema: () => x_,
 	MatchSeenReplySchema: () => o1,
 	MatchSeenRequestSchema: () => a1,
 	MatchTalkRequestSchema: () => s1,
 	MatchTicketSchema: () => C_,
-	Match_State: () => x_,
+	Match_State: () => H,
 	Match_StateSchema: () => S_,
-	MatchedSchema: () => id,
+	MatchedSchema: () => ad,
 	Matches: () => c1,
-	MissedSchema: () => wu,
-	ModeInfoSchema: () => ym,
-	ModeRatingSchema: () => dh,
-	ModeRecordSchema: () => e2,
-	ModeratedSchema: () => nl,
-	MoveReplySchema: () => Em,
-	MoveRequestSchema: () => Tm,
-	MovingSchema: () => td,
-	NewsReplySchema: () => r2,
-	NewsRequestSchema: () => n2,
-	NewsSchema: () => el,
-	NoticeSchema: () => fu,
-	OidcProviderSchema: () => ip,
-	OidcRequestSchema: () => Tf,
-	OpenPromptSchema: () => hf,
-	OpenedSchema: () => cd,
-	Out: () => _f,
-	OutSchema: () => vf,
-	PasswordReplySchema: () => yp,
-	PasswordRequestSchema: () => vp,
-	PausedSchema: () => vd,
-	PersonReplySchema: () => Ey,
-	PersonRequestSchema: () => Ty,
-	PersonSchema: () => bc,
-	PingSchema: () => ms,
-	PlainHandSchema: () => ig,
-	PongSchema: () => hs,
-	PreviousHandSchema: () => gf,
-	ProfileReplySchema: () => mh,
-	ProfileRequestSchema: () => ph,
-	ProgressSchema: () => rd,
-	ProlongedSchema: () => Sd,
-	PromptSchema: () => ef,
-	ProviderLoginSchema: () => fh,
-	PublicHandSchema: () => t2,
-	PushSchema: () => vs,
-	Push_Coding: () => xs,
-	Push_CodingSchema: () => Ss,
-	Push_Kind: () => ys,
-	Push_KindSchema: () => bs,
-	QueueInfoSchema: () => vm,
-	RatingChangeSchema: () => lf,
-	ReadTalkReplySchema: () => uy,
-	ReadTalkRequestSchema: () => ly,
-	ReadySchema: () => gd,
-	RecordsReplySchema: () => lh,
-	RecordsRequestSchema: () => ch,
-	ReleasedSchema: () => df,
-	RematchDeclinedSchema: () => xu,
-	RematchOfferedSchema: () => bu,
-	RemovedSchema: () => tl,
-	RenameReplySchema: () => _p,
-	RenameRequestSchema: () => gp,
-	RenewedSchema: () => Eu,
-	ReplySchema: () => _s,
-	ReportLineReplySchema: () => gy,
-	ReportLineRequestSchema: () => hy,
-	ReportReplySchema: () => th,
-	ReportRequestSchema: () => eh,
-	ResignedSchema: () => yd,
-	ResumeRequestSchema: () => Cf,
-	RevealedSchema: () => uf,
-	RoomChangeRequestSchema: () => yl,
-	RoomCreateRequestSchema: () => ll,
-	RoomDeclineReplySchema: () => Tl,
-	RoomDeclineRequestSchema: () => wl,
-	RoomEnterRequestSchema: () => ul,
-	RoomInvitationReplySchema: () => gl,
-	RoomInvitationRequestSchema: () => hl,
-	RoomKickRequestSchema: () => xl,
-	RoomLeaveRequestSchema: () => _l,
-	RoomLeftSchema: () => al,
-	RoomListReplySchema: () => pl,
-	RoomListRequestSchema: () => fl,
-	RoomMemberSchema: () => ol,
-	RoomPlaySchema: () => sl,
-	RoomPublishRequestSchema: () => dl,
-	RoomReadyRequestSchema: () => vl,
-	RoomRematchRequestSchema: () => Cl,
-	RoomReplySchema: () => cl,
-	RoomSchema: () => il,
-	RoomSeatRequestSchema: () => bl,
-	RoomShowRequestSchema: () => eu,
-	RoomSitRequestSchema: () => El,
-	RoomStartRequestSchema: () => Sl,
-	RoundEndedSchema: () => sf,
-	RoundResultSchema: () => yu,
-	RungSchema: () => u5,
-	SaidReplySchema: () => ay,
-	SaidRequestSchema: () => iy,
-	SaidSchema: () => cu,
-	SayReplySchema: () => ty,
-	SayRequestSchema: () => ey,
-	Scope: () => sc,
-	ScopeSchema: () => cc,
-	ScreenReplySchema: () => ru,
-	ScreenRequestSchema: () => nu,
-	ScreenSchema: () => tu,
-	SeatChangedSchema: () => dd,
-	SeatClockSchema: () => xd,
-	SeatInfoSchema: () => ud,
-	SeatResultSchema: () => cf,
-	SeatStatusSchema: () => md,
-	SeatingSchema: () => fd,
-	SeatsToldSchema: () => _5,
-	SettingsReplySchema: () => mp,
-	SettingsRequestSchema: () => pp,
-	ShareReplySchema: () => y5,
-	ShareRequestSchema: () => v5,
-	SharedRequestSchema: () => T5,
-	SignOutReplySchema: () => Cp,
-	SignOutRequestSchema: () => Sp,
-	SignalSchema: () => Cs,
-	SignalsDroppedSchema: () => ws,
-	SignalsDropped_Reason: () => Ts,
-	SignalsDropped_ReasonSchema: () => Es,
-	TableAction: () => F,
-	TableActionSchema: () => Ch,
-	TableEventSchema: () => sd,
-	TableViewSchema: () => pf,
-	TalkReplySchema: () => uu,
-	TalkRequestSchema: () => lu,
-	TalkSchema: () => cy,
-	TalksReplySchema: () => sy,
-	TalksRequestSchema: () => oy,
-	TermsSchema: () => nc,
-	TileField: () => lc,
-	TileFieldSchema: () => uc,
-	TurnSchema: () => bd,
-	UnplayableSchema: () => nd,
-	UnqueuedSchema: () => ad,
-	UnseatedSchema: () => ff,
-	UnshareReplySchema: () => w5,
-	UnshareRequestSchema: () => C5,
-	UnwatchReplySchema: () => ah,
-	UnwatchRequestSchema: () => ih,
-	UploadReplySchema: () => s7,
-	UploadRequestSchema: () => o7,
-	WaitingSchema: () => ed,
-	WatchReplySchema: () => rh,
-	WatchRequestSchema: () => nh,
-	WatchedItemSchema: () => Cu,
-	WatchedSchema: () => Su,
-	WelcomeSchema: () => ps,
-	Where: () => ac,
-	WhereSchema: () => oc,
-	WithdrawReplySchema: () => pm,
-	WithdrawRequestSchema: () => fm,
-	file_pkg_wire_wirepb_archive: () => ng,
-	file_pkg_wire_wirepb_challenge: () => V,
-	file_pkg_wire_wirepb_chat: () => j,
-	file_pkg_wire_wirepb_correspondence: () => H,
-	file_pkg_wire_wirepb_daily: () => O,
-	file_pkg_wire_wirepb_envelope: () => D,
-	file_pkg_wire_wirepb_hints: () => tb,
-	file_pkg_wire_wirepb_inventory: () => e8,
-	file_pkg_wire_wirepb_ladder: () => s5,
-	file_pkg_wire_wirepb_methods: () => P,
-	file_pkg_wire_wirepb_people: () => k,
+	MissedSchema: () => Tu,
+	ModeInfoSchema: () => bm,
+	ModeRatingSchema: () => fh,
+	ModeRecordSchema: () => h2,
+	ModeratedSchema: () => rl,
+	MoveReplySchema: () => eh,
+	MoveRequestSchema: () => Em,
+	MovingSchema: () => nd,
+	NewsReplySchema: () => v2,
+	NewsRequestSchema: () => _2,
+	NewsSchema: () => tl,
+	NoticeSchema: () => pu,
+	OidcProviderSchema: () => ap,
+	OidcRequestSchema: () => Ef,
+	OpenPromptSchema: () => gf,
+	OpenedSchema: () => ld,
+	Out: () => vf,
+	OutSchema: () => yf,
+	PasswordReplySchema: () => bp,
+	PasswordRequestSchema: () => yp,
+	PausedSchema: () => yd,
+	PersonReplySchema: () => m2,
+	PersonRequestSchema: () => p2,
+	PersonSchema: () => xc,
+	PingSchema: () => hs,
+	PlainHandSchema: () => ag,
+	PongSchema: () => gs,
+	PreviousHandSchema: () => _f,
+	ProfileReplySchema: () => hh,
+	ProfileRequestSchema: () => mh,
+	ProgressSchema: () => id,
+	ProlongedSchema: () => Cd,
+	PromptSchema: () => tf,
+	ProviderLoginSchema: () => ph,
+	PublicHandSchema: () => g2,
+	PushSchema: () => ys,
+	Push_Coding: () => Ss,
+	Push_CodingSchema: () => Cs,
+	Push_Kind: () => bs,
+	Push_KindSchema: () => xs,
+	QueueInfoSchema: () => ym,
+	RatingChangeSchema: () => uf,
+	ReadTalkReplySchema: () => Ty,
+	ReadTalkRequestSchema: () => wy,
+	ReadySchema: () => _d,
+	RecordsReplySchema: () => uh,
+	RecordsRequestSchema: () => lh,
+	ReleasedSchema: () => ff,
+	RematchDeclinedSchema: () => Su,
+	RematchOfferedSchema: () => xu,
+	RemovedSchema: () => nl,
+	RenameReplySchema: () => vp,
+	RenameRequestSchema: () => _p,
+	RenewedSchema: () => ed,
+	ReplySchema: () => vs,
+	ReportLineReplySchema: () => i2,
+	ReportLineRequestSchema: () => r2,
+	ReportReplySchema: () => nh,
+	ReportRequestSchema: () => th,
+	ResignedSchema: () => bd,
+	ResumeRequestSchema: () => wf,
+	RevealedSchema: () => df,
+	RoomChangeRequestSchema: () => bl,
+	RoomCreateRequestSchema: () => ul,
+	RoomDeclineReplySchema: () => El,
+	RoomDeclineRequestSchema: () => Tl,
+	RoomEnterRequestSchema: () => dl,
+	RoomInvitationReplySchema: () => _l,
+	RoomInvitationRequestSchema: () => gl,
+	RoomKickRequestSchema: () => Sl,
+	RoomLeaveRequestSchema: () => vl,
+	RoomLeftSchema: () => ol,
+	RoomListReplySchema: () => ml,
+	RoomListRequestSchema: () => pl,
+	RoomMemberSchema: () => sl,
+	RoomPlaySchema: () => cl,
+	RoomPublishRequestSchema: () => fl,
+	RoomReadyRequestSchema: () => yl,
+	RoomRematchRequestSchema: () => wl,
+	RoomReplySchema: () => ll,
+	RoomSchema: () => al,
+	RoomSeatRequestSchema: () => xl,
+	RoomShowRequestSchema: () => tu,
+	RoomSitRequestSchema: () => eu,
+	RoomStartRequestSchema: () => Cl,
+	RoundEndedSchema: () => cf,
+	RoundResultSchema: () => bu,
+	RungSchema: () => e7,
+	SaidReplySchema: () => by,
+	SaidRequestSchema: () => yy,
+	SaidSchema: () => lu,
+	SayReplySchema: () => gy,
+	SayRequestSchema: () => hy,
+	Scope: () => cc,
+	ScopeSchema: () => lc,
+	ScreenReplySchema: () => iu,
+	ScreenRequestSchema: () => ru,
+	ScreenSchema: () => nu,
+	SeatChangedSchema: () => fd,
+	SeatClockSchema: () => Sd,
+	SeatInfoSchema: () => dd,
+	SeatResultSchema: () => lf,
+	SeatStatusSchema: () => hd,
+	SeatingSchema: () => pd,
+	SeatsToldSchema: () => s7,
+	SettingsReplySchema: () => hp,
+	SettingsRequestSchema: () => mp,
+	ShareReplySchema: () => l7,
+	ShareRequestSchema: () => c7,
+	SharedRequestSchema: () => h7,
+	SignOutReplySchema: () => wp,
+	SignOutRequestSchema: () => Cp,
+	SignalSchema: () => ws,
+	SignalsDroppedSchema: () => Ts,
+	SignalsDropped_Reason: () => Es,
+	SignalsDropped_ReasonSchema: () => ec,
+	TableAction: () => P,
+	TableActionSchema: () => wh,
+	TableEventSchema: () => cd,
+	TableViewSchema: () => mf,
+	TalkReplySchema: () => du,
+	TalkRequestSchema: () => uu,
+	TalkSchema: () => Cy,
+	TalksReplySchema: () => Sy,
+	TalksRequestSchema: () => xy,
+	TermsSchema: () => rc,
+	TileField: () => uc,
+	TileFieldSchema: () => dc,
+	TurnSchema: () => xd,
+	UnplayableSchema: () => rd,
+	UnqueuedSchema: () => od,
+	UnseatedSchema: () => pf,
+	UnshareReplySchema: () => m7,
+	UnshareRequestSchema: () => p7,
+	UnwatchReplySchema: () => oh,
+	UnwatchRequestSchema: () => ah,
+	UploadReplySchema: () => w7,
+	UploadRequestSchema: () => C7,
+	WaitingSchema: () => td,
+	WatchReplySchema: () => ih,
+	WatchRequestSchema: () => rh,
+	WatchedItemSchema: () => wu,
+	WatchedSchema: () => Cu,
+	WelcomeSchema: () => ms,
+	Where: () => oc,
+	WhereSchema: () => sc,
+	WithdrawReplySchema: () => mm,
+	WithdrawRequestSchema: () => pm,
+	file_pkg_wire_wirepb_archive: () => rg,
+	file_pkg_wire_wirepb_challenge: () => B,
+	file_pkg_wire_wirepb_chat: () => A,
+	file_pkg_wire_wirepb_correspondence: () => V,
+	file_pkg_wire_wirepb_daily: () => D,
+	file_pkg_wire_wirepb_envelope: () => E,
+	file_pkg_wire_wirepb_hints: () => _b,
+	file_pkg_wire_wirepb_inventory: () => g8,
+	file_pkg_wire_wirepb_ladder: () => w5,
+	file_pkg_wire_wirepb_methods: () => N,
+	file_pkg_wire_wirepb_people: () => O,
 	file_pkg_wire_wirepb_replay: () => $,
-	file_pkg_wire_wirepb_room: () => A,
+	file_pkg_wire_wirepb_room: () => k,
 	file_pkg_wire_wirepb_social: () => W,
-	file_pkg_wire_wirepb_table: () => M
+	file_pkg_wire_wirepb_table: () => j
 });
-ib(), I(), yg(), I(), i();
-async function l7(e, t = {}) {
+bb(), F(), bg(), F(), i();
+async function E7(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: r, name: i = "", password: a, timeout: o, program: s = "teahouse-client" } = t, c = typeof location < "u", l = t.cookie ?? (c && !n), u = t.WebSocket ?? WebSocket, d = v2(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new u(e, t)), f = "", ee = l ? void 0 : (e) => d({
+	let { token: n, idToken: r, name: i = "", password: a, timeout: o, program: s = "teahouse-client" } = t, c = typeof location < "u", l = t.cookie ?? (c && !n), u = t.WebSocket ?? WebSocket, d = s4(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new u(e, t)), f = "", ee = l ? void 0 : (e) => d({
 		...e,
 		closed: (t) => {
 			f = `: ${t.message}`, e.closed(t);
 		}
-	}), te = t.standby && l && typeof document < "u" ? Eb(e, t.needsSession) : void 0, ne = ub({
+	}), te = t.standby && l && typeof document < "u" ? h8(e, t.needsSession) : void 0, ne = Eb({
 		url: e,
 		program: s,
 		token: n,
@@ -10044,7 +10339,7 @@ async function l7(e, t = {}) {
 		viewDeltas: t.viewDeltas
 	}), re = c && location.origin !== e ? `; does the gateway have --origin ${location.origin}?` : "";
 	try {
-		await i5(ne, {
+		await x5(ne, {
 			cookie: l,
 			name: i,
 			token: n,
@@ -10054,6 +10349,6 @@ async function l7(e, t = {}) {
 	} catch (e) {
 		throw ne.close(), e;
 	}
-	return new yx(ne);
+	return new c5(ne);
 }
-export { z as Code, yx as GameClient, L as Refused, l7 as connect, r as mayAbort, gg as mayAcceptDraw, _g as mayLeave, n as mayOfferDraw, ub as openClient, c7 as protocol, bg as timeLeft, v2 as webSocket };
+export { R as Code, c5 as GameClient, I as Refused, E7 as connect, r as mayAbort, _g as mayAcceptDraw, vg as mayLeave, n as mayOfferDraw, Eb as openClient, T7 as protocol, xg as timeLeft, s4 as webSocket };

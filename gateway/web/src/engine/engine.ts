@@ -10,7 +10,7 @@
 import { create, fromBinary, toBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import {
   CallSchema, Code, GuestRequestSchema, LoginReplySchema, LoginRequestSchema, OidcRequestSchema, NoticeSchema, Push_Kind, ResumeRequestSchema,
-  type Bye, type Call, type LoginReply, type Notice, type Push, type Reply,
+  type Bye, type Call, type LoginReply, type Notice, type Push, type Reply, type Signal,
 } from "../proto/wire";
 import { codeOf, Refused } from "./outcome";
 import { Queue } from "./queue";
@@ -36,6 +36,7 @@ export interface Stats {
   duplicates: number; // events received before, and dropped
   gaps: number; // events that came too early; the table was attached again
   overflows: number; // times a table's queue was full
+  missedSignals?: number; // signals that were not kept, and were dropped because too many were unread
 }
 
 export interface Timer {
@@ -82,12 +83,15 @@ export class Engine {
   seats = new Map<bigint, SeatAt>(); // in the order of their latest use
   moves = new Map<bigint, Moves>(); // by table, while a move is open
   leaving = new Set<SeatAt>(); // whose table.leave is open
+  listener: SeatAt | undefined; // the table of the latest successful attach on this connection
+  firstEpoch = 0n; // of the first login
   out = nothing();
 
   private late = false; // the token has expired: it is good for a new login, not for a resume
   private login: LoginReply;
   private logins = 0n; // attempts
   private lastID = 0n;
+  private readonly series = new Map<number, bigint>(); // by sender: the latest Signal.series on this connection
 
   constructor(readonly cfg: Config) {
     this.login = create(LoginReplySchema, { token: cfg.token });
@@ -135,6 +139,7 @@ export class Engine {
     } else if (this.gen > 0) {
       this.stats.resumes++;
     }
+    if (this.gen === 0) this.firstEpoch = login.epoch;
     this.gen++;
     this.online = true;
     this.late = false;
@@ -154,6 +159,8 @@ export class Engine {
 
   private lose(why: string): void {
     this.online = this.held = false;
+    this.listener = undefined;
+    this.series.clear();
     this.out.calls = [];
     const calls = this.calls;
     this.calls = new Map();
@@ -187,7 +194,7 @@ export class Engine {
   end(err: unknown): void {
     this.online = false;
     this.err = err;
-    for (const r of this.open.filter((r) => r.isPlainWrite && r.isOf(this.calls))) r.lost(new Refused(Code.OUTCOME_UNKNOWN, "the session has ended"));
+    for (const r of [...this.open]) r.abandon();
     for (const s of [...this.seats.values()]) s.wake();
     this.changed();
   }
@@ -203,6 +210,13 @@ export class Engine {
   push(p: Push): void {
     if (p.kind === Push_Kind.NOTICE) this.notice(p);
     else this.seats.get(p.table)?.push(p);
+  }
+
+  /** Takes a signal from the gateway, and fills in its series. */
+  signal(s: Signal): void {
+    if (s.series === 0n) s.series = this.series.get(s.seat) ?? 0n;
+    else this.series.set(s.seat, s.series);
+    this.listener?.hear(s);
   }
 
   private notice(p: Push): void {
@@ -357,7 +371,7 @@ export class Engine {
     method: string, table: bigint, payload: Uint8Array<ArrayBuffer>, reply: D, done: (err: unknown, reply?: MessageShape<D>) => void, once: boolean,
   ): Request {
     return this.ask({
-      method, table, reply, once, plain: true, payload: () => payload, ready: () => this.online, done: (err, r) => this.later(() => done(err, r)),
+      method, table, reply, once, payload: () => payload, ready: () => this.online, done: (err, r) => this.later(() => done(err, r)),
     });
   }
 

@@ -16,7 +16,6 @@ export interface Asked<D extends DescMessage = DescMessage> {
   /** Whether to send now; an error that it throws ends the request. */
   ready: () => boolean;
   once?: boolean; // the first answer counts, even if it is not definite
-  plain?: boolean; // the engine does not interpret it
   lane?: Lane;
   open?: (err: unknown) => void; // gets each answer that is not definite
   doubt?: () => void; // called if it is given up after an attempt
@@ -81,9 +80,12 @@ export class Request {
     return this.tries > 0 && !this.ended;
   }
 
-  /** Whether it changes something that the client does not track, so that only its result tells the caller. */
-  get isPlainWrite(): boolean {
-    return !!this.q.plain && writes(this.q.method);
+  /** Ends the request because the engine has ended, also if an attempt is in flight. */
+  abandon(): void {
+    this.unknown ||= this.flying && writes(this.q.method);
+    this.e.calls.delete(this.id);
+    this.flying = this.pausing = false;
+    this.advance();
   }
 
   /** Whether the attempt in flight is this call. */

@@ -11,8 +11,8 @@ import { Engine, Farewell, type Timer } from "./engine";
 import { codeOf } from "./outcome";
 import type { Request } from "./request";
 
-// Heartbeats and second connections are the net layer's.
-test.each(scripts().filter((s) => !s.needs?.some((n) => n === "heartbeat" || n === "leaves")))("$name", async (s) => {
+// Heartbeats, second connections and sending signals are the net layer's.
+test.each(scripts().filter((s) => !s.needs?.some((n) => n === "heartbeat" || n === "leaves" || n === "signals")))("$name", async (s) => {
   await play(s, new Scripted(s));
 });
 

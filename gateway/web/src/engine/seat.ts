@@ -3,11 +3,12 @@ import { MatchListReplySchema } from "../proto/matches";
 import {
   AttachReplySchema, AttachRequestSchema, Code, DetachReplySchema, LeaveReplySchema, LeaveRequestSchema, MatchChanged_Kind, MoveReplySchema,
   MoveRequestSchema, NoticeSchema, Push_Kind, TableEventSchema, TableViewSchema, type AttachReply, type MatchChanged, type MoveRequest, type Push,
-  type Released, type Seating,
+  type Released, type Seating, type Signal,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { again, codeOf, Refused, type Undecodable } from "./outcome";
 import { Request, type Lane } from "./request";
+import { Heard } from "./signals";
 
 /** Why a seat that was left tells nothing more. It also ends an open table to which the player has returned. */
 export class Left extends Error {}
@@ -25,15 +26,21 @@ export interface Moves {
   next: bigint; // number of the next move
   open?: boolean; // the table is an open one
   over?: boolean; // a later stay has begun there
+  spent?: bigint; // the last prompt that a reply has shown to be closed
+  asked?: bigint; // the prompt of the newest move that has one
 }
+
+/** Whether a move for this prompt would only hold up the next one for a round trip. */
+const outdated = ({ spent, asked = 0n }: Moves, prompt: bigint): boolean => prompt !== 0n && (prompt === spent || prompt < asked);
 
 const watching = -1; // the seat of a player without one
 
-/** What an event or a snapshot says about a stay at an open table. The model reports a payload that cannot be decoded. */
-function stayIn({ kind, payload }: Push): { seating?: Seating | undefined; release?: Released | undefined } {
+/** What an event or a snapshot says about the hand, and about a stay at an open table. The model reports a payload that cannot be decoded. */
+function stayIn({ kind, payload }: Push): { hand?: number; seating?: Seating | undefined; release?: Released | undefined } {
   try {
     if (kind === Push_Kind.SNAPSHOT) return fromBinary(TableViewSchema, payload);
     const { body } = fromBinary(TableEventSchema, payload);
+    if (body.case === "handStarted") return { hand: body.value.hand };
     if (body.case === "released") return { release: body.value };
     return body.case === "seating" ? { seating: body.value } : {};
   } catch {
@@ -59,6 +66,11 @@ export class SeatAt {
   private doubtful = false; // that attach does not tell the next move's number
   private faults = 0; // connections that undecodable messages have ended since the last event
   private reseats = false; // the stream has had a Seating, and alone decides the seat
+  private readonly heard = new Heard();
+  private buffered = 0; // counts the pushes that were added to events
+  private deaf = false; // an event or a kept signal was dropped, so signals are ignored until the next attach is answered
+  private lacks = false; // a kept signal was dropped: attach again once the others have been received
+  private read = 0n; // number of the newest event that was received
   readonly moves: Moves;
   private err: unknown; // why the stream has ended
   seat = 0; // as of the newest event; -1 while the player watches an open table
@@ -94,11 +106,12 @@ export class SeatAt {
   attach(): void {
     const e = this.e;
     // Without a connection, the next one attaches.
-    if (!e.online || e.held || this.pending === e.gen || (this.attached === e.gen && !this.behind) || e.current !== this) return;
+    const complete = this.attached === e.gen && !this.behind && !this.lacks;
+    if (!e.online || e.held || this.pending === e.gen || complete || e.current !== this) return;
     const gen = e.gen;
     const payload = toBinary(AttachRequestSchema, create(AttachRequestSchema, { lastEvent: this.last }));
     this.pending = gen;
-    this.behind = this.doubtful = false;
+    this.behind = this.lacks = this.doubtful = false;
     e.ask({
       method: "table.attach", table: this.id, reply: AttachReplySchema, once: true, payload: () => payload, ready: () => e.online,
       done: (err, reply) => this.answered(gen, err, reply),
@@ -114,6 +127,10 @@ export class SeatAt {
     if (err === undefined || codeOf(err) === Code.RESUME_INVALID) {
       // RESUME_INVALID attaches too; a snapshot will correct the last number.
       if (!this.reseats) this.seat = reply?.watching ? watching : (reply?.seat ?? 0);
+      e.listener = this;
+      this.deaf = this.behind;
+      this.lacks = false; // the gateway sends the kept signals again
+      this.moves.spent = undefined; // the stream may have been replaced
       this.match = reply?.match || this.match;
       this.newest = reply?.lastEvent ?? 0n;
       if (this.waiting) { // another gateway knows nothing of that
@@ -172,12 +189,12 @@ export class SeatAt {
     if (event && p.number > this.last + 1n) {
       if (this.pending === this.e.gen) return; // from the stream before the attach in flight
       stats.gaps++;
-      this.behind = true;
+      this.behind = this.deaf = true;
     } else if (!event && p.kind !== Push_Kind.SNAPSHOT) {
       return;
     } else if (this.events.length >= this.e.cfg.maxEvents) {
       stats.overflows++;
-      this.behind = true;
+      this.behind = this.deaf = true;
     } else {
       this.accept(p);
     }
@@ -186,9 +203,11 @@ export class SeatAt {
 
   private accept(p: Push): void {
     this.events.push(p);
+    this.buffered++;
     this.last = p.number;
     this.faults = 0;
-    const { seating, release } = stayIn(p);
+    const { hand, seating, release } = stayIn(p);
+    if (hand !== undefined) this.heard.follow(hand, p.kind === Push_Kind.EVENT);
     if (release?.ticket) this.e.queue.moved(this.id, release.ticket);
     if (!seating) return;
     this.seat = seating.seat ?? watching;
@@ -198,11 +217,39 @@ export class SeatAt {
   /** Removes the oldest event; undefined if there is none now. Throws why there will be no more. */
   receive(): Push | undefined {
     const p = this.events.shift();
-    if (p) return p;
+    if (p) {
+      this.read = p.number;
+      return p;
+    }
     if (this.err) throw this.err;
     if (this.e.err) throw this.e.err;
     if (this.behind) this.attach();
     return undefined;
+  }
+
+  /** Buffers a signal, unless the client has it already. */
+  hear(s: Signal): void {
+    const { stats, firstEpoch } = this.e;
+    const kept = s.number !== 0n;
+    const own = kept && s.seat === this.seat && s.series >= firstEpoch;
+    if (own || this.deaf || this.err) return;
+    if (!this.heard.add(s, this.buffered)) {
+      if (kept) this.deaf = this.lacks = true;
+      else stats.missedSignals = (stats.missedSignals ?? 0) + 1;
+    }
+    this.wake();
+  }
+
+  /** Removes the oldest signal if it arrived before the event that receive would return. */
+  receiveSignal(): Signal | undefined {
+    if (this.lacks && this.heard.empty) this.attach();
+    return this.heard.next(this.buffered - this.events.length);
+  }
+
+  /** The value for Signal.after; undefined if the current connection cannot carry a signal for this table. */
+  get signalAfter(): bigint | undefined {
+    const { e } = this;
+    return e.online && !e.held && e.listener === this && !this.err && e.current === this ? this.read : undefined;
   }
 
   /** An undecodable message has ended the connection. If it was this table's next event, the gateway would resend it for ever. */
@@ -216,13 +263,14 @@ export class SeatAt {
   startOver(): void {
     this.events = [];
     this.last = beyondStream;
-    this.behind = true;
+    this.behind = this.deaf = true;
     this.attach();
   }
 
   /**
    * Sends a move, or a switch of auto-play, under the seat's next number until its answer is definite, also after the table
-   * is detached. Moves wait for each other. done gets the number that it was sent under, 0 if it never was.
+   * is detached. Moves wait for each other, and one that is outdated by then fails with PROMPT_GONE without being sent.
+   * done gets the number that it was sent under, 0 if it never was.
    */
   move(request: MoveRequest, done: (number: bigint, err: unknown) => void): Request {
     const q = clone(MoveRequestSchema, request);
@@ -230,11 +278,13 @@ export class SeatAt {
     const { e, moves } = this;
     const doubt = (): void => void (moves.over || e.seats.get(this.id)?.doubt()); // this seat, or its successor
     const ended = (): void => void (moves.lane.length === 0 && e.moves.get(this.id) === moves && e.moves.delete(this.id));
+    moves.asked = q.prompt || moves.asked;
     if (!this.err) e.moves.set(this.id, moves);
     const r: Request = new Request(e, {
       method: "table.move", table: this.id, reply: MoveReplySchema, lane: moves.lane, ended,
       ready: () => {
         if (moves.over) throw new Detached();
+        if (!r.sent && outdated(moves, q.prompt)) throw new Refused(Code.PROMPT_GONE, `prompt ${q.prompt} is closed`);
         return r.sent && this.err instanceof Detached ? e.online : this.ready(); // a repetition needs no attach
       },
       payload: () => {
@@ -246,9 +296,11 @@ export class SeatAt {
       },
       doubt,
       done: (err) => {
+        const closed = err === undefined || codeOf(err) === Code.PROMPT_GONE;
+        if (closed && r.replied) moves.spent = q.prompt || moves.spent;
         if (err === undefined) {
           if (q.number >= moves.next) moves.next = q.number + 1n;
-        } else if (r.replied ? miscounted.has(codeOf(err)) : !this.err && !this.e.err) {
+        } else if (r.replied ? miscounted.has(codeOf(err)) : r.sent && !this.err && !this.e.err) {
           doubt();
         }
         this.e.later(() => done(q.number, err));
@@ -317,7 +369,7 @@ export class SeatAt {
   /** Requests are held no longer. */
   released(): void {
     if (this.attached !== this.e.gen) this.attach();
-    if (this.behind) this.wake(); // what was dropped since is fetched once the kept events are read
+    if (this.behind || this.lacks) this.wake(); // what was dropped since is fetched once the kept events are read
   }
 
   wake(): void {

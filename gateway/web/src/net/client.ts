@@ -18,6 +18,7 @@ import type { RoomAsk, RoomWords } from "../engine/room";
 import type { Challenge, ChallengeSendRequestSchema, Match, MatchListReply } from "../proto/matches";
 import type { TalkReply, TalkRequest } from "../proto/people";
 import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoomLeft, RoundResult, Notice as WireNotice } from "../proto/wire";
+import type { SignalNews } from "./signals";
 
 export interface ClientState {
   lost?: Refused; // why the events of a table last stopped without a result
@@ -209,6 +210,12 @@ export interface Client {
   answer(answer: Answer): Promise<Code>;
   /** Answers state.table.question in a JSON game. A rejection is thrown as Refused, with the game's reason as its detail. */
   play(move: unknown): Promise<void>;
+  /** Sends a JSON value as a signal at state.table, and returns whether that was possible. A value that cannot be sent is thrown as Refused. */
+  signal(value: unknown, keep?: boolean): boolean;
+  /** Voids the player's kept signals, and returns whether that was possible. */
+  clearSignals(): boolean;
+  /** Calls run with the hand's kept signals so far, and then with all news about signals, until the function that it returns is called. */
+  listenToSignals(run: (news: SignalNews) => void): () => void;
   /** Calls the custom RPC app.NAME once, without retries, and returns its JSON result. A rejection is thrown as Refused. */
   app(name: string, argument?: unknown, options?: { idempotencyKey?: string }): Promise<unknown>;
   /** Gomoku: a stone, or without a point to resign. */
@@ -252,6 +259,7 @@ export interface Client {
   /** Takes a notice away. */
   dismiss(id: number): void;
   dismissRoundResult(): void;
+  /** Ends the session. Every open call fails, and subscribers get the last state. */
   close(): void;
 }
 

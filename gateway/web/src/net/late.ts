@@ -65,7 +65,7 @@ export function late(known: Promise<unknown>, load: () => Promise<Client>): Clie
         if (client) return (client[name] as Method)(...given);
         const answer = loaded.then((real) => (real[name] as Method)(...given));
         // These return how to end them.
-        return name === "watchQueues" || name === "listen" ? () => void answer.then((end) => (end as () => void)()) : answer;
+        return ["watchQueues", "listen", "listenToSignals"].includes(name) ? () => void answer.then((end) => (end as () => void)()) : answer;
       };
     },
   });

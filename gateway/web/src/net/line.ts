@@ -4,8 +4,11 @@ import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { Clock } from "../engine/clock";
 import { patch } from "../engine/delta";
 import { Farewell } from "../engine/engine";
-import { Undecodable } from "../engine/outcome";
-import { EnvelopeSchema, Push_Coding, type Call, type Envelope, type Push, type Reply, type Welcome } from "../proto/wire";
+import { Refused, Undecodable } from "../engine/outcome";
+import { probeNonce, probePause, SignalWindow } from "../engine/window";
+import {
+  Code, EnvelopeSchema, Push_Coding, type Call, type Envelope, type Push, type Reply, type Signal, type SignalsDropped, type Welcome,
+} from "../proto/wire";
 import { monotonic } from "./time";
 
 /** A socket whose messages are whole Envelopes, such as a WebSocket. */
@@ -28,6 +31,8 @@ export interface Owner {
   welcomed(line: Line): void; // say who you are, by login
   answered(line: Line, reply: Reply): void;
   pushed(line: Line, push: Push): void;
+  signaled?(line: Line, signal: Signal): void;
+  signalsDropped?(dropped: SignalsDropped): void;
   goingAway(line: Line): void; // see Line.away
   doubted?(): void; // Line.doubtful has changed
   measured?(line: Line): void; // Line.clock has got a Pong
@@ -49,6 +54,8 @@ export class Line {
   private readonly socket: Socket;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private base: Uint8Array = new Uint8Array(); // of view deltas
+  private window: SignalWindow | undefined; // absent until the first signal
+  private windowTimer: ReturnType<typeof setTimeout> | undefined;
   private over = false;
   private heard = monotonic();
   private sent = monotonic();
@@ -65,14 +72,14 @@ export class Line {
     private readonly owner: Owner,
     program: string,
     timeout: number, // to log in; `open` limits the time for which a socket may be opening
-    viewDeltas = false,
+    viewDeltas = true,
   ) {
     this.every = this.quiet = this.idle = timeout;
     this.socket = open({
       opened: () => {
         if (this.over) return;
         this.timer = setTimeout(() => this.end(new Error("the gateway does not answer")), Math.min(greetWithin, timeout));
-        this.send({ case: "hello", value: { $typeName: "teahouse.v1.Hello", version, client: program, openTables: true, tableMoves: true, ...(viewDeltas && { viewDeltas }) } });
+        this.send({ case: "hello", value: { $typeName: "teahouse.v1.Hello", version, client: program, openTables: true, tableMoves: true, signals: true, ...(viewDeltas && { viewDeltas }) } });
         owner.opened?.(this);
       },
       received: (data) => this.received(data),
@@ -163,8 +170,28 @@ export class Line {
     return this.send({ case: "call", value: call });
   }
 
+  /** False: the connection is congested, or the gateway has no signals. Throws if the value is too long. */
+  signal(signal: Signal): boolean {
+    const [size, longest] = [signal.value.length, this.welcome?.maxSignal];
+    if (longest === undefined) return false;
+    if (size > longest) throw new Refused(Code.BAD_REQUEST, `the signal has ${size} bytes, but the gateway allows ${longest}`);
+    this.window ??= new SignalWindow(this.clock.roundTrip() ?? 0);
+    if (!this.window.admit(size)) return false;
+    this.probeLater(this.window);
+    return this.send({ case: "signal", value: signal });
+  }
+
+  private probeLater(window: SignalWindow): void {
+    if (!window.wantsProbe()) return;
+    this.windowTimer = setTimeout(() => {
+      window.probe(monotonic());
+      this.send({ case: "ping", value: { $typeName: "teahouse.v1.Ping", nonce: probeNonce } });
+    }, probePause);
+  }
+
   close(): void {
     this.over = true;
+    clearTimeout(this.windowTimer);
     clearTimeout(this.timer);
     this.socket.close();
   }
@@ -215,6 +242,11 @@ export class Line {
         this.send({ case: "pong", value: { $typeName: "teahouse.v1.Pong", nonce: body.value.nonce, timeMs: 0n } });
         return;
       case "pong":
+        if (body.value.nonce === probeNonce && this.window) {
+          this.window.confirm(this.heard);
+          this.probeLater(this.window);
+          return;
+        }
         this.clock.pong(body.value, this.heard);
         this.owner.measured?.(this);
         return;
@@ -241,6 +273,12 @@ export class Line {
       case "push":
         if (!this.welcome) break;
         this.owner.pushed(this, body.value);
+        return;
+      case "signal":
+        this.owner.signaled?.(this, body.value);
+        return;
+      case "signalsDropped":
+        this.owner.signalsDropped?.(body.value);
         return;
     }
     this.end(new Error(`the gateway sent an unexpected ${body.case ?? "message"}`));

@@ -26,6 +26,7 @@ import { Matches, OpenMatch } from "./matches";
 import { diagnosed } from "./origin";
 import { isRead, read } from "./reads";
 import { Session } from "./session";
+import { Signals, type SignalNews } from "./signals";
 import { Sharing, type Tab } from "./standby";
 import type { Correction } from "./time";
 import { webSocket } from "./websocket";
@@ -36,7 +37,7 @@ const PAUSED_RELEASE_MS = 1000;
 export interface Options {
   url: string; // origin of a gateway, such as https://teahouse.example
   program?: string; // name and version, for the operator's logs
-  viewDeltas?: boolean; // the gateway sends only the changes of large views
+  viewDeltas?: boolean; // false: the gateway sends each view whole
   /**
    * Opens sockets that know nothing of the player, for programs that are no web page: then he is who `token` says, or a new
    * guest, and `client.token` is what to keep. Without it, the page's cookie says who he is.
@@ -82,6 +83,8 @@ class Playing implements Client {
   private readonly ears = new Set<(told: Told["body"]) => void>();
   private readonly correspondence = new Matches((method, request, about, reply, signal) => this.repeat(method, request, about, reply, 0n, signal));
   private readonly sharing: Sharing | undefined;
+  private readonly signals = new Signals(() => this.publish()); // a signal must not overtake the state that allowed it
+  private signalsAt: { seat?: SeatAt; hand?: number } = {}; // what the kept signals belong to
   private match: OpenMatch | undefined;
   private session: Session | undefined;
   private seat: SeatAt | undefined;
@@ -136,9 +139,16 @@ class Playing implements Client {
     if (this.published) return;
     this.published = true;
     queueMicrotask(() => {
-      this.published = false;
-      for (const run of [...this.runs]) notify([run], this.state); // a listener may change the state
+      this.followHand();
+      this.publish();
     });
+  }
+
+  /** Tells the subscribers of a change that they have not been told of. */
+  private publish(): void {
+    if (!this.published) return;
+    this.published = false;
+    for (const run of [...this.runs]) notify([run], this.state); // a listener may change the state
   }
 
   private notice(code: Code, about: Notice["about"], more: Partial<Notice> = {}): void {
@@ -329,6 +339,7 @@ class Playing implements Client {
   }
 
   private start(login?: Credentials): void {
+    if (this.closed) return; // a login over HTTP has outlasted the client
     const { token, state: { standby } } = this;
     this.drop();
     this.logins = 0;
@@ -344,6 +355,7 @@ class Playing implements Client {
         if (this.session) this.changed();
       },
       told: (n) => this.told(n),
+      signalsDropped: (dropped) => this.signals.dropped(dropped),
       clockJumped: () => this.correction(),
       timesKnown: () => this.seat && this.read(),
     });
@@ -656,11 +668,17 @@ class Playing implements Client {
       return;
     }
     while (seat && seat === this.seat && !this.session?.timesInDoubt) {
+      const signal = seat.receiveSignal();
+      if (signal) {
+        this.followHand();
+        this.signals.received(signal);
+        continue;
+      }
       let push;
       try {
         push = seat.receive();
       } catch (err) {
-        if (this.session!.engine.err) return; // the session has ended, and what was there stays on the screen
+        if (this.session!.engine.err) return this.leaving?.finish(Code.OUTCOME_UNKNOWN); // the session has ended, and what was there stays on the screen
         const { table, match } = this;
         if (err instanceof Refused && err.cause instanceof Undecodable) this.undecodable = seat.id;
         this.seat = this.table = this.sending = undefined;
@@ -761,6 +779,36 @@ class Playing implements Client {
     // The next prompt can arrive before the reply to the last move; the seat then queues this one.
     const { code, detail } = await this.submit({ prompt: question.number, move: new TextEncoder().encode(text) }, {});
     if (code !== Code.OK) throw new Refused(code, detail);
+  }
+
+  signal(value: unknown, keep = false): boolean {
+    const text = JSON.stringify(value) as string | undefined;
+    if (text === undefined) throw new Refused(Code.BAD_REQUEST, "a signal must be a JSON value");
+    const { seat, session, table } = this;
+    if (!seat || !table || !session?.signal(seat, { value: new TextEncoder().encode(text), keep })) return false;
+    this.followHand();
+    if (keep) this.signals.keep(table.seat, text);
+    return true;
+  }
+
+  clearSignals(): boolean {
+    const { seat, session, table } = this;
+    if (!seat || !table || !session?.signal(seat, { clear: true })) return false;
+    this.signals.forget(table.seat);
+    return true;
+  }
+
+  listenToSignals(run: (news: SignalNews) => void): () => void {
+    this.followHand();
+    return this.signals.listen(run);
+  }
+
+  /** Voids the kept signals if another hand is shown, or if another stream will deliver them again. */
+  private followHand(): void {
+    const [seat, hand] = [this.seat, this.table?.hand];
+    if (this.signalsAt.seat === seat && this.signalsAt.hand === hand) return;
+    this.signalsAt = { seat, hand };
+    this.signals.end();
   }
 
   async app(name: string, argument?: unknown, { idempotencyKey }: { idempotencyKey?: string } = {}): Promise<unknown> {
@@ -1077,7 +1125,10 @@ class Playing implements Client {
     clearTimeout(this.moving);
     this.sharing?.close();
     this.session?.close();
-    this.runs.clear();
+    this.leaving?.finish(Code.OUTCOME_UNKNOWN);
+    this.match?.settle(Code.NOT_SENT);
+    if (!this.session) this.show({ connection: { ...this.state.connection, stage: "ended" } });
+    queueMicrotask(() => this.runs.clear()); // after the last state, for which subscribers may be waiting
   }
 }
 

@@ -4,7 +4,7 @@ import { method, play, scripts, type Now, type Op, type Played, type Script, typ
 import { Seats } from "../../test/seats";
 import { codeOf } from "../engine/outcome";
 import type { Request } from "../engine/request";
-import { Code, EnvelopeSchema, type CancelRequest, type Envelope, type JoinRequest, type MoveRequest } from "../proto/wire";
+import { Code, EnvelopeSchema, type CancelRequest, type Envelope, type JoinRequest, type MoveRequest, type Signal } from "../proto/wire";
 import type { Ears } from "./line";
 import { Session } from "./session";
 import { monotonic } from "./time";
@@ -85,6 +85,7 @@ class Scripted implements Played {
   do(o: Op, request?: Message): void {
     const answer = o.as ?? "";
     const answered = (err: unknown) => this.tell({ answer }, err);
+    const signal = request as Signal;
     this.session.do((e) => {
       let r: Request | undefined;
       if (o.join) r = e.queue.join(request as JoinRequest, (err, reply) => this.tell({ answer, ticket: Number(reply?.ticket ?? 0) }, err));
@@ -92,6 +93,7 @@ class Scripted implements Played {
       else if (o.sit) this.seats.sit(o);
       else if (o.detach) this.seats.at(o).detach();
       else if (o.move) r = this.seats.at(o).move(request as MoveRequest, (n, err) => this.tell({ answer, number: Number(n) }, err));
+      else if (o.signal) this.session.signal(this.seats.at(o), { value: signal.value, keep: signal.keep, clear: signal.clear });
       else if (o.leave) r = this.seats.at(o).leave(answered);
       else if (o.call) {
         const { input, output } = method(o.call.method);

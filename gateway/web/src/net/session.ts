@@ -8,7 +8,8 @@
 import { create } from "@bufbuild/protobuf";
 import { Engine, Farewell } from "../engine/engine";
 import { Undecodable } from "../engine/outcome";
-import { Code, ReplySchema, type LoginReply, type Notice, type Push } from "../proto/wire";
+import type { SeatAt } from "../engine/seat";
+import { Code, ReplySchema, SignalSchema, type LoginReply, type Notice, type Push, type Signal, type SignalsDropped } from "../proto/wire";
 import { Departure } from "./departure";
 import { Line, type Owner } from "./line";
 import { measuring, overlapping, type Open } from "./opening";
@@ -19,7 +20,7 @@ export interface SessionConfig {
   open: Open;
   site?: string; // in a browser, the origin of the gateway
   program: string; // name and version, for the operator's logs
-  viewDeltas?: boolean; // the gateway sends only the changes of large views
+  viewDeltas?: boolean; // false: the gateway sends each view whole
   name?: string; // of a new guest
   password?: string; // of the account, or the bot, with this name
   idToken?: string; // a JWT from the cluster's identity provider
@@ -30,6 +31,7 @@ export interface SessionConfig {
   random?: () => number; // as Math.random
   changed: () => void; // something to show has changed
   told?: (notice: Notice) => void;
+  signalsDropped?: (dropped: SignalsDropped) => void;
   clockJumped?: () => Correction; // see ClockSteps
   timesKnown?: () => void; // Session.timesInDoubt has ended
 }
@@ -78,6 +80,12 @@ export class Session {
     const result = ask(this.engine);
     this.settle();
     return result;
+  }
+
+  /** Sends a signal at a seat, as Line.signal does. It also returns false while the seat is not attached. */
+  signal(seat: SeatAt, signal: Partial<Pick<Signal, "value" | "keep" | "clear">>): boolean {
+    const after = seat.signalAfter;
+    return after !== undefined && !!this.line?.signal(create(SignalSchema, { ...signal, after }));
   }
 
   /** When a push that was received happened: Date.now() of then. */
@@ -189,6 +197,10 @@ export class Session {
         this.times.set(push, line.when(push));
         this.do((e) => e.push(push));
       },
+      signaled: (line, signal) => {
+        if (line === this.line) this.do((e) => e.signal(signal));
+      },
+      signalsDropped: this.cfg.signalsDropped,
       doubted: () => this.cfg.changed(),
       measured: (line) => this.measured(line),
       goingAway: (line) => {

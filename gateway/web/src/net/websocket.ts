@@ -10,9 +10,12 @@ interface WebSocketLike {
   readyState: number;
   send(data: Uint8Array<ArrayBuffer>): void;
   close(): void;
+  terminate?(): void; // only in the package ws
 }
 
 export const subprotocol = "teahouse.v1";
+
+const closeWithin = 500; // ms for which a gateway may take to confirm a close; ws would keep Node.js alive for 30 s
 
 // The first byte of each part of a large Envelope.
 const morePart = 0x2b;
@@ -55,13 +58,19 @@ export function webSocket(
     // A WebSocket reports only whole messages, and on a slow link a large one would look like silence.
     const ws = make(`${url}${url.includes("?") ? "&" : "?"}parts=1`, subprotocol);
     const take = joiner(ears);
+    const close = (): void => {
+      ws.close();
+      if (!ws.terminate) return;
+      const timer: unknown = setTimeout(() => ws.terminate?.(), closeWithin);
+      (timer as { unref?(): void }).unref?.();
+    };
     ws.binaryType = "arraybuffer";
     ws.onopen = () => ears.opened();
     ws.onmessage = (e: { data: unknown }) => {
       const legal = e.data instanceof ArrayBuffer && take(new Uint8Array(e.data)); // no gateway sends text
       if (legal) return;
       end("the gateway sent a message that cannot be decoded");
-      ws.close();
+      close();
     };
     const end = (why: string | undefined): void => {
       if (!ws.onclose) return;
@@ -76,7 +85,7 @@ export function webSocket(
       },
       close: () => {
         ws.onopen = ws.onmessage = ws.onclose = null;
-        ws.close();
+        close();
       },
     };
   };

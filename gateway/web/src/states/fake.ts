@@ -90,6 +90,9 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
       return create(reply);
     },
     listen: () => () => {},
+    signal: () => false,
+    clearSignals: () => false,
+    listenToSignals: () => () => {},
     report: does("report"),
     profile: does("profile"),
     hands: async () => [],

@@ -54,6 +54,9 @@ namespace Teahouse
         /// <summary>The longest message that the client accepts. The default is 4 MiB, which holds the largest view.</summary>
         public int MaxMessageBytes { get; set; } = 4 << 20;
 
+        /// <summary>Receive only the changes of a view where that saves bytes. Events have whole views either way. The default is true.</summary>
+        public bool ViewDeltas { get; set; } = true;
+
         /// <summary>The name and version of your program, for the operator's logs.</summary>
         public string Program { get; set; } = "teahouse-csharp";
 

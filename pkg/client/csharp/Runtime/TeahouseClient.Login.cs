@@ -93,6 +93,8 @@ namespace Teahouse
                 Clock = driver.Clock.Now,
                 Failed = Failed,
                 Noticed = Noticed,
+                    SignalsDropped = Dropped,
+                    ViewDeltas = options.ViewDeltas,
                 Program = options.Program,
                 Token = saved,
                 FirstLogin = firstLogin,

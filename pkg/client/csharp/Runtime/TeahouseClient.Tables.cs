@@ -132,6 +132,7 @@ namespace Teahouse
             if (protocol == null) return;
             foreach (var feed in feeds.ToArray())
             {
+                if (ShowSignal(feed)) return;
                 var next = feed.Seat.Receive();
                 if (next != null)
                 {
@@ -161,6 +162,7 @@ namespace Teahouse
             var drawn = Table == before ? before?.View : null;
             if (Table != before) feed.Prompted = 0;
             Table = feed.Shown = table;
+            FollowHand(feed);
             Raise(() => TableChanged?.Invoke(this, table));
             bool reseating = table.IsOpen && table.View.IsNull; // the deal follows
             if (table.View != (drawn ?? JsonValue.Null) && !reseating) Raise(() => ViewChanged?.Invoke(this, table));
@@ -199,6 +201,7 @@ namespace Teahouse
         {
             if (Table != null) Raise(() => TableChanged?.Invoke(this, null));
             (Table, tablesClosed) = (null, false);
+            FollowHand(null);
         }
 
         private void CloseTables(TeahouseException why)

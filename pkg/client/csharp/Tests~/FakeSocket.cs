@@ -6,7 +6,7 @@ namespace Teahouse.Tests
     /// <summary>The gateway's end of a connection.</summary>
     internal sealed class FakeSocket : ISocket
     {
-        public const string Welcome = "{'welcome':{'version':2,'gateway':'gateway-1','heartbeatMs':10000,'idleMs':30000,'maxFrame':65536}}";
+        public const string Welcome = "{'welcome':{'version':2,'gateway':'gateway-1','heartbeatMs':10000,'idleMs':30000,'maxFrame':65536,'maxSignal':1024}}";
 
         public FakeSocket(ISocketListener listener) => Listener = listener;
 

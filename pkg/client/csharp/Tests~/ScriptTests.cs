@@ -23,6 +23,7 @@ namespace Teahouse.Tests
         private string token;
         private JsonValue lastPing = 0;
         private (ulong Attempt, ulong Epoch) resumed;
+        private ulong lastRead;
         private bool idle, online, ended;
 
         private ScriptTests(JsonValue start, int seed)
@@ -150,13 +151,17 @@ namespace Teahouse.Tests
 
         private void Act(JsonValue user)
         {
-            Known(user, "as table join cancel sit move leave detach call give_up read");
+            Known(user, "as table join cancel sit move signal leave detach call give_up read");
             var (name, table) = (user["as"].AsString(), user["table"].AsUInt64());
             void Answer(TeahouseException error, string key = "", ulong value = 0) => Tell(JsonValue.Map(("answer", name), (key, value)), error);
             if (!user["join"].IsNull) actions[name] = Protocol.Lobby.Join(user["join"], (error, ticket) => Answer(error, "ticket", ticket));
             if (!user["cancel"].IsNull) actions[name] = Protocol.Lobby.Cancel(user["cancel"]["ticket"].AsUInt64(), error => Answer(error));
             if (!user["sit"].IsNull && !reading.Contains(seats[table] = Protocol.Seats.Use(table))) reading.Add(seats[table]);
             if (!user["move"].IsNull) actions[name] = seats[table].Move(user["move"], (error, number) => Answer(error, "number", number));
+            if (user["signal"] is { IsNull: false } signal && seats[table].MaySignal)
+            {
+                session.Line.Signal(signal["clear"].AsBool() ? null : Inline(signal)["value"], signal["keep"].AsBool(), lastRead);
+            }
             if (!user["leave"].IsNull) actions[name] = seats[table].Leave(error => Answer(error));
             if (!user["detach"].IsNull) Protocol.Seats.Detach(seats[table]);
             if (user["call"] is { IsNull: false } call) actions[name] = Protocol.Call(call["method"].AsString(), 0, call["payload"], call["repeat"].AsBool(), _ => 0, (error, _) => Answer(error));
@@ -172,7 +177,7 @@ namespace Teahouse.Tests
             session.Settle();
             foreach (var seat in idle ? Array.Empty<Seat>() : reading.ToArray())
             {
-                while (seat.Receive() is { } next) events.Add(next.IsSnapshot ? JsonValue.Map(("snapshot", next.Number)) : next.Number);
+                while (Read(seat) is { } next) events.Add(next);
                 if (seat.Error != null && reading.Remove(seat) && !seat.Quit) Tell(JsonValue.Map(("over", seat.Id)), seat.Error);
             }
             session.Settle();
@@ -181,12 +186,27 @@ namespace Teahouse.Tests
             (online, ended) = (Protocol.Online, Protocol.Error != null);
         }
 
+        private JsonValue Read(Seat seat)
+        {
+            if (seat.ReceiveSignal() is { } signal)
+            {
+                return JsonValue.Map(("signal", signal.Clears ? $"{signal.Seat} clear" : $"{signal.Seat} {(signal.IsKept ? "kept" : "live")} {signal.Value}"));
+            }
+            if (seat.Receive() is not { } next) return null;
+            lastRead = next.Number;
+            return next.IsSnapshot ? JsonValue.Map(("snapshot", next.Number)) : next.Number;
+        }
+
+        /// <summary>Replaces a signal's base64 with its JSON value, as in the JSON subprotocol.</summary>
+        private static JsonValue Inline(JsonValue signal) => signal.With("value", signal["value"].Payload(json: true));
+
         private IEnumerable<JsonValue> Envelopes(JsonValue written)
         {
             var (kind, body) = (written.Members.Keys.Single(), written.Members.Values.Single());
             var bodies = new[] { body }.AsEnumerable();
             if (kind == "pong" && !body["timeMs"].IsNull) bodies = new[] { body.With("nonce", lastPing) };
             if (kind == "push" && !body["numbers"].IsNull) bodies = body["numbers"].Items.Select(number => body.With("number", number));
+            if (kind == "signal") bodies = new[] { Inline(body) };
             if (kind == "reply")
             {
                 bodies = new[] { body.With("id", calls[body["to"].AsString()]["id"]) };
@@ -210,7 +230,7 @@ namespace Teahouse.Tests
             string Compared(JsonValue message) => message["call"] is { IsNull: false } call
                 ? Plain(Without(call, "id", "as").With("payload", Without(call["payload"], "device", "attempt", "epoch")))
                 : !message["hello"].IsNull ? $"hello {Math.Max(message["hello"]["version"].AsInt32(), 2)}" : Plain(message);
-            foreach (var want in step["sends"].Items)
+            foreach (var want in step["sends"].Items.Select(message => message["signal"].IsNull ? message : message.With("signal", Inline(message["signal"]))))
             {
                 var got = sent.Find(message => Compared(message) == Compared(want));
                 That(sent.Remove(got), $"it does not send {want}, but [{Sorted(sent)}]");

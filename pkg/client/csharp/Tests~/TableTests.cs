@@ -83,11 +83,13 @@ namespace Teahouse.Tests
             Equal("{'prompt':'2','move':null,'number':'1'}", rig.Call("table.move")["payload"].ToString().Replace('"', '\''));
             rig.Reply("table.move", "null", "PROMPT_GONE");
             That(!Result(late), "the prompt had closed");
+            rig.Events("{'prompt':{}}");
+            prompt = rig.Client.Table.Prompt;
             using var cancel = new CancellationTokenSource();
             var canceled = rig.Client.MoveAsync(prompt, 1, cancel.Token);
             cancel.Cancel();
             var next = rig.Client.MoveAsync(prompt, 2);
-            rig.Reply("table.attach", "{'nextNumber':'2','lastEvent':'2'}");
+            rig.Reply("table.attach", "{'nextNumber':'2','lastEvent':'3'}");
             rig.Reply("table.move");
             That(canceled.IsCanceled && Result(next) && rig.Call("table.move")["payload"]["number"].AsInt32() == 2, "the canceled move had counted");
         }

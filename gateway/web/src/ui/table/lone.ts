@@ -33,7 +33,7 @@ export class Lone {
       play: absent, app: absent, matches: absent, finishedMatches: absent, finishedMatch: absent, joinMatch: absent, cancelMatch: absent, dismissMatch: absent, openMatch: absent, closeMatch() {},
       sendChallenge: absent, challengeRematch: absent, dismissChallenge: absent, challenge: absent, talkInMatch: absent, act: nothing,
       takeOver() {}, now() {}, dismiss() {}, dismissRoundResult() {}, close() {},
-      watchQueues: () => () => {},
+      watchQueues: () => () => {}, signal: () => false, clearSignals: () => false, listenToSignals: () => () => {},
       profile: absent, hands: absent, board: absent, verify: async () => [],
       ...own,
     };

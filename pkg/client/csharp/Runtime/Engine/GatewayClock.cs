@@ -18,6 +18,9 @@ namespace Teahouse.Engine
         /// <summary>The gateway's time minus the client's, if known.</summary>
         public double? Offset => samples.Count > 0 ? Best.Offset : null;
 
+        /// <summary>The shortest recent round trip, or 0 if none is known.</summary>
+        public double RoundTrip => samples.Count > 0 ? Best.Took : 0;
+
         private (double Took, double Offset) Best => samples.Aggregate((best, sample) => sample.Took <= best.Took ? sample : best);
 
         /// <summary>Returns the nonce for a Ping that is sent now.</summary>

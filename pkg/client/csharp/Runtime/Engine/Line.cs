@@ -20,6 +20,9 @@ namespace Teahouse.Engine
         private readonly Timers timers;
         private StringBuilder? parts; // of an incomplete envelope
         private int partsSize; // in bytes
+        private byte[] deltaBase = Array.Empty<byte>();
+        private SignalWindow? window; // null until the first signal
+        private long? maxSignal; // null = the gateway has no signals
         private Opening? socket;
         private Timers.Entry? timer;
         private bool welcomed;
@@ -52,7 +55,7 @@ namespace Teahouse.Engine
             if (Closed) return;
             Opened = true;
             Expect(Math.Max(WelcomeWithin, Math.Min(socket!.Took, Opening.Usually)), "the gateway sent no Welcome");
-            Send("hello", JsonValue.Map(("version", Version), ("client", session.Settings.Program), ("openTables", true)));
+            Send("hello", JsonValue.Map(("version", Version), ("client", session.Settings.Program), ("openTables", true), ("signals", true), ("jsonDeltas", session.Settings.ViewDeltas)));
         }
 
         public void OnMessage(string message)
@@ -84,9 +87,23 @@ namespace Teahouse.Engine
         }
 
         /// <summary>Returns false if the message is too long to be sent.</summary>
-        public bool Send(string kind, JsonValue body)
+        public bool Send(string kind, JsonValue body) => Write(kind, JsonValue.Map((kind, body)).ToString());
+
+        /// <summary>Sends a signal, or without a value a clear. Returns false if the connection is congested, or the gateway has no signals.</summary>
+        public bool Signal(JsonValue? value, bool keep, ulong after)
         {
-            string message = JsonValue.Map((kind, body)).ToString();
+            if (maxSignal == null) return false;
+            string text = value?.ToString() ?? "";
+            int size = Encoding.UTF8.GetByteCount(text);
+            if (size > maxSignal) throw new RefusedException(Code.BadRequest, $"the signal has {size} bytes, but the gateway allows {maxSignal}");
+            window ??= new SignalWindow(timers, Clock.RoundTrip, () => Send("ping", JsonValue.Map(("nonce", Wire.Id(SignalWindow.ProbeNonce)))));
+            // As text, because a map would omit the value null.
+            string content = value == null ? "\"clear\":true" : keep ? $"\"value\":{text},\"keep\":true" : $"\"value\":{text}";
+            return window.Admit(size) && Write("signal", $"{{\"signal\":{{{content},\"after\":{Wire.Id(after)}}}}}");
+        }
+
+        private bool Write(string kind, string message)
+        {
             if (Encoding.UTF8.GetByteCount(message) > maxFrame) return false;
             sent = timers.Now;
             if (kind != "pong") unanswered ??= sent;
@@ -130,14 +147,29 @@ namespace Teahouse.Engine
         private void Parse(string envelope, int size)
         {
             int max = session.Settings.MaxMessageBytes;
-            if (size > max) End(TooLong(max));
-            else Receive(JsonValue.Parse(envelope), size);
+            if (size > max)
+            {
+                End(TooLong(max));
+                return;
+            }
+            var parsed = JsonValue.Parse(envelope);
+            switch (parsed["push"]["coding"].AsString())
+            {
+                case "BASE":
+                    deltaBase = Encoding.UTF8.GetBytes(envelope);
+                    break;
+                case "DELTA":
+                    deltaBase = Delta.Patch(deltaBase, parsed["push"]["payload"].AsBytes(), max);
+                    (parsed, size) = (JsonValue.Parse(Encoding.UTF8.GetString(deltaBase)), deltaBase.Length);
+                    break;
+            }
+            Receive(parsed, size);
         }
 
         // Each handler reads all that it needs before it changes anything, so a malformed message has no effect.
         private void Receive(JsonValue envelope, int size)
         {
-            string? kind = envelope.Members.Keys.FirstOrDefault(key => key is "welcome" or "ping" or "pong" or "reply" or "push" or "bye" or "goingAway");
+            string? kind = envelope.Members.Keys.FirstOrDefault(key => key is "welcome" or "ping" or "pong" or "reply" or "push" or "bye" or "goingAway" or "signal" or "signalsDropped");
             var body = kind == null ? JsonValue.Null : envelope[kind];
             switch (body.Kind == JsonKind.Map ? kind : null)
             {
@@ -146,6 +178,7 @@ namespace Teahouse.Engine
                     break;
                 case "pong":
                     Clock.Pong(body["nonce"].AsUInt64(), body["timeMs"].AsUInt64(), heard);
+                    if (body["nonce"].AsUInt64() == SignalWindow.ProbeNonce) window?.Confirm();
                     break;
                 case "bye":
                     Bye(body["code"].Code(), body["detail"].AsString(), body["reconnect"].AsBool(), body["afterMs"].Ms());
@@ -163,6 +196,12 @@ namespace Teahouse.Engine
                 case "push" when welcomed:
                     session.Pushed(this, body, Clock.Local(body["timeMs"].AsUInt64(), heard), size);
                     break;
+                case "signal" when welcomed:
+                    session.Signaled(this, body, size);
+                    break;
+                case "signalsDropped" when welcomed:
+                    session.Settings.SignalsDropped(new DroppedSignals(body));
+                    break;
                 default:
                     throw new FormatException("it has no body that a gateway sends at this point");
             }
@@ -174,6 +213,7 @@ namespace Teahouse.Engine
             double Or(string name, double missing) => welcome[name].Ms() is var value && value > 0 ? value : missing;
             (heartbeat, idle) = (Or("heartbeatMs", 10_000), Or("idleMs", 30_000));
             maxFrame = (int)Math.Min(Or("maxFrame", 64 << 10), int.MaxValue);
+            maxSignal = welcome["maxSignal"].IsNull ? null : welcome["maxSignal"].AsInt64();
             Gateway = welcome["gateway"].AsString();
             welcomed = true;
             session.Welcomed(this);

@@ -11,6 +11,7 @@ namespace Teahouse.Engine
         public const int MaxOpen = 1024; // including those that wait
 
         private readonly Queue<(ulong Id, JsonValue Call)> outbox = new Queue<(ulong, JsonValue)>();
+        private readonly Dictionary<int, ulong> series = new Dictionary<int, ulong>(); // by sender: the latest Signal.series on this connection
         private ulong lastId, attempts, epoch;
         private bool expired; // the token is good for auth.return only
         private bool changed;
@@ -40,6 +41,12 @@ namespace Teahouse.Engine
 
         /// <summary>Counts the logins, and so identifies the connection.</summary>
         public int Generation { get; private set; }
+
+        /// <summary>The epoch of the first login.</summary>
+        public ulong FirstEpoch { get; private set; }
+
+        /// <summary>The table of the latest successful attach on this connection.</summary>
+        public Seat? Listener { get; set; }
 
         public int Disconnects { get; private set; }
 
@@ -76,6 +83,7 @@ namespace Teahouse.Engine
         public void Up(LoginReply login)
         {
             if (Online) Lose(new ConnectionException("another connection has replaced it"));
+            if (Generation == 0) FirstEpoch = login.Epoch;
             Generation++;
             (Online, expired) = (true, false);
             (Player, Name, epoch) = (login.Player, login.Name, login.Epoch);
@@ -155,6 +163,14 @@ namespace Teahouse.Engine
             if (kind is "EVENT" or "SNAPSHOT") Seats.Find(push["table"].AsUInt64())?.Push(push["number"].AsUInt64(), kind == "SNAPSHOT", payload, at, size);
         }
 
+        public void Signaled(JsonValue body, int size)
+        {
+            var (signal, given, number) = (new Signal(body), body["series"].AsUInt64(), body["number"].AsUInt64());
+            if (given != 0) series[signal.Seat] = given;
+            series.TryGetValue(signal.Seat, out ulong current);
+            Listener?.Hear(signal, (current, number), size);
+        }
+
         private void Notice(JsonValue notice, int size)
         {
             if (notice["renewed"] is { IsNull: false } renewed)
@@ -173,6 +189,8 @@ namespace Teahouse.Engine
         private void Lose(TeahouseException why)
         {
             Online = Held = false;
+            Listener = null;
+            series.Clear();
             outbox.Clear();
             foreach (var request in Open.ToArray()) request.Lost(why);
             Changed();

@@ -15,6 +15,10 @@ namespace Teahouse.Engine
 
         private readonly Protocol protocol;
         private readonly Queue<(TableEvent Event, int Size)> unread = new Queue<(TableEvent, int)>();
+        private readonly Heard heard = new Heard();
+        private long buffered; // counts the events that were added to unread
+        private bool deaf; // an event or a kept signal was dropped, so signals are ignored until the next attach is answered
+        private bool lacks; // a kept signal was dropped: attach again once the others have been read
         private int unreadBytes;
         private Table state; // after the last event that was accepted
         private ulong last;
@@ -58,13 +62,16 @@ namespace Teahouse.Engine
         /// <summary>The table would accept table.leave.</summary>
         public bool MayLeave => state.IsOver || state.IsOpen || state.Seats.ElementAtOrDefault(state.Seat)?.IsFinished == true;
 
+        /// <summary>The current connection can carry a signal for this table.</summary>
+        public bool MaySignal => Error == null && protocol.Listener == this && protocol.Seats.Current == this && !protocol.Held;
+
         public static RefusedException SwitchedAway() => new RefusedException(Code.BadRequest, "the client has switched away from the table");
 
         /// <summary>Asks for the events after the last one, unless that is in flight or done.</summary>
         public void Attach()
         {
-            if (!protocol.Online || protocol.Held || attaching != null || (Attached && !behind) || protocol.Seats.Current != this) return;
-            behind = doubtful = false;
+            if (!protocol.Online || protocol.Held || attaching != null || (Attached && !behind && !lacks) || protocol.Seats.Current != this) return;
+            behind = lacks = doubtful = false;
             var payload = JsonValue.Map(("lastEvent", Wire.Id(faults < SnapshotAfter ? last : BeyondStream)));
             var request = new Request<(int, ulong, ulong, ulong)>(protocol, "table.attach", Id,
                 reply => (reply["watching"].AsBool() ? Table.Watching : reply["seat"].AsInt32(), reply["nextNumber"].AsUInt64(), reply["lastEvent"].AsUInt64(), reply["match"].AsUInt64()))
@@ -95,9 +102,13 @@ namespace Teahouse.Engine
             bool gap = !snapshot && number - 1 > last;
             if (gap && attaching != null) return; // it belongs to the previous stream
             behind = gap || unread.Count >= protocol.Settings.MaxEvents || unreadBytes >= MaxUnreadBytes;
+            deaf |= behind;
             if (behind) return;
+            int hand = state.Hand;
             state = snapshot ? state.FromSnapshot(payload, at) : state.After(payload, Index, number, at);
+            if (state.Hand != hand) heard.BeginHand();
             (last, faults) = (number, 0);
+            buffered++;
             if (state.HasSeating) (Index, Moves.Open) = (state.Seat, true);
             unread.Enqueue((new TableEvent(state, number, snapshot, payload), size));
             unreadBytes += size;
@@ -119,17 +130,38 @@ namespace Teahouse.Engine
             return next;
         }
 
-        /// <summary>Sends a move under the seat's next number until its outcome is definite.</summary>
+        /// <summary>Buffers a signal, unless the client has it already.</summary>
+        public void Hear(Signal signal, (ulong Series, ulong Number) mark, int size)
+        {
+            bool own = signal.IsKept && signal.Seat == Index && mark.Series >= protocol.FirstEpoch;
+            if (own || deaf || Error != null) return;
+            if (!heard.Add(signal, mark, buffered, size) && signal.IsKept) deaf = lacks = true;
+        }
+
+        /// <summary>Removes the oldest signal if it arrived before the event that <see cref="Receive"/> would return.</summary>
+        public Signal? ReceiveSignal()
+        {
+            if (lacks && heard.Empty) Attach();
+            return heard.Next(buffered - unread.Count);
+        }
+
+        /// <summary>Sends a move under the seat's next number until its outcome is definite. One that is outdated by its turn is not sent.</summary>
         public Request Move(JsonValue move, Action<TeahouseException?, ulong> done)
         {
             ulong? number = null;
+            ulong prompt = move["prompt"].AsUInt64();
+            if (prompt != 0) Moves.Asked = prompt;
             var request = new Request<bool>(protocol, "table.move", Id, _ => true) { Lane = Moves.Lane };
             request.Payload = () => move.With("number", Wire.Id(number ??= Moves.Next));
             request.Ready = () => Attached || dropped;
-            request.Obstacle = () => Moves.Over ? SwitchedAway() : dropped && request.Sent ? null : Error;
+            request.Obstacle = () => Moves.Over ? SwitchedAway()
+                : !request.Sent && Moves.Outdated(prompt) ? new RefusedException(Code.PromptGone, $"prompt {prompt} is closed")
+                : dropped && request.Sent ? null : Error;
             request.Abandoned = Recount;
             request.Done = (error, _) =>
             {
+                bool closed = error == null || error.Code == Code.PromptGone;
+                if (closed && request.Sent && prompt != 0) Moves.Spent = prompt;
                 if (error == null)
                 {
                     Moves.Next = Math.Max(Moves.Next, number!.Value + 1);
@@ -188,6 +220,8 @@ namespace Teahouse.Engine
             if (error == null || error.Code == Code.ResumeInvalid) // which attaches too, with a snapshot
             {
                 (Newest, Match) = (reply.Last, reply.Match);
+                (protocol.Listener, deaf, lacks) = (this, behind, false); // the gateway sends the kept signals again
+                Moves.Spent = 0; // the stream may have been replaced
                 if (!state.HasSeating) Index = reply.Seat;
                 Moves.Next = Math.Max(Moves.Next, reply.Next);
                 if (protocol.Seats.Current == this) protocol.Seats.Switched();

@@ -102,6 +102,15 @@ namespace Teahouse.Engine
         /// <summary>The calls of table.leave that are open.</summary>
         public int Leaves { get; set; }
 
+        /// <summary>The last prompt that a reply has shown to be closed, or 0.</summary>
+        public ulong Spent { get; set; }
+
+        /// <summary>The prompt of the newest move that has one.</summary>
+        public ulong Asked { get; set; }
+
+        /// <summary>Whether a move for this prompt would only hold up the next one for a round trip.</summary>
+        public bool Outdated(ulong prompt) => prompt != 0 && (prompt == Spent || prompt < Asked);
+
         public bool Unanswered => Lane.Count > 0 || Leaves > 0;
     }
 }

@@ -12,6 +12,8 @@ namespace Teahouse.Engine
         public Func<double> Clock { get; set; } = null!; // only for the countdowns that the game reads
         public Action<TeahouseException> Failed { get; set; } = _ => { }; // a connection has ended, and another will follow
         public Action<JsonValue, MatchChange?, int> Noticed { get; set; } = (_, _, _) => { }; // with its size in bytes
+        public Action<DroppedSignals> SignalsDropped { get; set; } = _ => { };
+        public bool ViewDeltas { get; set; }
         public string Program { get; set; } = "";
         public string Token { get; set; } = "";
         public (string Method, JsonValue Payload) FirstLogin { get; set; } // used without a token
@@ -110,6 +112,11 @@ namespace Teahouse.Engine
         public void Pushed(Line line, JsonValue push, double at, int size)
         {
             if (line == Line && Protocol.Online) Protocol.Pushed(push, at, size);
+        }
+
+        public void Signaled(Line line, JsonValue signal, int size)
+        {
+            if (line == Line && Protocol.Online) Protocol.Signaled(signal, size);
         }
 
         public void GoingAway()

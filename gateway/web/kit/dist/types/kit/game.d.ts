@@ -1,6 +1,7 @@
 import { Refused } from "../src/engine/outcome.js";
 import type { TableState, Turn } from "../src/model/state.js";
 import type { Client, Connection, MatchWish, Player, Wish } from "../src/net/client.js";
+import type { DropReason } from "../src/net/signals.js";
 import { Code, type QueueInfo } from "../src/proto/wire.js";
 import { type Announcement } from "./announcements.js";
 import { type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges.js";
@@ -95,6 +96,12 @@ export interface Events<View, Move> {
     table: (table: TableState | undefined) => void;
     /** A draw offer waits for the player's answer, with the seats that have agreed; undefined when that ends. */
     draw: (seats: number[] | undefined) => void;
+    /** Another seat has sent a signal. A new listener first gets the hand's kept signals so far, including the player's own. Validate the value. */
+    signal: (value: unknown, seat: number, kept: boolean) => void;
+    /** The seat's kept signals are void: its player has cleared them, or another hand or table is shown. */
+    signalsCleared: (seat: number) => void;
+    /** The cluster has dropped so many of the player's signals for one reason since the previous report. */
+    signalsDropped: (reason: DropReason, count: number) => void;
     /** The round is over for this player. */
     end: (result: Result<View>) => void;
     /** A round that the player has left with a finished seat is over. */
@@ -242,9 +249,19 @@ export declare class GameClient<View = unknown, Move = unknown> {
     cancel(): Promise<void>;
     /**
      * Answers the open prompt. The move is resent until its outcome is known, and is applied at most once.
-     * Returns false if the prompt has closed first. After an illegal move, which throws, the prompt stays open.
+     * Returns false if the prompt has closed first, also through an earlier move. After an illegal move, which throws, the prompt stays open.
      */
     move(move: Move): Promise<boolean>;
+    /**
+     * Sends a JSON value to the seats that the game's signalTo names. There is no reply, and it arrives at most once. With `keep`, a client
+     * that attaches later in the hand gets it too. Returns false while the table is not attached or the connection is congested, and if the
+     * gateway has no signals. Throws if the value is not JSON or too long.
+     */
+    signal(value: unknown, options?: {
+        keep?: boolean;
+    }): boolean;
+    /** Voids the player's kept signals. Returns what `signal` does. */
+    clearSignals(): boolean;
     /** Stops auto-play, or starts it. A table without auto-play throws NOT_OFFERED. */
     setAutoPlay(on: boolean): Promise<void>;
     /** Gives up the round and leaves the table, without an `end` event. The result of a correspondence match follows in matches(). */
@@ -334,5 +351,6 @@ export declare class GameClient<View = unknown, Move = unknown> {
     app<Reply = unknown>(name: string, argument?: unknown, options?: {
         idempotencyKey?: string;
     }): Promise<Reply>;
+    /** Closes the connection. Open calls throw, with OUTCOME_UNKNOWN if they may have taken effect. */
     close(): void;
 }

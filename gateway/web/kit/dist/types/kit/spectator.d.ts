@@ -11,6 +11,10 @@ export interface SpectatorEvents<View> {
     end: (result: Result<View>) => void;
     /** A message among the spectators, including the own, unless the player has blocked its sender. */
     chat: (message: ChatMessage) => void;
+    /** A seat has sent a public signal. A new listener first gets the hand's kept signals so far. Validate the value. */
+    signal: (value: unknown, seat: number, kept: boolean) => void;
+    /** The seat's kept signals are void: its player has cleared them, or another hand is shown. */
+    signalsCleared: (seat: number) => void;
     /** The table cannot be watched any longer, and no event follows. */
     error: (err: Refused) => void;
 }

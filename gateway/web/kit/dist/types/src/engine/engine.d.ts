@@ -1,5 +1,5 @@
 import { type DescMessage, type MessageShape } from "@bufbuild/protobuf";
-import { type Bye, type Call, type LoginReply, type Notice, type Push, type Reply } from "../proto/wire.js";
+import { type Bye, type Call, type LoginReply, type Notice, type Push, type Reply, type Signal } from "../proto/wire.js";
 import { Queue } from "./queue.js";
 import { Request, type Asked } from "./request.js";
 import { Rooms } from "./room.js";
@@ -21,6 +21,7 @@ export interface Stats {
     duplicates: number;
     gaps: number;
     overflows: number;
+    missedSignals?: number;
 }
 export interface Timer {
     after: number;
@@ -56,11 +57,14 @@ export declare class Engine {
     seats: Map<bigint, SeatAt>;
     moves: Map<bigint, Moves>;
     leaving: Set<SeatAt>;
+    listener: SeatAt | undefined;
+    firstEpoch: bigint;
     out: Output;
     private late;
     private login;
     private logins;
     private lastID;
+    private readonly series;
     constructor(cfg: Config);
     /** What has to be done since the last take. */
     take(): Output;
@@ -92,6 +96,8 @@ export declare class Engine {
     reply(r: Reply): void;
     /** Takes an unsolicited message from the gateway. */
     push(p: Push): void;
+    /** Takes a signal from the gateway, and fills in its series. */
+    signal(s: Signal): void;
     private notice;
     /**
      * Whether to reconnect after a connection, or the attempt to get one, ended with err, and how long to wait at least.

@@ -13,7 +13,6 @@ export interface Asked<D extends DescMessage = DescMessage> {
     /** Whether to send now; an error that it throws ends the request. */
     ready: () => boolean;
     once?: boolean;
-    plain?: boolean;
     lane?: Lane;
     open?: (err: unknown) => void;
     doubt?: () => void;
@@ -41,8 +40,8 @@ export declare class Request {
     advance(): void;
     /** Whether it was sent and nobody knows yet what became of it. */
     get unsure(): boolean;
-    /** Whether it changes something that the client does not track, so that only its result tells the caller. */
-    get isPlainWrite(): boolean;
+    /** Ends the request because the engine has ended, also if an attempt is in flight. */
+    abandon(): void;
     /** Whether the attempt in flight is this call. */
     isOf(calls: Map<bigint, Request>): boolean;
     answered(reply: Reply): void;

@@ -1,4 +1,4 @@
-import { type MatchChanged, type MoveRequest, type Push } from "../proto/wire.js";
+import { type MatchChanged, type MoveRequest, type Push, type Signal } from "../proto/wire.js";
 import type { Engine } from "./engine.js";
 import { Refused, type Undecodable } from "./outcome.js";
 import { Request, type Lane } from "./request.js";
@@ -15,6 +15,8 @@ export interface Moves {
     next: bigint;
     open?: boolean;
     over?: boolean;
+    spent?: bigint;
+    asked?: bigint;
 }
 /** A seat at a table: its stream of events, and its moves. */
 export declare class SeatAt {
@@ -30,6 +32,11 @@ export declare class SeatAt {
     private doubtful;
     private faults;
     private reseats;
+    private readonly heard;
+    private buffered;
+    private deaf;
+    private lacks;
+    private read;
     readonly moves: Moves;
     private err;
     seat: number;
@@ -57,13 +64,20 @@ export declare class SeatAt {
     private accept;
     /** Removes the oldest event; undefined if there is none now. Throws why there will be no more. */
     receive(): Push | undefined;
+    /** Buffers a signal, unless the client has it already. */
+    hear(s: Signal): void;
+    /** Removes the oldest signal if it arrived before the event that receive would return. */
+    receiveSignal(): Signal | undefined;
+    /** The value for Signal.after; undefined if the current connection cannot carry a signal for this table. */
+    get signalAfter(): bigint | undefined;
     /** An undecodable message has ended the connection. If it was this table's next event, the gateway would resend it for ever. */
     fault(cause: Undecodable): void;
     /** Asks for everything anew, because what was told does not fit together. */
     startOver(): void;
     /**
      * Sends a move, or a switch of auto-play, under the seat's next number until its answer is definite, also after the table
-     * is detached. Moves wait for each other. done gets the number that it was sent under, 0 if it never was.
+     * is detached. Moves wait for each other, and one that is outdated by then fails with PROMPT_GONE without being sent.
+     * done gets the number that it was sent under, 0 if it never was.
      */
     move(request: MoveRequest, done: (number: bigint, err: unknown) => void): Request;
     /** Attaches again when it is unknown whether a move counts, or which stream the gateway has. Moves wait for the reply. */

@@ -1,5 +1,5 @@
 import { Clock } from "../engine/clock.js";
-import { type Call, type Push, type Reply, type Welcome } from "../proto/wire.js";
+import { type Call, type Push, type Reply, type Signal, type SignalsDropped, type Welcome } from "../proto/wire.js";
 /** A socket whose messages are whole Envelopes, such as a WebSocket. */
 export interface Socket {
     send(data: Uint8Array<ArrayBuffer>): void;
@@ -18,6 +18,8 @@ export interface Owner {
     welcomed(line: Line): void;
     answered(line: Line, reply: Reply): void;
     pushed(line: Line, push: Push): void;
+    signaled?(line: Line, signal: Signal): void;
+    signalsDropped?(dropped: SignalsDropped): void;
     goingAway(line: Line): void;
     doubted?(): void;
     measured?(line: Line): void;
@@ -31,6 +33,8 @@ export declare class Line {
     private readonly socket;
     private timer;
     private base;
+    private window;
+    private windowTimer;
     private over;
     private heard;
     private sent;
@@ -57,6 +61,9 @@ export declare class Line {
     private lookIn;
     /** False: the message is longer than the gateway accepts, and was not sent. */
     call(call: Call): boolean;
+    /** False: the connection is congested, or the gateway has no signals. Throws if the value is too long. */
+    signal(signal: Signal): boolean;
+    private probeLater;
     close(): void;
     private end;
     private ping;

@@ -1,5 +1,6 @@
 import { Engine } from "../engine/engine.js";
-import { type LoginReply, type Notice, type Push } from "../proto/wire.js";
+import type { SeatAt } from "../engine/seat.js";
+import { type LoginReply, type Notice, type Push, type Signal, type SignalsDropped } from "../proto/wire.js";
 import { Line, type Owner } from "./line.js";
 import { type Open } from "./opening.js";
 import { type Correction } from "./time.js";
@@ -19,6 +20,7 @@ export interface SessionConfig {
     random?: () => number;
     changed: () => void;
     told?: (notice: Notice) => void;
+    signalsDropped?: (dropped: SignalsDropped) => void;
     clockJumped?: () => Correction;
     timesKnown?: () => void;
 }
@@ -47,6 +49,8 @@ export declare class Session {
     constructor(cfg: SessionConfig);
     /** Asks something of the engine and carries out what follows. */
     do<T>(ask: (e: Engine) => T): T;
+    /** Sends a signal at a seat, as Line.signal does. It also returns false while the seat is not attached. */
+    signal(seat: SeatAt, signal: Partial<Pick<Signal, "value" | "keep" | "clear">>): boolean;
     /** When a push that was received happened: Date.now() of then. */
     when(p: Push): number;
     /** Whether the clock has just jumped. After a sleep, `when` is wrong until a Pong has measured the gateway's clock again. */

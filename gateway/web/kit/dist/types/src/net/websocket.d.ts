@@ -9,6 +9,7 @@ interface WebSocketLike {
     readyState: number;
     send(data: Uint8Array<ArrayBuffer>): void;
     close(): void;
+    terminate?(): void;
 }
 export declare const subprotocol = "teahouse.v1";
 /** Opens sockets at an address such as wss://teahouse.example/ws. */

@@ -109,7 +109,7 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
      */
     client: string;
     /**
-     * the client understands Push.coding; ignored in the JSON subprotocol
+     * the client understands Push.coding; the JSON subprotocol has json_deltas instead
      *
      * @generated from field: optional bool view_deltas = 3;
      */
@@ -138,6 +138,12 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
      * @generated from field: optional bool signals = 7;
      */
     signals?: boolean | undefined;
+    /**
+     * in the JSON subprotocol: the client understands Push.coding, which there applies to the whole message
+     *
+     * @generated from field: optional bool json_deltas = 8;
+     */
+    jsonDeltas?: boolean | undefined;
 };
 /**
  * Describes the message teahouse.v1.Hello.
@@ -323,7 +329,7 @@ export type Push = Message<"teahouse.v1.Push"> & {
      */
     timeMs: bigint;
     /**
-     * only after Hello.view_deltas
+     * only after Hello.view_deltas or json_deltas
      *
      * @generated from field: optional teahouse.v1.Push.Coding coding = 6;
      */

@@ -1,6 +1,6 @@
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import type { ChatLine, Said } from "./chat_pb.js";
-import type { Code } from "./envelope_pb.js";
+import type { Code, Signal } from "./envelope_pb.js";
 import type { Friend, Invited, Moderated, News, Person, Removed } from "./people_pb.js";
 import type { Room, Screen } from "./room_pb.js";
 import type { Message } from "@bufbuild/protobuf";
@@ -526,6 +526,12 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
      * @generated from field: uint32 turn_age_ms = 7;
      */
     turnAgeMs: number;
+    /**
+     * the hand's public signals, as delayed as the items; only after Hello.signals. The reply to table.watch starts the kept ones afresh
+     *
+     * @generated from field: repeated teahouse.v1.Signal signals = 8;
+     */
+    signals: Signal[];
 };
 /**
  * Describes the message teahouse.v1.Watched.

@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-B5QU72uN.js";

@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-x7POd0rS.js";

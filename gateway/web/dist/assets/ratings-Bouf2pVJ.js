@@ -1,0 +1,1 @@
+import{S as e,x as t}from"./social_pb-CegPA6Bn.js";async function n(n){return(await n.ask(`player.profile`,e,{player:n.state.player?.id},t)).modes}export{n as t};

@@ -1,1 +1,0 @@
-import{S as e,x as t}from"./social_pb-DlmbxzxX.js";async function n(n){return(await n.ask(`player.profile`,e,{player:n.state.player?.id},t)).modes}export{n as t};
