@@ -65,7 +65,7 @@ func ReadState(file string) (State, error) {
 	// The file must be private: its content decides where control requests go.
 	text, err := keyfile.ReadPrivate(file, maxStateFile)
 	if os.IsNotExist(err) {
-		return s, fmt.Errorf("no local cluster is running (%s does not exist); start one with: %s", file, invocation.Local())
+		return s, fmt.Errorf("no local cluster is running (%s does not exist); start one with: %s%s", file, invocation.Local(), stateFlag(file))
 	}
 	if err != nil {
 		return s, err

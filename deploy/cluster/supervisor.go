@@ -79,7 +79,8 @@ func New(cfg Config) (*Supervisor, error) {
 	}
 	if old, err := ReadState(cfg.State); err == nil {
 		if old.supervised() {
-			return nil, fmt.Errorf("a cluster is already running (pid %d, %s); stop it with: %s stop", old.Supervisor, cfg.State, invocation.Local())
+			return nil, fmt.Errorf("a cluster is already running (pid %d, %s); stop it with: %s stop%s",
+				old.Supervisor, cfg.State, invocation.Local(), stateFlag(cfg.State))
 		}
 		// The old cluster's processes are ending. Wait, because one of them still has the clients'
 		// address, and the reaper would remove the new state file in place of the old one.

@@ -62,17 +62,17 @@ func playURL(address string) string {
 	return "http://" + net.JoinHostPort(host, port)
 }
 
-// stateFlag returns what a command needs to find this cluster.
-func (s *Supervisor) stateFlag() string {
-	if usual, err := StateFile(); err != nil || usual != s.cfg.State {
-		return " --state " + s.cfg.State
+// stateFlag returns what a command needs to find the cluster of a state file.
+func stateFlag(file string) string {
+	if usual, err := StateFile(); err != nil || usual != file {
+		return " --state " + invocation.Quote(file)
 	}
 	return ""
 }
 
 // runnable prefixes the indented admin commands in a node's message, so that the user can run them on this cluster.
 func (s *Supervisor) runnable(text string) string {
-	return strings.ReplaceAll(text, "\n  admin ", "\n  "+invocation.Local()+s.stateFlag()+" admin ")
+	return strings.ReplaceAll(text, "\n  admin ", "\n  "+invocation.Local()+stateFlag(s.cfg.State)+" admin ")
 }
 
 // explain prints which process listens where and what to type next.
@@ -91,7 +91,7 @@ func (s *Supervisor) explain() {
 	fmt.Fprintf(out, "Play: %s\n", playURL(state.Address))
 	fmt.Fprintf(out, "Dashboard: %s\n", state.Dashboard())
 	explainTLS(out, state)
-	flag := s.stateFlag()
+	flag := stateFlag(s.cfg.State)
 	play, local := invocation.Bench()+" swarm"+flag, invocation.Local()
 	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // a game author's own binary and module
 		play = "connect your client to " + state.Address

@@ -1,6 +1,9 @@
 package cluster
 
 import (
+	"net"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -28,5 +31,25 @@ func TestPlayURL(t *testing.T) {
 		if got := playURL(address); got != want {
 			t.Errorf("playURL(%q) = %s, want %s", address, got, want)
 		}
+	}
+}
+
+// A hint without --state would start or stop the default cluster instead.
+func TestHintsNameTheStateFile(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "my state.json")
+	flag := " --state " + invocation.Quote(file)
+	if _, err := ReadState(file); err == nil || !strings.HasSuffix(err.Error(), invocation.Local()+flag) {
+		t.Errorf("without a cluster: %v", err)
+	}
+	control, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer control.Close()
+	if err := (State{Supervisor: os.Getpid(), Control: control.Addr().String()}).write(file); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := New(Config{Executable: "unused", State: file}); err == nil || !strings.HasSuffix(err.Error(), " stop"+flag) {
+		t.Errorf("beside a running cluster: %v", err)
 	}
 }
