@@ -68,7 +68,8 @@ func TestReadsShareConfirmations(t *testing.T) {
 		cl.log.lead(leader)
 		synctest.Wait()
 		echo := func(_ string, req *linkpb.Request, reply service.Reply) { reply(&linkpb.Response{Detail: req.Method}) }
-		handlers := leader.c.Current(service.Methods{"read": echo, "other": echo}, "read")
+		plain := service.Methods{"read": echo, "other": echo}
+		handlers := leader.c.Current(plain, "read")
 		answers := make(chan string, 10)
 		send := func(method string, names ...string) {
 			for _, name := range names {
@@ -87,6 +88,8 @@ func TestReadsShareConfirmations(t *testing.T) {
 				t.Errorf("%q, want %q", got, want)
 			}
 		}
+		plain["read"]("gw-1", &linkpb.Request{Method: "y"}, func(r *linkpb.Response) { answers <- r.Detail })
+		expect("y") // the service's own handlers are unchanged
 		send("other", "z")
 		send("read", "a", "b", "c", "d", "e")
 		expect("zOK", "BUSY")

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -242,5 +243,25 @@ func TestReplacedLeaderIsNotConfirmed(t *testing.T) {
 			t.Errorf("%+v: %v", g.State(), err)
 		}
 		nodes[0].syncsTake(0)
+	})
+}
+
+// An idle request is held for as long as the leadership lasts, and no longer.
+func TestIdleRequestEndsWithTheLeadership(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		g := nodes[0].group(1)
+		last := g.raft.LastIndex()
+		var released atomic.Bool
+		go func() {
+			g.holdIdle(nodes[1].id, &raft.AppendEntriesRequest{Term: g.State().Term, PrevLogEntry: last, LeaderCommitIndex: last})
+			released.Store(true)
+		}()
+		if time.Sleep(time.Second); released.Load() {
+			t.Fatal("the request was not held")
+		}
+		c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
+		if time.Sleep(2 * usualTimings().Lease); !released.Load() {
+			t.Errorf("the request is still held by a replica in the state %+v", g.State())
+		}
 	})
 }

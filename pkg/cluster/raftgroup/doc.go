@@ -19,15 +19,17 @@
 // Each replica is a raft.Raft with a log store, a transport and an FSM from this package. It uses only exported names, and only
 // configurations that raft.ValidateConfig accepts. These things differ from a plain setup:
 //
-//   - Raft's heartbeat timeout, election timeout and lease are all Timings.Backstop, which is long. So an idle group is cheap, and a
-//     process that is paused keeps its leaderships. Failures are detected from beats, one ping per pair of servers (beats.go).
+//   - Raft's heartbeat timeout, election timeout and lease are all Timings.Backstop, which is long. So an idle group is cheap, and raft
+//     itself deposes no leader when a whole host is short of CPU. Package failover detects failures much sooner, from beats: one ping per
+//     pair of servers (beats.go). Below, "timeouts" and "lease" mean its values, Timings.Heartbeat, Election and Lease.
 //   - Package failover acts through requests that a replica sends to its own raft (watched.go). TimeoutNow starts an election, and a
-//     request with the next term ends a leadership or a failed candidacy. Transfer sends TimeoutNow too.
+//     RequestVote with the next term ends a leadership or a failed candidacy. Transfer sends TimeoutNow too.
 //   - Every request, also a heartbeat, goes through Transport.Consumer, so only raft's loop changes the term and the state. The store
 //     refuses a lower term, and the replica then halts.
 //   - The transport never modifies a request of raft's, and each success that it returns is a follower's answer that covers all of the
 //     request's entries. It may send entries early (ahead.go), late (deferred.go) or in parts (transport.Peer.Append), so one answer can
-//     serve several requests. A request with no news waits until there is some (append.go). A frame's commit index stops at its last entry.
+//     serve several requests. A request with no news waits until there is some (append.go).
+//     Each message to a follower carries a commit index of at most its last entry, because raft would commit the follower's later entries too.
 //   - The log writes of several groups share a sync (convoy.go). If a write takes longer than Timings.Stall, the host gives its leaderships
 //     away (stall.go).
 //

@@ -321,3 +321,31 @@ func TestLevelOfAnEntry(t *testing.T) {
 		t.Errorf("half a head: %v", err)
 	}
 }
+
+// Raft runs on for a moment after its replica has halted. Nothing that it sends then leaves the process.
+func TestHaltedReplicaSendsNothing(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, _ *cluster, nodes []*node) {
+		g, to := nodes[0].group(1), nodes[1].id
+		term, last := g.State().Term, g.raft.LastIndex()
+		entry := &raft.Log{Index: last + 1, Term: term, Type: raft.LogCommand}
+		req := &raft.AppendEntriesRequest{Term: term, PrevLogEntry: last, PrevLogTerm: term, Entries: []*raft.Log{entry}}
+		g.halt("test")
+		if _, err := g.replicate(to, req); !errors.Is(err, errEnded) {
+			t.Errorf("an append: %v", err)
+		}
+		if early := g.sendAhead(req.Entries); len(early) > 0 {
+			t.Errorf("%d early appends", len(early))
+		}
+		s, id := sender{g}, raft.ServerID(to)
+		for name, err := range map[string]error{
+			"a heartbeat": s.AppendEntries(id, "", &raft.AppendEntriesRequest{Term: term}, new(raft.AppendEntriesResponse)),
+			"a vote":      s.RequestVote(id, "", &raft.RequestVoteRequest{Term: term + 1}, new(raft.RequestVoteResponse)),
+			"a pre-vote":  s.RequestPreVote(id, "", &raft.RequestPreVoteRequest{Term: term + 1}, new(raft.RequestPreVoteResponse)),
+			"a transfer":  s.TimeoutNow(id, "", new(raft.TimeoutNowRequest), new(raft.TimeoutNowResponse)),
+		} {
+			if !errors.Is(err, errEnded) {
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+	})
+}

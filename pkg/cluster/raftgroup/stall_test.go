@@ -14,6 +14,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"teahouse/pkg/cluster/simnet"
 )
 
 // The folders of a disk's log stores.
@@ -255,4 +257,56 @@ func TestPauseIsNotAStall(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A stalled leader asks a distant voter to take over only once, and stops claiming the group as soon as the voter has agreed.
+func TestStalledLeaderHandsOverOnce(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		c.around(nodes[0], simnet.Line{Delay: 80 * time.Millisecond})
+		time.Sleep(3 * time.Second)
+		term := c.term()
+		nodes[0].syncsTake(10 * time.Second)
+		nodes[0].group(1).Propose([]byte("stalls"))
+		c.nextLeader(1, nodes[0], time.Now())
+		time.Sleep(100 * time.Millisecond)
+		if claims := nodes[0].host.claims(nodes[1].id); len(claims) > 0 {
+			t.Errorf("the stalled leader still claims %v", claims)
+		}
+		if time.Sleep(3 * time.Second); c.term() != term+1 {
+			t.Errorf("%d elections", c.term()-term)
+		}
+		nodes[0].syncsTake(0)
+	})
+}
+
+// A stalled leader that reaches no voter stops claiming its group, so that they elect another as soon as they can.
+func TestStalledLeaderWithoutVoters(t *testing.T) {
+	simulated(t, 1, func(cfg *Config) { cfg.Timings.Lease = 5 * time.Second }, func(t *testing.T, c *cluster, nodes []*node) {
+		nodes[1].kill()
+		nodes[2].kill()
+		nodes[0].syncsTake(3 * time.Second)
+		nodes[0].group(1).Propose([]byte("stalls"))
+		time.Sleep(3 * usualTimings().Stall)
+		if claims := nodes[0].host.claims(nodes[1].id); len(claims) > 0 {
+			t.Errorf("the stalled leader still claims %v", claims)
+		}
+		nodes[0].syncsTake(0)
+	})
+}
+
+// A transfer to a voter that lags behind ends with its context, and the leader then accepts proposals again.
+func TestTransferEndsWithItsContext(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		nodes[1].syncsTake(time.Second)
+		c.propose(1, "the voter is slow to store this")
+		ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
+		defer cancel()
+		if err := nodes[0].group(1).Transfer(ctx, nodes[1].id); !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("the transfer: %v", err)
+		}
+		if _, err := nodes[0].group(1).Propose([]byte("after")).Wait(t.Context()); err != nil {
+			t.Errorf("a proposal after it: %v", err)
+		}
+		nodes[1].syncsTake(0)
+	})
 }
