@@ -38,7 +38,7 @@ func restoreCommand() *cobra.Command {
 		Use: "restore BACKUP --data DIRECTORY", Short: "Restore a backup into the data directory of a stopped or new cluster", Args: cobra.ExactArgs(1),
 		Long: `Restores a cluster from a directory of backups, which stands for its newest, or from one database file. It first checks the database
 and every object. It deletes nothing: what it replaces goes into directories named before-restore-TIME. If the replaced database
-can be read, its deletions, bans, password changes and revocations stay in force.
+can be read, its deletions, bans, takedowns, password changes and revocations stay in force.
 
 Then start the cluster with the same --data, --db and --archive.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -62,7 +62,7 @@ Then start the cluster with the same --data, --db and --archive.`,
 	f.StringVar(&objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
 	f.BoolVar(&target.Replace, "replace", false, "confirm that the cluster may have data, which is set aside")
 	f.BoolVar(&target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
-	f.BoolVar(&target.UndoAll, "undo-all", false, "also undo the deletions, bans, password changes and revocations since the backup")
+	f.BoolVar(&target.UndoAll, "undo-all", false, "also undo the deletions, bans, takedowns, password changes and revocations since the backup")
 	return process.Repeatable(cmd)
 }
 

@@ -189,7 +189,7 @@ func restoreCommand(p *process.Process, node *host.Config) *cobra.Command {
 		Use: "restore [BACKUP]", Short: "Restore the database and all objects, for new nodes to start on", Args: cobra.MaximumNArgs(1),
 		Long: `Restores a cluster from a directory of backups, which stands for its newest, or from one database file. It first checks the
 database and every object. It deletes nothing: what it replaces goes into directories before-restore-*. If the replaced database
-can be read, its deletions, bans, password changes and revocations stay in force.
+can be read, its deletions, bans, takedowns, password changes and revocations stay in force.
 
 Stop all nodes, and run it with one node's settings, as that node's user. For MySQL, --db needs the migration account. On every other
 node that still has data, run it with --only data. Then start the nodes as for a new cluster. Gateways may keep running.
@@ -218,7 +218,7 @@ which sets the node's Raft data aside and needs no BACKUP.`,
 	f.StringVar(&r.objects, "objects", "", "another `DIRECTORY` with the backup's objects, such as a copy of the nodes' own")
 	f.BoolVar(&r.target.Replace, "replace", false, "confirm that the database or the data directory may have data, which is set aside; this ends all live rounds")
 	f.BoolVar(&r.target.AcceptMissing, "accept-missing", false, "restore although objects are missing or damaged; their replays and files will not open")
-	f.BoolVar(&r.target.UndoAll, "undo-all", false, "also undo the deletions, bans, password changes and revocations since the backup")
+	f.BoolVar(&r.target.UndoAll, "undo-all", false, "also undo the deletions, bans, takedowns, password changes and revocations since the backup")
 	f.BoolVar(&r.dryRun, "dry-run", false, "only check the backup, and with --replace also the target; nodes may keep running")
 	return process.Repeatable(cmd)
 }

@@ -37,7 +37,7 @@ type Target struct {
 
 	Replace       bool // the operator has confirmed that there may be data
 	AcceptMissing bool // objects may be missing or damaged
-	UndoAll       bool // also undo the deletions, bans, password changes and revocations since the backup
+	UndoAll       bool // also undo the deletions, bans, takedowns, password changes and revocations since the backup
 	Out           io.Writer
 }
 

@@ -67,7 +67,7 @@ func (s *Store) carryLasting(ctx context.Context, file, cluster string) (report 
 	})
 	_, damaged := errors.AsType[unreadable](err)
 	if damaged || !opened {
-		report = fmt.Sprintf("NOT carried over: the deletions, bans, password changes and revocations since the backup, "+
+		report = fmt.Sprintf("NOT carried over: the deletions, bans, takedowns, password changes and revocations since the backup, "+
 			"because the replaced database cannot be read: %v\n", err)
 		err = nil
 	}

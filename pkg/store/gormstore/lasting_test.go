@@ -285,6 +285,17 @@ func TestARestoreKeepsTakedowns(t *testing.T) {
 	}
 	newer := l.backUp(4)
 	l.wantRestored(newer, false, "0 takedowns", asBackedUp)
+
+	// The database is older than a backup in which one player is deleted, and another has lost a second name.
+	l.with(func(s *gormstore.Store) {
+		must(t, errors.Join(s.Accounts.Delete(ctx, cheat, "deleted"), s.Accounts.WithdrawName(ctx, rowdyGuest, "worse", "s9", nil)))
+	})
+	newest := l.backUp(6)
+	must(t, errors.Join(l.tryRestore(newer, true, io.Discard), l.tryRestore(newest, false, io.Discard)))
+	if got := fmt.Sprint(l.query("SELECT name FROM replaced_names ORDER BY 1")); got != "[[r3] [s9]]" {
+		t.Errorf("the replaced names are %s", got)
+	}
+
 	l.wantRestored(backup, true, "as requested", asBackedUp)
 	if got, want := shown(), "[[1] [2] [3] [4] [5]][[news] [typo]][[p1] [p3] [p4]][[rude]]"; got != want {
 		t.Errorf("after undoing all: got %s, want %s", got, want)

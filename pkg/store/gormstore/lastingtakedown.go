@@ -2,7 +2,6 @@ package gormstore
 
 import (
 	"errors"
-	"time"
 
 	"gorm.io/gorm/clause"
 
@@ -89,7 +88,7 @@ func (c *carrier) carryName(r replacedName) error {
 	}
 	ours.Name = r.Name
 	if theirs.Player != 0 {
-		switch err := c.accounts.takeKeys(c.to, theirs.value(), time.Now().UnixMilli()); {
+		switch err := c.accounts.takeKeys(c.to, theirs.value(), theirs.RenamedMs); {
 		case err == nil:
 			ours.Name, ours.NameKey, ours.LookKey = theirs.Name, theirs.NameKey, theirs.LookKey
 		case !errors.Is(err, store.ErrNameTaken): // otherwise the account logs in with its name in the backup

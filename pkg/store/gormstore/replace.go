@@ -154,9 +154,9 @@ func (r *Replacement) Run(ctx context.Context, aside string, progress io.Writer)
 	if err != nil {
 		return err
 	}
-	report := "the restore replaces no database, so it has undone any deletions, bans, password changes and revocations since the backup\n"
+	report := "the restore replaces no database, so it has undone any deletions, bans, takedowns, password changes and revocations since the backup\n"
 	if r.UndoAll {
-		report = "as requested, the restore has also undone the deletions, bans, password changes and revocations since the backup\n"
+		report = "as requested, the restore has also undone the deletions, bans, takedowns, password changes and revocations since the backup\n"
 	}
 	carry := func(s *Store) error {
 		if replaced == "" || r.UndoAll {
@@ -200,7 +200,7 @@ func (r *Replacement) secureReplaced(ctx context.Context, aside, scratch string,
 		return filepath.Join(home, string(noted)), ctx.Err()
 	case r.unfinished && !isRepeated && !r.UndoAll:
 		return "", fmt.Errorf("nothing was changed in the database: it holds an unfinished copy or restore that did not begin in %s. Repeat the restore "+
-			"where it began, or add --undo-all to go without the deletions, bans, password changes and revocations since the backup", home)
+			"where it began, or add --undo-all to go without the deletions, bans, takedowns, password changes and revocations since the backup", home)
 	case r.file != "" && r.Used:
 		file, kept = r.file, filepath.Join(filepath.Base(aside), filepath.Base(r.file))
 	case r.holds:
