@@ -103,7 +103,7 @@ func (a *autoscaler) step(ctx context.Context) error {
 	now, err := links.Nodes(ctx, nil)
 	switch {
 	case err != nil:
-		return fmt.Errorf("waiting for the coordinator's leader; see %s ps%s", invocation.Local(), stateFlag(s.cfg.State))
+		return fmt.Errorf("waiting for the coordinator's leader; see %s ps%s", invocation.Local(), stateFlag(a.cfg.State))
 	case !versions.Autoscaling.At(now.Level):
 		return fmt.Errorf("the cluster runs at level %d, and this needs level %d: run admin level raise", now.Level, versions.Autoscaling)
 	case now.Wanted == nil: // the leader has just started
