@@ -2,6 +2,7 @@ package session
 
 import (
 	"bytes"
+	"math/rand/v2"
 	"slices"
 	"testing"
 
@@ -100,5 +101,53 @@ func TestSpectatorGetsLargeViewsInPages(t *testing.T) {
 	}
 	if !slices.EqualFunc(items, all.Watched.Items, func(a, b *wirepb.WatchedItem) bool { return proto.Equal(a, b) }) {
 		t.Errorf("the spectator has %d items, or other ones", len(items))
+	}
+}
+
+func TestDeltasAreUsedWhereTheySaveBytes(t *testing.T) {
+	random := rand.NewChaCha8([32]byte{})
+	noise := func(n int) []byte {
+		b := make([]byte, n)
+		random.Read(b)
+		return b
+	}
+	fixed := noise(2 * largeView)
+	view := func(first string, same, changed int) func() []byte {
+		return func() []byte {
+			payload, _ := proto.Marshal(&wirepb.TableEvent{Body: &wirepb.TableEvent_Game{Game: slices.Concat([]byte(first), fixed[:same], noise(changed))}})
+			return payload
+		}
+	}
+	for name, c := range map[string]struct {
+		payload func() []byte
+		want    string // the first letters of the codings
+	}{
+		"small JSON object":       {view("{", smallView-4, 1), "BDDD"},
+		"small JSON array":        {view("[", 300, 9), "BDDD"},
+		"tiny JSON":               {view("{", smallView-5, 1), "PPPP"},
+		"event of protobuf":       {view("\n", largeView-5, 1), "PPPP"},
+		"large event of protobuf": {view("\n", largeView-4, 1), "BDDD"},
+		"nothing in common":       {view("{", 0, 300), "BBBP"},
+		"next to nothing":         {view("{", 4, 300), "BBBP"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := newTestHub(t, largeFrames).listen()
+			client := d.client()
+			client.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: 2, ViewDeltas: new(true)}}})
+			client.next()
+			client.call("auth.guest", 0, &wirepb.GuestRequest{})
+			receive(t, d.up.calls).answer(wirepb.Code_OK, &wirepb.LoginReply{Player: 1, Epoch: 1})
+			client.reply(wirepb.Code_OK)
+			id, got := client.attach(table, 0), ""
+			for n := range uint64(len(c.want)) {
+				p := event(id, 1, table, n+1)
+				p.Payload = c.payload()
+				d.hub.Push(p)
+				got += client.push().GetCoding().String()[:1]
+			}
+			if got != c.want {
+				t.Errorf("the codings are %s, want %s", got, c.want)
+			}
+		})
 	}
 }

@@ -18,6 +18,8 @@
 // old numbers. So a table's events arrive exactly once, in order, and a move counts once. Event.At
 // says when something happened, so that a countdown is right after a resume too.
 //
+// With Config.Signals, Table.Signal sends a message that is no move to the other seats, and Receive returns theirs among the events.
+//
 // A player may also have correspondence matches: see [Client.Matches] and its example. A client follows one table at a time.
 //
 // A gateway is reached over TCP, TLS or WebSocket, as the URL in Config.Addr says (see package endpoint).

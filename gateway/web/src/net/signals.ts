@@ -19,7 +19,7 @@ export class Signals {
   private kept: { seat: number; text: string }[] = [];
   private bytes = 0;
 
-  /** `announce` runs before listeners are called. */
+  /** `announce` runs before listeners get a message from the gateway. */
   constructor(private readonly announce: () => void) {}
 
   /** Adds a listener, and first passes it the kept signals so far. */
@@ -62,11 +62,11 @@ export class Signals {
     this.bytes = this.kept.reduce((sum, { text }) => sum + costOf(text.length), 0);
   }
 
-  /** Voids the kept signals of all seats, because another hand or table is shown. */
+  /** Voids the kept signals of all seats, because another hand or table is shown. Listeners learn it before they see that. */
   end(): void {
     const seats = new Set(this.kept.map(({ seat }) => seat));
     [this.kept, this.bytes] = [[], 0];
-    for (const seat of seats) this.tell({ kind: "cleared", seat });
+    for (const seat of seats) notify(this.listeners, { kind: "cleared", seat });
   }
 
   private tell(news: SignalNews): void {
